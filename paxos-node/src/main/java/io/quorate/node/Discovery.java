@@ -3,12 +3,16 @@ package io.quorate.node;
 import io.quorate.node.log.GroupLog;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.ReplicaConfig;
+import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds or creates a group that this node's disk does not know.
@@ -19,8 +23,9 @@ import java.util.TreeMap;
  * The group's identity lists the founders' disk ids, so a founder that comes with another disk
  * knows that it may have forgotten promises.
  *
- * <p>A group may have grown beyond its founders, so the other peers get time to describe it first.
- * That wait must end, because a peer that never joins this group never answers.
+ * <p>A group may have grown beyond its founders. So a founder announces itself only after all its
+ * other peers have said that they do not have the group, or the program has declared it new. No
+ * time-out replaces an answer: a silent peer may hold every write.
  */
 final class Discovery {
 
@@ -35,7 +40,9 @@ final class Discovery {
   private final Frame.Discover own;
   private final Listener listener;
   private final Map<Integer, Frame.Discover> announced = new TreeMap<>();
+  private final Set<Integer> absent = new TreeSet<>();
   private final long startTick;
+  private boolean declaredNew;
   private GroupMetadata metadata;
   private long nextAnnouncement;
 
@@ -50,19 +57,43 @@ final class Discovery {
     store();
   }
 
-  void receive(int peer, Frame frame) {
+  /** True for the frames with which a node asks for a group that it does not have. */
+  static boolean isQuestion(int clusterId, Frame frame) {
+    return clusterId == Envelope.NO_CLUSTER_ID
+        && (frame instanceof Frame.Discover || frame instanceof Frame.Describe);
+  }
+
+  void receive(int peer, int clusterId, Frame frame) {
     if (metadata.identity() != null) {
       return;
     }
     if (frame instanceof Frame.Description description) {
       adopt(description.identity(), description.addresses());
-    } else if (frame instanceof Frame.Discover discover && announced.put(peer, discover) == null) {
-      nextAnnouncement = 0; // The peer has only just joined, and missed the last one.
+    } else if (frame instanceof Frame.Absent || isQuestion(clusterId, frame)) {
+      onAbsent(peer, frame instanceof Frame.Discover discover ? discover : null);
+    }
+  }
+
+  private void onAbsent(int peer, Frame.@Nullable Discover announcement) {
+    boolean isNews = absent.add(peer);
+    if (announcement == null) {
+      announced.remove(peer);
+    } else {
+      isNews = announced.put(peer, announcement) == null;
+    }
+    if (isNews) {
+      nextAnnouncement = 0; // The peer may have only just joined, and missed the last one.
     }
   }
 
   void linkChanged(int peer) {
     announced.remove(peer);
+    absent.remove(peer);
+    nextAnnouncement = 0;
+  }
+
+  void declareNew() {
+    declaredNew = true;
     nextAnnouncement = 0;
   }
 
@@ -73,20 +104,32 @@ final class Discovery {
     }
     GroupIdentity identity = metadata.identity();
     if (identity != null) {
-      group.send(announced.keySet(), new Frame.Description(identity, metadata.addresses(), 0));
+      group.send(absent, new Frame.Description(identity, metadata.addresses(), 0));
       listener.found(metadata, List.of(firstRecord(identity)).iterator());
     } else if (mayCreate()) {
       create(agreeing());
     } else if (group.now() >= nextAnnouncement) {
       nextAnnouncement = group.now() + Ticks.HEARTBEAT;
-      group.send(group.peers().connected(), own);
+      group.send(group.peers().connected(), takesForNew() ? own : new Frame.Describe());
     }
   }
 
   private boolean mayCreate() {
     return own.founders().getFirst() == group.self()
         && agreeing().size() == own.founders().size()
-        && (announced.keySet().containsAll(group.peers().known()) || isOverdue());
+        && takesForNew();
+  }
+
+  private boolean takesForNew() {
+    return declaredNew || (group.node().config().autoCreate() && silentPeers().isEmpty());
+  }
+
+  /** The peers beyond the founders that have not said whether they have the group. */
+  private List<Integer> silentPeers() {
+    return group.peers().configured().stream()
+        .filter(peer -> peer != group.self())
+        .filter(peer -> !own.founders().contains(peer) && !absent.contains(peer))
+        .toList();
   }
 
   /** The announcements of the founders that name the same founders, by ascending id. */
@@ -130,6 +173,11 @@ final class Discovery {
 
   /** What the node is waiting for. */
   String obstacle() {
+    if (own.founders().contains(group.self()) && !takesForNew()) {
+      return group.node().config().autoCreate()
+          ? "waiting for the peers " + silentPeers() + " to say whether they have the group"
+          : "no peer has described the group, and auto-create is off; call create() if it is new";
+    }
     List<Integer> missing = new ArrayList<>();
     for (int founder : own.founders()) {
       Frame.Discover theirs = announced.get(founder);
@@ -144,6 +192,6 @@ final class Discovery {
         ? "waiting for node " + own.founders().getFirst() + " to create the group"
         : "waiting for the founders "
             + missing
-            + " to join the group, or for a member to add this node";
+            + " to join the group and take it for new, or for a member to add this node";
   }
 }

@@ -51,6 +51,7 @@ final class Engine implements Transport.Listener {
   private final NodeContext node;
   private final EventLoop loop;
   private final long tickNs;
+  private final UnjoinedGroups unjoined;
   private final Map<Long, GroupHost> groups = new LinkedHashMap<>();
   private final List<GroupDeletion> deletions = new ArrayList<>();
   private final Deque<GroupHost> active = new ArrayDeque<>();
@@ -69,6 +70,7 @@ final class Engine implements Transport.Listener {
     this.nextWarningNs = loop.nanoTime();
     this.node =
         new NodeContext(config, environment, SharedLog.open(environment.disk(), this::diskFailed));
+    this.unjoined = new UnjoinedGroups(node.log(), node.peers());
   }
 
   // ---------------------------------------------------------------- from any thread
@@ -168,6 +170,7 @@ final class Engine implements Transport.Listener {
       deletion.fail("it is already being deleted");
     } else {
       deletions.add(deletion);
+      unjoined.deleted(deletion.name());
       deletion.start(groups.remove(deletion.name().key()));
       node.groups = groups.size();
     }
@@ -278,6 +281,9 @@ final class Engine implements Transport.Listener {
       refuseFrame(peer, "it claims to come from node " + envelope.sender());
     } else if (host != null) {
       host.receive(peer, addressed.clusterId(), addressed.frame());
+    } else {
+      unjoined.receive(peer, addressed);
+      scheduleTurn();
     }
   }
 

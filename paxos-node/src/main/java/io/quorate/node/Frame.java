@@ -25,6 +25,9 @@ sealed interface Frame {
   /** Asks for a {@link Description}. */
   record Describe() implements Frame {}
 
+  /** The sender does not have the group that it was asked to describe. */
+  record Absent() implements Frame {}
+
   /**
    * The group as the sender knows it.
    *

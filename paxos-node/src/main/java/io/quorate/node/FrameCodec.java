@@ -31,6 +31,7 @@ final class FrameCodec {
   private static final int SNAPSHOT_FETCH = 12;
   private static final int SNAPSHOT_CHUNK = 13;
   private static final int SNAPSHOT_DAMAGED = 14;
+  private static final int ABSENT = 15;
 
   private FrameCodec() {}
 
@@ -49,6 +50,7 @@ final class FrameCodec {
       case Frame.Discover(long diskId, int supported, List<Integer> founders) ->
           out.putByte(DISCOVER).putLong(diskId).putByte(supported).putAll(founders, out::putInt);
       case Frame.Describe _ -> out.putByte(DESCRIBE);
+      case Frame.Absent _ -> out.putByte(ABSENT);
       case Frame.Description description -> writeDescription(description, out.putByte(DESCRIPTION));
       case Frame.DiskLost _ -> out.putByte(DISK_LOST);
       case Frame.HandOver(int to) -> out.putByte(HAND_OVER).putInt(to);
@@ -99,6 +101,7 @@ final class FrameCodec {
           new Frame.Discover(
               in.getLong(), in.getByte(), Roster.requireFounders(in.getList(ByteReader::getInt)));
       case DESCRIBE -> new Frame.Describe();
+      case ABSENT -> new Frame.Absent();
       case DESCRIPTION ->
           new Frame.Description(
               GroupIdentity.read(in), PeerAddress.readAll(in), in.getNonNegativeLong());

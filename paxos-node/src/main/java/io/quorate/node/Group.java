@@ -33,6 +33,15 @@ public final class Group {
   }
 
   /**
+   * Declares that the group is new, and completes when it exists at this node. Each founder with
+   * {@linkplain NodeConfig#autoCreate auto-create} off needs this once. Call it when an operator
+   * asks, and not at every start: founders that have lost their disks would create a second group.
+   */
+  public CompletableFuture<Void> create() {
+    return change(new Operation.Create(), config.changeTimeout());
+  }
+
+  /**
    * Has every member apply a command once, and returns the result when a majority has the command
    * on disk. Commands that one thread proposes at one node are applied in that order.
    */
@@ -80,6 +89,10 @@ public final class Group {
    * Adds a member, or gives a member a new address. Completes when that node has joined the group,
    * has caught up and votes. After an unknown outcome the group keeps waiting for the node, until
    * it is {@linkplain #remove removed}.
+   *
+   * <p>A group's sole founder refuses this if, after losing its disk, it would not find the group
+   * again: it and its peers must be a majority of the members, or it must have {@linkplain
+   * NodeConfig#autoCreate auto-create} off.
    *
    * @param address {@code host:port}
    * @throws IllegalArgumentException if the id is not 1 to 65535, or the address is malformed

@@ -133,6 +133,10 @@ final class GroupHost {
     requests.track(request);
     if (member == null) {
       early.add(request);
+      if (discovery != null && request.operation() instanceof Operation.Create) {
+        request.started();
+        discovery.declareNew();
+      }
     } else {
       member.submit(request);
     }
@@ -145,7 +149,7 @@ final class GroupHost {
           if (member != null) {
             member.receive(peer, clusterId, frame);
           } else if (discovery != null) {
-            discovery.receive(peer, frame);
+            discovery.receive(peer, clusterId, frame);
           }
         });
   }

@@ -24,6 +24,15 @@ record GroupMetadata(
     return out.toByteArray();
   }
 
+  /** True if the group was never found or created. Bytes that cannot be read may hide one. */
+  static boolean lacksIdentity(byte[] bytes) {
+    try {
+      return bytes.length == 0 || decode(bytes).identity() == null;
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
   static GroupMetadata decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     Formats.require(in.getByte(), VERSION);

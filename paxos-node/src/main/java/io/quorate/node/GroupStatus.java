@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters the members that vote, ascending; empty until the group is found or created
  * @param learners the members that are catching up before they vote, ascending
  * @param format the format that the group uses; 0 until the group is found or created
- * @param problem what keeps this member from working, for the operator
+ * @param problem what keeps this member from working or puts it at risk, for the operator
  */
 public record GroupStatus(
     int self,

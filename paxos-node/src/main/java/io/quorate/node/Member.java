@@ -42,6 +42,7 @@ final class Member implements ReplicaDriver.Listener {
   private final Reconfigurer reconfigurer;
   private final PendingChanges changes;
   private final AddressBook addresses;
+  private final CreationGuard guard;
   private final Snapshots snapshots;
   private final CatchUpServer catchUpServer;
   private final CatchUpClient catchUpClient;
@@ -69,6 +70,7 @@ final class Member implements ReplicaDriver.Listener {
     reconfigurer = new Reconfigurer(group, driver, state);
     changes = new PendingChanges(group, driver, state);
     addresses = new AddressBook(group, replica, state, loaded.metadata());
+    guard = new CreationGuard(group, loaded.identity().founders());
     snapshots = new Snapshots(group, driver, loaded);
     catchUpServer = new CatchUpServer(group, replica, recent, snapshots);
     catchUpClient = new CatchUpClient(group, replica, snapshots, proposals::snapshotInstalled);
@@ -90,11 +92,22 @@ final class Member implements ReplicaDriver.Listener {
   void submit(Request request) {
     switch (request.operation()) {
       case Operation.Read read when read.local() -> reads.add(request, true);
+      case Operation.Create _ -> request.answer();
       case Operation.Snapshot _ -> snapshots.request(request);
       case Operation _ when removed -> request.fail(Reason.NOT_A_MEMBER, NOT_A_MEMBER);
+      case Command.Add add -> submitAddition(request, add.node());
       case Command _ -> proposals.add(request);
       case Operation.Read _ -> reads.add(request, false);
       case Operation.TransferLeadership _ -> changes.add(request);
+    }
+  }
+
+  private void submitAddition(Request request, int node) {
+    String objection = guard.objectionTo(node, state.roster());
+    if (objection == null) {
+      proposals.add(request);
+    } else {
+      request.fail(Reason.INVALID_CHANGE, objection);
     }
   }
 
@@ -104,7 +117,7 @@ final class Member implements ReplicaDriver.Listener {
   }
 
   void receive(int peer, int clusterId, Frame frame) {
-    if (clusterId == group.clusterId() || frame instanceof Frame.Discover) {
+    if (clusterId == group.clusterId() || Discovery.isQuestion(clusterId, frame)) {
       receive(peer, frame);
     } else if (frame instanceof Frame.Paxos(Envelope envelope)) {
       driver.step(new Event.Received(envelope)); // The replica drops it, and reports the mismatch.
@@ -124,6 +137,7 @@ final class Member implements ReplicaDriver.Listener {
         publishStatus();
         changes.onVoting(peer, description.votingAt());
       }
+      case Frame.Absent _ -> {}
       case Frame.DiskLost _ -> reconfigurer.onDiskLost(peer);
       case Frame.HandOver(int to) -> driver.step(new Event.HandOver(to));
       case Frame.SnapshotPending _ -> catchUpClient.onPending(peer);
@@ -340,7 +354,7 @@ final class Member implements ReplicaDriver.Listener {
             now.acceptors(),
             learners,
             state.format(),
-            Optional.ofNullable(problem())));
+            Optional.ofNullable(problem()).or(() -> Optional.ofNullable(guard.warning(roster)))));
   }
 
   private @Nullable String problem() {

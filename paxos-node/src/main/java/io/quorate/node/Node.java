@@ -78,7 +78,8 @@ public final class Node implements AutoCloseable, MeterBinder {
   /**
    * Starts this node's member of a group, and returns when the machine has the state that is on
    * this node's disk. If the disk does not know the group, the node looks for it among its peers. A
-   * new group is created once all {@linkplain NodeConfig#founders founders} have joined it.
+   * new group is created once all {@linkplain NodeConfig#founders founders} have joined it and none
+   * of their peers has it, unless {@linkplain NodeConfig#autoCreate auto-create} is off.
    *
    * @param name 1 to 100 ASCII letters, digits, dots, hyphens and underscores
    * @param machine in its initial state; from now on only the node may call it

@@ -21,6 +21,7 @@ public final class NodeConfig {
       List.of(
           "data",
           "founders",
+          "auto-create",
           "request-timeout",
           "change-timeout",
           "election-timeout",
@@ -36,6 +37,7 @@ public final class NodeConfig {
   /** Changed only before a configuration is made from it. */
   private static final class Settings {
     List<Integer> founders = List.of();
+    boolean autoCreate = true;
     Duration requestTimeout = Duration.ofSeconds(10);
     Duration changeTimeout = Duration.ofMinutes(2);
     Duration electionTimeout = Duration.ofSeconds(1);
@@ -48,6 +50,7 @@ public final class NodeConfig {
     Settings copy() {
       Settings copy = new Settings();
       copy.founders = founders;
+      copy.autoCreate = autoCreate;
       copy.requestTimeout = requestTimeout;
       copy.changeTimeout = changeTimeout;
       copy.electionTimeout = electionTimeout;
@@ -111,6 +114,7 @@ public final class NodeConfig {
   private NodeConfig withSetting(String key, ConfigValue value) {
     return switch (key) {
       case "founders" -> withFounders(value.list().stream().map(NodeConfig::readId).toList());
+      case "auto-create" -> withAutoCreate(value.bool());
       case "request-timeout" -> withRequestTimeout(value.duration());
       case "change-timeout" -> withChangeTimeout(value.duration());
       case "election-timeout" -> withElectionTimeout(value.duration());
@@ -147,6 +151,18 @@ public final class NodeConfig {
 
   public NodeConfig withFounders(Collection<Integer> founders) {
     return with(next -> next.founders = Roster.requireFounders(founders));
+  }
+
+  /**
+   * Whether this node takes a group for new when neither its disk nor a peer has it; true by
+   * default. Otherwise it founds a group only after {@link Group#create}.
+   */
+  public boolean autoCreate() {
+    return settings.autoCreate;
+  }
+
+  public NodeConfig withAutoCreate(boolean autoCreate) {
+    return with(next -> next.autoCreate = autoCreate);
   }
 
   /** The deadline of proposals and reads; 10 s by default. */

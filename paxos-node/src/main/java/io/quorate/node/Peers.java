@@ -4,6 +4,7 @@ import io.quorate.node.spi.Transport;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,12 +61,9 @@ final class Peers {
     return formats.keySet();
   }
 
-  /** The peers that the configuration names or whose address a group has told. */
-  Set<Integer> known() {
-    Set<Integer> known = new TreeSet<>(configured);
-    known.addAll(addresses.keySet());
-    known.remove(self);
-    return known;
+  /** The peers that the configuration names. */
+  Set<Integer> configured() {
+    return Collections.unmodifiableSet(configured);
   }
 
   /** The format agreed with a peer; 0 if it is not connected. */

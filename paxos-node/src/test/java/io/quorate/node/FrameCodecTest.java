@@ -47,7 +47,8 @@ final class FrameCodecTest {
           new Frame.SnapshotOffer(1, 2),
           new Frame.SnapshotFetch(3, 4),
           new Frame.SnapshotChunk(5, 6, new byte[] {7}),
-          new Frame.SnapshotDamaged(8));
+          new Frame.SnapshotDamaged(8),
+          new Frame.Absent());
 
   private static byte[] encode(Frame frame) {
     ByteWriter out = new ByteWriter();
@@ -71,7 +72,7 @@ final class FrameCodecTest {
     CRC32C checksum = new CRC32C();
     FRAMES.forEach(frame -> checksum.update(encode(frame)));
 
-    assertThat(checksum.getValue()).isEqualTo(2671568640L);
+    assertThat(checksum.getValue()).isEqualTo(1843531532L);
   }
 
   @Test

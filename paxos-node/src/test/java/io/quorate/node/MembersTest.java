@@ -92,7 +92,8 @@ final class MembersTest {
   @Test
   void aGroupGrowsFromOneMemberAndShrinksToAnother() {
     cluster.founders = List.of(1);
-    cluster.found();
+    cluster.settings = config -> config.withAutoCreate(false);
+    cluster.get(cluster.start(1).create());
     cluster.propose(1, "a");
     cluster.start(2);
     cluster.start(3);

@@ -34,6 +34,7 @@ final class NodeConfigTest {
   private static List<Object> settings(NodeConfig config) {
     return List.of(
         config.founders(),
+        config.autoCreate(),
         config.requestTimeout().toMillis(),
         config.changeTimeout().toMillis(),
         config.electionTimeout().toMillis(),
@@ -51,6 +52,7 @@ final class NodeConfigTest {
         BASE
             + """
         founders: [3, 2]
+        auto-create: No
         request-timeout: 2s
         change-timeout: 3s
         election-timeout: 400ms
@@ -66,7 +68,7 @@ final class NodeConfigTest {
 
     assertThat(config.data()).isEqualTo(file.resolveSibling("state"));
     assertThat(settings(config))
-        .containsExactly(List.of(2, 3), 2000L, 3000L, 400L, 5, 1024L, 2048L, 4096L, 1);
+        .containsExactly(List.of(2, 3), false, 2000L, 3000L, 400L, 5, 1024L, 2048L, 4096L, 1);
   }
 
   @Test
@@ -78,7 +80,7 @@ final class NodeConfigTest {
             .map(row -> row.group(1) + ": " + row.group(2))
             .toList();
 
-    assertThat(defaults).hasSize(8);
+    assertThat(defaults).hasSize(9);
     assertThat(settings(read(BASE + String.join("\n", defaults)))).isEqualTo(settings(read(BASE)));
   }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Scripts the members of one group in the simulated environment. */
 final class VirtualCluster {
@@ -37,6 +38,10 @@ final class VirtualCluster {
   private static final Duration PATIENCE = Duration.ofSeconds(200);
 
   List<Integer> founders = List.of(1, 2, 3);
+
+  /** The nodes that a starting node's file lists beside the founders. */
+  List<Integer> otherPeers = List.of();
+
   UnaryOperator<NodeConfig> settings = UnaryOperator.identity();
   Supplier<StateMachine> machines = Journal::new;
   Loss loss = (_, _, _) -> false;
@@ -77,7 +82,8 @@ final class VirtualCluster {
   }
 
   Node open(int id, String address) {
-    NodeConfig config = settings.apply(SimulatedNetwork.config(id, founders));
+    List<Integer> peers = Stream.concat(founders.stream(), otherPeers.stream()).distinct().toList();
+    NodeConfig config = settings.apply(SimulatedNetwork.config(id, peers));
     SimulatedTransport transport = network.attach(config, Address.parse(address));
     nodes.put(
         id,

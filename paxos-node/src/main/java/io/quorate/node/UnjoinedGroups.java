@@ -1,0 +1,39 @@
+package io.quorate.node;
+
+import io.quorate.node.log.SharedLog;
+import io.quorate.paxos.message.Envelope;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Answers for the groups that the program has not joined. A founder waits for all its peers before
+ * it creates a group, so even a node that will never join must say that it does not have it.
+ */
+final class UnjoinedGroups {
+
+  private final Peers peers;
+
+  /** The keys of the groups that the disk held at the start. These answer once they are joined. */
+  private final Set<Long> stored = new HashSet<>();
+
+  UnjoinedGroups(SharedLog log, Peers peers) {
+    this.peers = peers;
+    for (String name : log.groups()) {
+      if (!GroupMetadata.lacksIdentity(log.group(name).metadata())) {
+        stored.add(GroupName.of(name).key());
+      }
+    }
+  }
+
+  void receive(int peer, FrameCodec.Addressed addressed) {
+    if (Discovery.isQuestion(addressed.clusterId(), addressed.frame())
+        && !stored.contains(addressed.groupKey())) {
+      peers.send(List.of(peer), addressed.groupKey(), Envelope.NO_CLUSTER_ID, new Frame.Absent());
+    }
+  }
+
+  void deleted(GroupName name) {
+    stored.remove(name.key());
+  }
+}
