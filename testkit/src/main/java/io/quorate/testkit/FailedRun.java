@@ -79,12 +79,13 @@ final class FailedRun {
         %s
         Less is enough: %s
           %s
-        kept in %s."""
+        kept in %s.%s"""
             .formatted(
                 original,
                 shrunk.describe().strip().replace("\n", "\n  "),
                 problems(left),
-                smaller));
+                smaller,
+                TrialSettings.shrinkingNote(shrunk.isFinished())));
   }
 
   private static String problems(RunResult result) {

@@ -3,11 +3,6 @@ package io.quorate.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.paxos.machine.StateMachine;
-import io.quorate.spi.ServiceModel;
-import io.quorate.spi.Step;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -25,25 +20,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Every setting but the commands has a default. A trial is not thread-safe, and runs everything
  * on the calling thread. {@link Trial#SEED_PROPERTY} restricts it to one seed.
  */
-public final class NodeTrial {
+public final class NodeTrial extends TrialSettings<NodeTrial> {
 
-  private static final int RUNS = 100;
   private static final int NODES_MAX = 9;
 
   final Supplier<? extends StateMachine> copies;
-  String name = TrialNames.ofCaller(NodeTrial.class);
   int nodes = 3;
-  int runs = RUNS;
-  long firstSeed = 1;
   @Nullable Function<? super RandomGenerator, byte[]> commands;
   @Nullable Function<? super RandomGenerator, byte[]> questions;
   boolean binary;
-  @Nullable ServiceModel<?> model;
-  boolean faults = true;
-  @Nullable Path schedule;
-  Duration longestRun = Duration.ofSeconds(4);
-  Duration shrinking = Duration.ofSeconds(60);
-  Path directory = Path.of("runs");
 
   private NodeTrial(Supplier<? extends StateMachine> copies) {
     this.copies = copies;
@@ -84,93 +69,12 @@ public final class NodeTrial {
     return this;
   }
 
-  /**
-   * Sets the specification as a pure function.
-   *
-   * @param initial the state before any request
-   * @param next maps a state and a command or question to the next state and the expected reply
-   */
-  public <S> NodeTrial model(S initial, BiFunction<? super S, String, Step<S>> next) {
-    return model(new FunctionModel<>(initial, next));
-  }
-
-  /**
-   * Sets the specification. The default is a single copy of the machine, which shows whether the
-   * members behave as one but not whether the machine is correct.
-   */
-  public NodeTrial model(ServiceModel<?> specification) {
-    model = specification;
-    return this;
-  }
-
   /** Sets the number of nodes that found the group, 1 to {@value #NODES_MAX}; the default is 3. */
   public NodeTrial nodes(int count) {
     if (count < 1 || count > NODES_MAX) {
       throw new IllegalArgumentException("a trial has 1 to " + NODES_MAX + " nodes, not " + count);
     }
     nodes = count;
-    return this;
-  }
-
-  /** Sets the number of runs, each with its own seed; the default is {@value #RUNS}. */
-  public NodeTrial runs(int count) {
-    if (count < 1) {
-      throw new IllegalArgumentException("a trial needs at least 1 run, not " + count);
-    }
-    runs = count;
-    return this;
-  }
-
-  /** Sets the first of the runs' consecutive seeds; the default is 1. */
-  public NodeTrial seed(long first) {
-    firstSeed = first;
-    return this;
-  }
-
-  /** Disables fault injection. Each run still ends with a restart from snapshots. */
-  public NodeTrial withoutFaults() {
-    faults = false;
-    return this;
-  }
-
-  /**
-   * Uses one fault schedule in every run instead of random faults. Runs then last for {@link
-   * #longestRun}, or until the schedule's last fixed time.
-   *
-   * @param file a fault file ({@code docs/fault-file.md}) that calls the nodes S1, S2 and so on
-   */
-  public NodeTrial faults(Path file) {
-    schedule = file;
-    faults = true;
-    return this;
-  }
-
-  /** Limits the virtual time until a run is healed; most are shorter. The default is 4 seconds. */
-  public NodeTrial longestRun(Duration time) {
-    if (time.toMillis() < 1) {
-      throw new IllegalArgumentException("a run lasts at least 1 ms, not " + time);
-    }
-    longestRun = time;
-    return this;
-  }
-
-  /** Limits the real time for shrinking a failed run; the default is 60 seconds. */
-  public NodeTrial shrinking(Duration time) {
-    shrinking = time;
-    return this;
-  }
-
-  /**
-   * Sets the name under which failed runs are saved; the default is the test's class and method.
-   */
-  public NodeTrial named(String newName) {
-    name = newName;
-    return this;
-  }
-
-  /** Sets the directory for failed runs; the default is {@code runs}. */
-  public NodeTrial keptIn(Path newDirectory) {
-    directory = newDirectory;
     return this;
   }
 
@@ -183,5 +87,10 @@ public final class NodeTrial {
    */
   public NodeTrialReport check() {
     return new NodeTrialCheck(this).check();
+  }
+
+  @Override
+  NodeTrial self() {
+    return this;
   }
 }

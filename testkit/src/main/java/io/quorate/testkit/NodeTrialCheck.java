@@ -126,19 +126,21 @@ final class NodeTrialCheck {
     }
     // Print the failure now, in case the user interrupts shrinking.
     System.err.println(original);
-    NodeResult shrunk = NodeShrinker.shrink(result, subject, trial.shrinking);
+    NodeShrinker.Outcome outcome = NodeShrinker.shrink(result, subject, trial.shrinking);
+    NodeResult shrunk = outcome.smallest();
     return new AssertionError(
         """
         %s
         Less is enough: %d requests, %s
           %s
-        kept in %s."""
+        kept in %s.%s"""
             .formatted(
                 original,
                 shrunk.history().size(),
                 shrunk.scenario().describe(),
                 Objects.requireNonNull(shrunk.problem()).message(),
-                keep(shrunk, SavedRuns.SHRUNK)),
+                keep(shrunk, SavedRuns.SHRUNK),
+                TrialSettings.shrinkingNote(outcome.isFinished())),
         problem.cause());
   }
 

@@ -11,8 +11,8 @@ final class TrialNames {
         .walk(
             frames ->
                 frames
-                    .skip(1)
-                    .filter(frame -> !frame.getClassName().equals(trial.getName()))
+                    .dropWhile(frame -> !frame.getClassName().equals(trial.getName()))
+                    .dropWhile(frame -> frame.getClassName().equals(trial.getName()))
                     .findFirst()
                     .map(TrialNames::name)
                     .orElse("trial"));

@@ -145,7 +145,10 @@ class NodeTrialTest {
         .hasMessageStartingWith(name + " failed with seed 7:")
         .hasMessageContaining("does a snapshot hold the whole state")
         .hasMessageContaining("-Dquorate.seed=7")
-        .hasMessageContaining("0 faults, 1 client, healed after 0");
+        .hasMessageContaining("0 faults, 1 client, healed after 0")
+        .hasMessageNotContaining("ran out of time");
+    assertThat(failure(trial(Forgetful::new).seed(7).shrinking(Duration.ofNanos(1))))
+        .hasMessageContaining("Shrinking ran out of time");
     assertThat(runs.resolve(name + "-7-shrunk/timeline.txt"))
         .content()
         .contains("restored the snapshot");

@@ -88,7 +88,16 @@ class TrialTest {
         .hasMessageContaining("not linearizable")
         .hasMessageContaining("refused in this state: the right answer is \"")
         .hasMessageContaining("-Dquorate.seed=")
-        .hasMessageContaining("Less is enough: no fault, ");
+        .hasMessageContaining("Less is enough: no fault, ")
+        .hasMessageNotContaining("ran out of time");
+  }
+
+  @Test
+  void aShrinkingThatRanOutOfTimeSaysSo() {
+    Trial trial = quick(Trial.service(() -> new Careless(50))).model(0L, TrialTest::next);
+
+    assertThatThrownBy(trial.shrinking(Duration.ofNanos(1))::check)
+        .hasMessageEndingWith("Shrinking ran out of time; shrinking(Duration) gives it more.");
   }
 
   @Test

@@ -108,7 +108,7 @@ final class Search {
   /** True once only the reserve for measuring the result is left. */
   boolean isOver() {
     return runs >= runsMax - Perturbations.MANY
-        || leftNs() < time.timeNs() / LAST_PART
+        || leftNs() <= time.timeNs() / LAST_PART
         || time.cancelled().getAsBoolean();
   }
 

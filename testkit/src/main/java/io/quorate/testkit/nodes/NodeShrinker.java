@@ -11,6 +11,9 @@ import java.util.Objects;
 /** Takes faults, clients and time out of a failed run for as long as it fails in the same way. */
 public final class NodeShrinker {
 
+  /** The smallest failed run found, and whether the search ended before its time did. */
+  public record Outcome(NodeResult smallest, boolean isFinished) {}
+
   private final MachineUnderTest subject;
   private final Problem.Kind kind;
   private final Budget budget;
@@ -28,7 +31,7 @@ public final class NodeShrinker {
   }
 
   /** Returns the smallest failed run that it finds within the limit of real time. */
-  public static NodeResult shrink(NodeResult failed, MachineUnderTest subject, Duration limit) {
+  public static Outcome shrink(NodeResult failed, MachineUnderTest subject, Duration limit) {
     NodeShrinker shrinker = new NodeShrinker(failed, subject, limit);
     NodeScenario before;
     do {
@@ -37,7 +40,7 @@ public final class NodeShrinker {
       shrinker.removeFaults();
       shrinker.removeClients();
     } while (!shrinker.scenario().equals(before));
-    return shrinker.best;
+    return new Outcome(shrinker.best, !shrinker.isOverdue());
   }
 
   private NodeScenario scenario() {
@@ -72,8 +75,12 @@ public final class NodeShrinker {
     }
   }
 
+  private boolean isOverdue() {
+    return budget.clockNs().getAsLong() - beganNs >= limitNs;
+  }
+
   private boolean accepts(NodeScenario candidate) {
-    if (budget.clockNs().getAsLong() - beganNs >= limitNs) {
+    if (isOverdue()) {
       return false;
     }
     NodeResult result = NodeRun.execute(candidate, subject, budget.since(beganNs));

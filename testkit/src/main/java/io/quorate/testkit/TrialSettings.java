@@ -1,0 +1,119 @@
+package io.quorate.testkit;
+
+import io.quorate.spi.ServiceModel;
+import io.quorate.spi.Step;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that every kind of trial has: its model, runs and faults, and what becomes of a
+ * failed run.
+ *
+ * @param <T> the kind of trial, which each setter returns
+ */
+public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits Trial, NodeTrial {
+
+  private static final int RUNS = 100;
+
+  String name = TrialNames.ofCaller(getClass());
+  int runs = RUNS;
+  long firstSeed = 1;
+  @Nullable ServiceModel<?> model;
+  boolean faults = true;
+  @Nullable Path schedule;
+  Duration longestRun = Duration.ofSeconds(4);
+  Duration shrinking = Duration.ofSeconds(60);
+  Path directory = Path.of("runs");
+
+  TrialSettings() {}
+
+  abstract T self();
+
+  /**
+   * Sets the specification as a pure function.
+   *
+   * @param initial the state before any request
+   * @param next maps a state and a request to the next state and the expected reply
+   */
+  public <S> T model(S initial, BiFunction<? super S, String, Step<S>> next) {
+    return model(new FunctionModel<>(initial, next));
+  }
+
+  /**
+   * Sets the specification. The default is a single copy of your code, which shows whether the
+   * replicas behave as one but not whether that code is correct.
+   */
+  public T model(ServiceModel<?> specification) {
+    model = specification;
+    return self();
+  }
+
+  /** Sets the number of runs, each with its own seed; the default is {@value #RUNS}. */
+  public T runs(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("a trial needs at least 1 run, not " + count);
+    }
+    runs = count;
+    return self();
+  }
+
+  /** Sets the first of the runs' consecutive seeds; the default is 1. */
+  public T seed(long first) {
+    firstSeed = first;
+    return self();
+  }
+
+  /** Disables fault injection. A run of nodes still ends with a restart from snapshots. */
+  public T withoutFaults() {
+    faults = false;
+    return self();
+  }
+
+  /**
+   * Uses one fault schedule in every run instead of random faults. All runs then last for {@link
+   * #longestRun}; a run of nodes also lasts until the schedule's last fixed time.
+   *
+   * @param file a fault file ({@code docs/fault-file.md}); it calls nodes S1, S2 and so on
+   */
+  public T faults(Path file) {
+    schedule = file;
+    faults = true;
+    return self();
+  }
+
+  /** Limits the virtual time of a run's faults; most runs are shorter. The default is 4 seconds. */
+  public T longestRun(Duration time) {
+    if (time.toMillis() < 1) {
+      throw new IllegalArgumentException("a run lasts at least 1 ms, not " + time);
+    }
+    longestRun = time;
+    return self();
+  }
+
+  /** Limits the real time for shrinking a failed run; the default is 60 seconds. */
+  public T shrinking(Duration time) {
+    shrinking = time;
+    return self();
+  }
+
+  /**
+   * Sets the name under which failed runs are saved; the default is the test's class and method.
+   */
+  public T named(String newName) {
+    name = newName;
+    return self();
+  }
+
+  /** Sets the directory for failed runs; the default is {@code runs}. */
+  public T keptIn(Path newDirectory) {
+    directory = newDirectory;
+    return self();
+  }
+
+  /** The end of a failure's message. */
+  static String shrinkingNote(boolean isFinished) {
+    return isFinished ? "" : "\nShrinking ran out of time; shrinking(Duration) gives it more.";
+  }
+}
