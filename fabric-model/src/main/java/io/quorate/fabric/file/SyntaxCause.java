@@ -31,7 +31,39 @@ final class SyntaxCause {
   private static final Pattern WITH_VALUE =
       Pattern.compile("[\\w-]+:\\s+[^\\s#&*!|>'\"%@`{\\[][^\"'{\\[]*");
 
+  private static final Pattern AFTER_TAB = Pattern.compile(" *\t\\s*[^\\s#].*");
+  private static final Pattern AFTER_SPACES = Pattern.compile(" +[^\\s#].*");
+
   private SyntaxCause() {}
+
+  /**
+   * Blames a tab if the parser stopped at a line that is indented by tabs and follows one with
+   * spaces, or the other way round: {@link PasteCleanup} had to guess how wide the tab is.
+   *
+   * @param given the file as it was read
+   */
+  static @Nullable BadFile mixedIndentation(TextFile given, int lineNumber) {
+    List<String> lines = given.text().lines().limit(lineNumber).toList();
+    int last = lines.size() - 1;
+    int before = last - 1;
+    while (before >= 0 && IGNORABLE.matcher(lines.get(before)).matches()) {
+      before--;
+    }
+    if (before < 0) {
+      return null;
+    }
+    int tabbed = AFTER_TAB.matcher(lines.get(last)).matches() ? last : before;
+    int other = tabbed == last ? before : last;
+    return AFTER_TAB.matcher(lines.get(tabbed)).matches()
+            && AFTER_SPACES.matcher(lines.get(other)).matches()
+        ? BadFile.at(
+            given.name(),
+            tabbed + 1,
+            1,
+            "this line is indented by a tab, and line " + (other + 1) + " by spaces",
+            "use spaces in both")
+        : null;
+  }
 
   /**
    * Returns an error that names the cause, or null if none is recognised.

@@ -52,7 +52,7 @@ public final class YamlFile {
                           file.name(), "is empty", "begin with a copy of a shipped file"));
       return new Entry(root);
     } catch (MarkedYamlEngineException e) {
-      throw syntax(file, e);
+      throw syntax(given, file, e);
     } catch (ReaderException e) {
       throw badCharacter(file, e);
     } catch (YamlEngineException e) {
@@ -81,14 +81,15 @@ public final class YamlFile {
     }
   }
 
-  private static BadFile syntax(TextFile file, MarkedYamlEngineException e) {
+  private static BadFile syntax(TextFile given, TextFile file, MarkedYamlEngineException e) {
     Mark mark = e.getProblemMark().or(e::getContextMark).orElse(null);
-    BadFile cause =
-        SyntaxCause.of(
-            file,
-            mark == null ? 0 : mark.getLine() + 1,
-            mark == null ? 0 : mark.getColumn() + 1,
-            String.valueOf(e.getContext()).contains("block mapping"));
+    int line = mark == null ? 0 : mark.getLine() + 1;
+    int column = mark == null ? 0 : mark.getColumn() + 1;
+    boolean amongKeys = String.valueOf(e.getContext()).contains("block mapping");
+    BadFile cause = SyntaxCause.mixedIndentation(given, line);
+    if (cause == null) {
+      cause = SyntaxCause.of(file, line, column, amongKeys);
+    }
     if (cause != null) {
       return cause;
     }
@@ -98,7 +99,7 @@ public final class YamlFile {
     String mend = "check indentation, colons, brackets and quotes here and just above";
     return mark == null
         ? BadFile.whole(file.name(), what, mend)
-        : BadFile.at(file.name(), mark.getLine() + 1, mark.getColumn() + 1, what, mend);
+        : BadFile.at(file.name(), line, column, what, mend);
   }
 
   private static BadFile badCharacter(TextFile file, ReaderException e) {

@@ -173,6 +173,9 @@ final class PipelineDesignTest {
     assertThat(design("pipeline:\n" + CLEAN)).isEqualTo(clean);
     assertThat(design("```yaml\n" + CLEAN.replace("\n", "\r\n") + "```\n")).isEqualTo(clean);
     assertRefused(
+        "classifier:\n  goto:\n    - L2\n\n\t- L3\nL2:\nL3:\n",
+        "x.yaml:5:1: this line is indented by a tab, and line 3 by spaces; use spaces in both");
+    assertRefused(
         "Our pipeline\n" + CLEAN,
         "x.yaml:1:1: \"Our pipeline\" is no \"key: value\"; write # before a title");
     assertRefused(
