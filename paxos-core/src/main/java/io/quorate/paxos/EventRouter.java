@@ -5,6 +5,7 @@ import io.quorate.paxos.message.Message.Accept;
 import io.quorate.paxos.message.Message.Client;
 import io.quorate.paxos.message.Message.Learn;
 import io.quorate.paxos.message.Message.Read;
+import io.quorate.paxos.message.Message.Refusal.Reason;
 import io.quorate.paxos.role.Leader;
 import io.quorate.paxos.store.Recovered;
 import org.jspecify.annotations.Nullable;
@@ -195,11 +196,19 @@ final class EventRouter {
 
   private void request(Value value, Effects out) {
     mayWait = true;
-    if (recoveringMember == null) {
-      parts.proposer.request(value, out);
-    } else {
+    if (recoveringMember != null) {
       recoveringMember.request(value, out);
+    } else if (isStoreInDoubt()) {
+      parts.proposer.refuse(value, Reason.NOT_LEADER, out);
+    } else {
+      parts.proposer.request(value, out);
     }
+  }
+
+  /** Its sessions may be another group's, and must not answer a request that looks repeated. */
+  private boolean isStoreInDoubt() {
+    return parts.leadership.leader() == null
+        && (!parts.rejoin.mayVote() || parts.storeCheck.isDisowned());
   }
 
   private void receiveFromMember(Envelope envelope, Effects out) {

@@ -1,6 +1,7 @@
 package io.quorate.paxos;
 
 import static io.quorate.paxos.cluster.Hosts.UNANSWERED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.quorate.paxos.cluster.Hosts;
 import io.quorate.paxos.cluster.Peers;
 import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.machine.KeyValueMachine;
+import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.Recovered;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -57,6 +59,19 @@ final class ClusterIdentityTest {
     assertThat(hosts.ask("get k")).isEqualTo("ok ours");
     assertThat(Stream.of(1, 2, 3).filter(node -> hosts.replica(node).isDisowned()))
         .containsExactly(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 500})
+  void aForeignStoreDoesNotAnswerFromItsSessions(int ticks) {
+    Hosts hosts = group(2, "ours", 4);
+    hosts.startWith(3, group(1, "theirs", 5).copy(3));
+    hosts.run(ticks);
+
+    assertThat(
+            hosts.replica(3).step(new Event.Proposed(Value.of(7, 5, "put k ours".getBytes(UTF_8)))))
+        .containsExactly(
+            new Effect.Answer(7, new Message.Refusal(7, 5, Message.Refusal.Reason.NOT_LEADER, 0)));
   }
 
   @Test
