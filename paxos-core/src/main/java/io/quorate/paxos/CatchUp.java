@@ -29,6 +29,9 @@ final class CatchUp {
   /** How often the timeout may double when answers are slow. */
   private static final int BACK_OFF_MOST = 3;
 
+  /** A snapshot that this member cannot use, and why. */
+  private record Refused(long slot, String reason) {}
+
   private final Members members;
   private final Membership membership;
   private final Learner learner;
@@ -68,8 +71,7 @@ final class CatchUp {
   /** The downloaded snapshot being installed; null if there is none. */
   private @Nullable SnapshotInstallation installation;
 
-  /** The last snapshot that was larger than the limit. */
-  private @Nullable SnapshotName refused;
+  private @Nullable Refused refused;
 
   private int source;
   private int fruitless;
@@ -162,10 +164,9 @@ final class CatchUp {
 
   /** Why this member stays behind, for the operator; null if nothing keeps it. */
   @Nullable String objection() {
-    SnapshotName name = refused;
-    if (name != null && name.slot() > learner.nextSlot()) {
-      return "it stays behind at slot %d: the state of %d bytes is more than its limit of %d"
-          .formatted(learner.nextSlot(), name.totalBytes(), config.limits().snapshotBytesMax());
+    Refused last = refused;
+    if (last != null && last.slot() > learner.nextSlot()) {
+      return "it stays behind at slot %d: %s".formatted(learner.nextSlot(), last.reason());
     }
     return lag.isLasting()
         ? "it does not catch up: the others order faster than it can be told; let clients ask for less"
@@ -275,7 +276,11 @@ final class CatchUp {
     }
     if (name.totalBytes() > config.limits().snapshotBytesMax()) {
       counters.snapshotsTooLarge++;
-      refused = name;
+      refused =
+          new Refused(
+              name.slot(),
+              "the state of %d bytes is more than its limit of %d"
+                  .formatted(name.totalBytes(), config.limits().snapshotBytesMax()));
       return;
     }
     if (!answers.readable() && download == null) {
@@ -333,6 +338,11 @@ final class CatchUp {
       askIn = patienceTicks();
       if (current.isBroken()) {
         counters.snapshotsBroken++;
+        if (current.refusal() != null) {
+          refused =
+              new Refused(
+                  current.slot(), "it cannot read the others' snapshot: " + current.refusal());
+        }
       } else {
         counters.snapshotsInstalled++;
         keeper = members.indexOf(source);

@@ -5,6 +5,7 @@ import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.machine.SnapshotReader;
 import io.quorate.paxos.message.SnapshotName;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** Installs a downloaded snapshot over many steps. The member keeps its old state until the end. */
 final class SnapshotInstallation {
@@ -23,6 +24,7 @@ final class SnapshotInstallation {
   private final CRC32C crc = new CRC32C();
   private int checked;
   private boolean isBroken;
+  private @Nullable String refusal;
 
   SnapshotInstallation(SnapshotName name, SnapshotBytes bytes, Answers answers, Limits limits) {
     this.stepBytes = (int) Math.min(Integer.MAX_VALUE, (long) MORE * limits.stepBytes());
@@ -67,6 +69,7 @@ final class SnapshotInstallation {
       return false;
     } catch (IllegalArgumentException notOurs) {
       isBroken = true;
+      refusal = String.valueOf(notOurs.getMessage());
       return true;
     }
   }
@@ -74,6 +77,11 @@ final class SnapshotInstallation {
   /** True if the snapshot fails its checksum, or is not of this group. */
   boolean isBroken() {
     return isBroken;
+  }
+
+  /** Why the snapshot could not be read, though it arrived intact; otherwise null. */
+  @Nullable String refusal() {
+    return refusal;
   }
 
   /** The state is that of the snapshot from now on. */
