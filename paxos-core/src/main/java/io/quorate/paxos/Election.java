@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class Election {
 
   private final Member member;
+  private final SharedRules rules;
   private final ReplicaConfig config;
   private final Members members;
   private final Configurations configurations;
@@ -67,6 +68,7 @@ final class Election {
       Proposer proposer,
       CatchUp catchUp) {
     this.member = member;
+    this.rules = member.rules();
     this.config = member.config();
     this.members = member.members();
     this.configurations = member.configurations();
@@ -257,13 +259,9 @@ final class Election {
     counters.candidacies++;
     repeatIn = config.timing().retransmitTicks();
     leadership.stand(standing, out);
-    out.add(new Effect.Broadcast(withRules(new Prepare(ballot, standing.fromSlot(), handedOver))));
+    out.add(
+        new Effect.Broadcast(rules.stamp(new Prepare(ballot, standing.fromSlot(), handedOver))));
     promiseToSelf(standing, out);
-  }
-
-  private Prepare withRules(Prepare prepare) {
-    return new Prepare(
-        prepare.ballot(), prepare.fromSlot(), prepare.handedOver(), member.rules().own());
   }
 
   private void promiseToSelf(Candidate standing, Effects out) {
@@ -297,7 +295,7 @@ final class Election {
     takeOverIfElected(standing, out);
     if (leadership.candidate() == standing && !standing.isComplete(member)) {
       leadership.turnPage();
-      out.add(new Effect.Send(sender, withRules(standing.ask(member))));
+      out.add(new Effect.Send(sender, rules.stamp(standing.ask(member))));
     }
   }
 
@@ -322,7 +320,7 @@ final class Election {
     for (int node : membership.audience()) {
       int member = members.indexOf(node);
       if (!standing.isComplete(member)) {
-        out.add(new Effect.Send(node, withRules(standing.ask(member))));
+        out.add(new Effect.Send(node, rules.stamp(standing.ask(member))));
       }
     }
   }

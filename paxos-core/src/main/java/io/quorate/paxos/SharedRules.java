@@ -27,6 +27,11 @@ final class SharedRules {
   /** By index, the incarnation in which a member sent the same hash, or none. */
   private int[] agreeingIn;
 
+  /** Whether a leader with another hash was ever heard, and one with the same. */
+  private boolean heardDifferingLeader;
+
+  private boolean heardAgreeingLeader;
+
   SharedRules(ReplicaConfig config, Members members) {
     this.members = members;
     this.own = number(config, members.isOpen());
@@ -76,13 +81,25 @@ final class SharedRules {
     return own;
   }
 
+  /** The message with this member's hash in it. */
+  Message.Prepare stamp(Message.Prepare prepare) {
+    return new Message.Prepare(prepare.ballot(), prepare.fromSlot(), prepare.handedOver(), own);
+  }
+
   /**
    * True if the sender has other rules, or proposes before it has sent its hash: a member with
-   * other quorums may lead by mistake.
+   * other quorums may lead by mistake. Followers send no hash, so a member that knows only leaders
+   * with other rules takes no values from them either.
    */
   boolean refuse(int index, int incarnation, Message message) {
     if (message instanceof Message.Accept accept) {
       return agreeingIn[index] != incarnation && accept.ballot().node() == members.node(index);
+    }
+    if (heardDifferingLeader
+        && !heardAgreeingLeader
+        && agreeingIn[index] != incarnation
+        && (message instanceof Message.Chosen || message instanceof Message.Piece)) {
+      return true;
     }
     if (message instanceof Message.Recover) {
       differingIn[index] = 0; // With an empty store it may repeat an incarnation.
@@ -104,7 +121,11 @@ final class SharedRules {
       differingIn[index] = 0; // It has restarted, perhaps with the right settings.
     }
     switch (message) {
-      case Message.Trust trust -> hear(index, incarnation, trust.rules());
+      case Message.Trust trust -> {
+        hear(index, incarnation, trust.rules());
+        heardDifferingLeader |= differs(index, incarnation);
+        heardAgreeingLeader |= !differs(index, incarnation);
+      }
       case Message.Canvass canvass -> hear(index, incarnation, canvass.rules());
       case Message.Prepare prepare -> hear(index, incarnation, prepare.rules());
       case Message.Join join when join.rules() != 0 -> hear(index, incarnation, join.rules());

@@ -35,6 +35,7 @@ final class Transition {
   private final Window window;
   private final IncarnationTracker incarnationTracker;
   private final Counters counters;
+  private final SharedRules rules;
   private final Leadership leadership;
   private final Proposer proposer;
 
@@ -70,6 +71,7 @@ final class Transition {
     this.window = member.window();
     this.incarnationTracker = member.incarnationTracker();
     this.counters = member.counters();
+    this.rules = member.rules();
     this.leadership = leadership;
     this.proposer = proposer;
   }
@@ -180,7 +182,7 @@ final class Transition {
     for (int node : configurations.newest().configuration().acceptors()) {
       int member = members.indexOf(node);
       if (!open.isComplete(member)) {
-        out.add(new Effect.Send(node, open.ask(member)));
+        out.add(new Effect.Send(node, rules.stamp(open.ask(member))));
       }
     }
   }
@@ -205,7 +207,7 @@ final class Transition {
       return open.chosenBelow();
     }
     if (!open.isComplete(member)) {
-      out.add(new Effect.Send(sender, open.ask(member)));
+      out.add(new Effect.Send(sender, rules.stamp(open.ask(member))));
     }
     finish(leading, open, out);
     return 0;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.paxos.cluster.Cluster;
+import io.quorate.paxos.cluster.Peers;
 import io.quorate.paxos.cluster.Setup;
+import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Trust;
@@ -39,6 +41,33 @@ final class SharedRulesTest {
     assertThat(trust(own)).isNotEmpty();
     assertThat(follower.trusted()).isEqualTo(2);
     assertThat(follower.trouble()).isNull();
+  }
+
+  @Test
+  void aLearnerWithOtherRulesTakesNoValuesFromFollowersEither() {
+    List<Integer> all = List.of(1, 2, 3, 4);
+    Configuration first = new Configuration(0, List.of(1, 2, 3), all, Quorums.majority(3));
+    Peers peers =
+        new Peers(
+            all.stream()
+                .map(
+                    node ->
+                        new Replica(
+                            ReplicaConfig.of(node, 4)
+                                .withInitial(first)
+                                .withLimits(Limits.DEFAULT.withSessionsMax(node == 4 ? 2 : 100)),
+                            1,
+                            new KeyValueMachine(),
+                            new SplittableRandom(node),
+                            new Recovered(List.of())))
+                .toList());
+    peers.go(100);
+
+    assertThat(peers.ask(7, 1, "put k v")).isEqualTo("ok");
+    peers.go(500);
+
+    assertThat(peers.replica(4).nextSlot()).isZero();
+    assertThat(peers.replica(4).trouble()).contains("configured otherwise");
   }
 
   @Test
