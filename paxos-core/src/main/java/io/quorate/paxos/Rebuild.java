@@ -89,8 +89,9 @@ public final class Rebuild {
    * counts the starts, it goes on from {@link Checkpoint#incarnation()}.
    *
    * @param survivors members of the former group, made of their stores, and never stepped
-   * @param next the new group: of another id, with any members, and no smaller limits
-   * @throws IllegalArgumentException if the new group has the same id or smaller limits, or the
+   * @param next the new group: of another id, with any members, the same message size and no
+   *     smaller limits
+   * @throws IllegalArgumentException if the new group has the same id or unfit limits, or the
    *     survivors are not of one durable group
    */
   public static Checkpoint checkpoint(List<Replica> survivors, ReplicaConfig next) {
@@ -161,10 +162,13 @@ public final class Rebuild {
     }
     Limits had = each.limits();
     Limits has = next.limits();
-    if (has.windowSlots() < had.windowSlots()
-        || has.sessionsMax() < had.sessionsMax()
-        || has.messageBytesMax() < had.messageBytesMax()) {
+    if (has.windowSlots() < had.windowSlots() || has.sessionsMax() < had.sessionsMax()) {
       throw new IllegalArgumentException("%s is less than there was, %s".formatted(has, had));
+    }
+    // Sessions keep only the start of a result that was too long; a longer message would carry it.
+    if (has.messageBytesMax() != had.messageBytesMax()) {
+      throw new IllegalArgumentException(
+          "the new group must keep messages of %d bytes".formatted(had.messageBytesMax()));
     }
   }
 

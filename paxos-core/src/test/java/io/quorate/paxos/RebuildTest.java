@@ -191,6 +191,9 @@ final class RebuildTest {
     assertThatThrownBy(
             () -> Rebuild.checkpoint(left, next(1).withLimits(next(1).limits().withWindowSlots(8))))
         .hasMessageContaining("less than there was");
+    Limits longer = next(1).limits().withMessageBytesMax(9_000);
+    assertThatThrownBy(() -> Rebuild.checkpoint(left, next(1).withLimits(longer)))
+        .hasMessageContaining("must keep messages of");
     assertThatThrownBy(() -> Rebuild.checkpoint(List.of(), next(1)))
         .hasMessageContaining("nobody has survived");
   }
