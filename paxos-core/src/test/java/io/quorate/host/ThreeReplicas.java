@@ -119,10 +119,23 @@ class ThreeReplicas {
         case Message.Reply(Value result) when result.sequence() == sequence -> {
           return new String(result.bytes(), StandardCharsets.UTF_8);
         }
+        case Message.Refusal refusal when isFinal(refusal) -> {
+          sequence = Math.max(sequence, refusal.horizon());
+          throw new IllegalStateException(refusal.reason() + "; it may have been executed");
+        }
         case Message.Refusal refusal when refusal.leader() != 0 -> leader = refusal.leader();
         case null, default -> leader = leader % MEMBERS + 1;
       }
       Thread.sleep(5); // Whoever was refused asks again a little later.
     }
+  }
+
+  /** True if asking again would not help. After EXPIRED, the session goes on above the horizon. */
+  private boolean isFinal(Message.Refusal refusal) {
+    return refusal.sequence() == sequence
+        && switch (refusal.reason()) {
+          case EXPIRED, STALE, TOO_LARGE -> true;
+          default -> false;
+        };
   }
 }
