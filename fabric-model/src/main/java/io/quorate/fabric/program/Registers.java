@@ -18,6 +18,12 @@ public interface Registers {
     registers.set(Places.GIVEN_UP, -1);
   }
 
+  /** True if the local service hosts have been given a packet of this slot, or of a later one. */
+  static boolean haveHostsReached(Registers registers, long slot) {
+    long next = registers.get(Places.NEXT_SLOT);
+    return next > slot || (next == slot && registers.get(Places.NEXT_INDEX) > 0);
+  }
+
   static Registers inMemory(int count) {
     long[] values = new long[count];
     return new Registers() {

@@ -100,9 +100,15 @@ final class GroupSurvivors {
         survivors(), replicas.config(leader), Bootstrap.newClusterId(new SecureRandom()));
   }
 
-  /** True if it is unknown which packets the switch's service hosts received last. */
-  boolean haveHostsUnknown(Member member) {
-    return view.service().delivery() == Service.Delivery.PACKETS && member.survivor() == null;
+  /** True if the switch passes this group's packets to service hosts. */
+  boolean hasHostsAt(String switchName) {
+    return view.service().delivery() == Service.Delivery.PACKETS
+        && view.group().node(switchName) > 0;
+  }
+
+  boolean hasSurvived(String switchName) {
+    return members.stream()
+        .anyMatch(each -> each.switchName().equals(switchName) && each.survivor() != null);
   }
 
   List<String> describe() {

@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Opens a {@link ServiceInstance}: counts the start, then opens its log and registers. {@code
+ * Opens a {@link ServiceInstance}: opens its registers, counts the start, and opens its log. {@code
  * failed} is called on the loop when a log fails permanently.
  */
 record InstanceFactory(
@@ -27,8 +27,9 @@ record InstanceFactory(
 
   ServiceInstance open(int place, InstanceOutput output) {
     InstanceMachine.Position position = new InstanceMachine.Position(fabric, place, switchName);
+    MappedRegisters registers =
+        files.openRegisters(place, Registers.Places.count(new Directory(position.view())));
     int start = files.countStart(place);
-    int registers = Registers.Places.count(new Directory(position.view()));
     return new ServiceInstance(
         new ServiceInstance.Config(
             position,
@@ -37,7 +38,7 @@ record InstanceFactory(
             start == 1 ? options.seed() : new SecureRandom().nextLong(),
             start,
             log(position),
-            MappedRegisters.open(files.registers(place), registers),
+            registers,
             options.record() ? files.inputs(place, start) : null,
             logger),
         output);

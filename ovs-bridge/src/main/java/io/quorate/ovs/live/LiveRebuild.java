@@ -12,6 +12,7 @@ import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,20 +158,23 @@ public final class LiveRebuild {
     int place = group.place();
     Fabric view = next.views().get(place);
     Checkpoint first = group.beginning(view);
+    int count = Registers.Places.count(new Directory(view));
     for (Switch each : fabric.switches()) {
-      Path log =
-          new SwitchFiles(runDirectory, each.name(), fabric)
-              .begin(place, view.group().id(), first.incarnation());
+      SwitchFiles former = new SwitchFiles(runDirectory, each.name(), fabric);
+      boolean hasRegisters = Files.exists(former.registers(place));
+      Path log = former.begin(place, view.group().id(), first.incarnation());
       int node = view.group().node(each.name());
       if (node > 0) {
         NewLogs.write(first, log, new LogIdentity(view.name(), view.group().id(), node), options);
       }
-    }
-    int registers = Registers.Places.count(new Directory(view));
-    for (GroupSurvivors.Member each : group.members()) {
-      if (group.haveHostsUnknown(each)) {
-        Path file = new SwitchFiles(runDirectory, each.switchName(), next).registers(place);
-        Registers.giveHostsUp(MappedRegisters.open(file, registers));
+      Path file = new SwitchFiles(runDirectory, each.name(), next).registers(place);
+      Registers registers = MappedRegisters.open(file, count);
+      // Hosts that are ahead of the new group hold writes that it lacks, and would skip its own.
+      if (group.hasHostsAt(each.name())
+          && (!hasRegisters
+              || !group.hasSurvived(each.name())
+              || Registers.haveHostsReached(registers, first.nextSlot()))) {
+        Registers.giveHostsUp(registers);
       }
     }
   }

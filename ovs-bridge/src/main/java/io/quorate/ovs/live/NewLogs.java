@@ -3,6 +3,8 @@ package io.quorate.ovs.live;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.program.Directory;
+import io.quorate.fabric.program.Registers;
 import io.quorate.fabric.program.ReplicaFactory;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.node.log.LogIdentity;
@@ -18,7 +20,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** Writes the initial logs of a new group, so that an empty log always means a lost one. */
+/** Writes the initial logs and registers of a new group, so that a missing one is a lost one. */
 final class NewLogs {
 
   private NewLogs() {}
@@ -29,13 +31,16 @@ final class NewLogs {
       ReplicaFactory replicas =
           new ReplicaFactory(fabric.views().get(place), place, new SeededRandom(0));
       int clusterId = Bootstrap.newClusterId(new SecureRandom());
+      int registers = Registers.Places.count(new Directory(fabric.views().get(place)));
       for (Switch each : fabric.switches()) {
+        SwitchFiles files = new SwitchFiles(live, each.name());
+        files.createRegisters(place, registers);
         InstanceMachine.Position position =
             new InstanceMachine.Position(fabric, place, each.name());
         if (InstanceFactory.isDurable(position)) {
           write(
               Bootstrap.newGroup(replicas.config(each.name()), clusterId),
-              new SwitchFiles(live, each.name()).log(place),
+              files.log(place),
               InstanceFactory.identity(position),
               options);
         }

@@ -132,6 +132,27 @@ public final class SwitchFiles {
     return instance(place).resolve(REGISTERS);
   }
 
+  void createRegisters(int place, int count) {
+    try {
+      Files.createDirectories(instance(place));
+      Files.write(registers(place), new byte[count * Long.BYTES]);
+    } catch (IOException e) {
+      throw BadFile.whole(
+          registers(place).toString(), "cannot be written: " + e, "is there room on the disk?");
+    }
+  }
+
+  /** A switch that began again from zero would repeat packets and their numbers. */
+  MappedRegisters openRegisters(int place, int count) {
+    if (!Files.exists(registers(place))) {
+      throw BadFile.whole(
+          registers(place).toString(),
+          "is lost, so the switch does not know which packets it has passed on",
+          "take the fabric down and up again");
+    }
+    return MappedRegisters.open(registers(place), count);
+  }
+
   Path inputs(int place, int start) {
     String name = switchName + "-" + place + "-" + start + ".inputs";
     return RunFile.INPUTS.in(directory).resolve(name);

@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The way back after a lost quorum, on the files that live switches keep. */
 final class LiveRebuildTest {
@@ -158,6 +160,39 @@ final class LiveRebuildTest {
         MappedRegisters.open(new SwitchFiles(run, "S3", next).registers(0), count).toArray();
     assertThat(second).startsWith(99, 0, 0, 0, 0);
     assertThat(third).startsWith(0, 0, 0, 0, -1);
+  }
+
+  /** After a restore from a backup, or when a switch has started again with an empty log. */
+  @ParameterizedTest
+  @CsvSource({"2, 0, 0", "2, 1, -1", "3, 0, -1"})
+  void hostsThatAreAheadOfTheNewGroupAreGivenUp(long nextSlot, long nextIndex, long givenUp) {
+    Fabric former = fabric("wan-three.yaml");
+    loseQuorum(former);
+    int count = Registers.Places.count(new Directory(former));
+    Registers before = new SwitchFiles(run, "S2", former).openRegisters(0, count);
+    before.set(1, nextSlot);
+    before.set(2, nextIndex);
+
+    Fabric next = new LiveRebuild(run, former).prepare(SMALL);
+
+    assertThat(new SwitchFiles(run, "S2", next).openRegisters(0, count).toArray())
+        .startsWith(99, nextSlot, nextIndex, 0, givenUp);
+  }
+
+  @Test
+  void aSwitchWithoutItsRegistersDoesNotStartAndARebuildGivesItsHostsUp() throws IOException {
+    Fabric former = fabric("wan-three.yaml");
+    loseQuorum(former);
+    int count = Registers.Places.count(new Directory(former));
+    SwitchFiles files = new SwitchFiles(run, "S2", former);
+    Files.delete(files.registers(0));
+
+    assertThatThrownBy(() -> files.openRegisters(0, count))
+        .isInstanceOf(BadFile.class)
+        .hasMessageContaining("registers: is lost");
+    Fabric next = new LiveRebuild(run, former).prepare(SMALL);
+    assertThat(new SwitchFiles(run, "S2", next).openRegisters(0, count).toArray())
+        .startsWith(0, 0, 0, 0, -1);
   }
 
   @Test
