@@ -34,7 +34,7 @@ class TrialTest {
   }
 
   private Trial quick(Trial trial) {
-    return trial.runs(20).keptIn(runs).shrinking(Duration.ofSeconds(5));
+    return trial.runs(20).keptIn(runs).shrinking(Duration.ofMillis(1));
   }
 
   @Test
