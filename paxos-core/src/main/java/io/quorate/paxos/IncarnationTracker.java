@@ -146,6 +146,11 @@ final class IncarnationTracker {
     return disk(stored) > disk(counted) && stored != -1 ? stored + 1 : counted;
   }
 
+  /** The first incarnation with the disk of this number; leaves room for further disks. */
+  static int firstWithDisk(long disk) {
+    return (int) Math.min(disk, Integer.MAX_VALUE >>> DISK_SHIFT) << DISK_SHIFT;
+  }
+
   /** The number of the disk that a member had in this incarnation. */
   static int disk(int incarnation) {
     return incarnation >>> DISK_SHIFT;

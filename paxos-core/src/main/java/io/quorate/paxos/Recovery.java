@@ -295,6 +295,12 @@ final class Recovery {
 
   /** Merges the answers into the acceptor. */
   void end(Effects out) {
+    long version = member.configurations().newest().configuration().version();
+    if (emptyStore != null && members.isOpen() && version > 0) {
+      // Those who answered may not know this node's earlier disk, while a silent member does. A
+      // node returns only by a change, so the version is above the number of that disk.
+      renew(IncarnationTracker.firstWithDisk(version + 1), out);
+    }
     long heldFrom = isFirst() ? 0 : chosenBelow(); // A new member has forgotten nothing.
     Ballot promised = member.acceptor().promised();
     NavigableMap<Long, Vote> votes = new TreeMap<>();

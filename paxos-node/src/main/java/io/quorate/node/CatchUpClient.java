@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class CatchUpClient implements SnapshotDownload.Listener {
 
   private static final int PATIENCE_TICKS = 3 * Ticks.ELECTION;
+  private static final int STALLS_TO_REPORT = 3;
 
   private final GroupContext group;
   private final Replica replica;
@@ -21,6 +22,11 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   private int source;
   private long sourceUntil;
   private long retryAt;
+
+  /** The downloads that have stalled while this member stayed at {@code stalledAt}. */
+  private int stalls;
+
+  private long stalledAt;
 
   CatchUpClient(GroupContext group, Replica replica, Snapshots snapshots, Runnable onInstalled) {
     this.group = group;
@@ -80,12 +86,21 @@ final class CatchUpClient implements SnapshotDownload.Listener {
     if (current.isWriting()) {
       heardFrom(source); // The delay is this node's own.
     } else if (group.now() >= sourceUntil || current.slot() <= replica.nextSlot()) {
+      stalls = stalledAt == replica.nextSlot() ? stalls + 1 : 1;
+      stalledAt = replica.nextSlot();
       current.discard();
       download = null;
       snapshots.cancel();
     } else {
       current.tick();
     }
+  }
+
+  /** Why this member stays behind; null if nothing is known to keep it. */
+  @Nullable String problem() {
+    return stalls >= STALLS_TO_REPORT && stalledAt == replica.nextSlot()
+        ? "it stays behind at slot " + stalledAt + ": its downloads of a snapshot do not finish"
+        : null;
   }
 
   @Override

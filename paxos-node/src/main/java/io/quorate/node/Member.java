@@ -236,9 +236,7 @@ final class Member implements ReplicaDriver.Listener {
 
   private void maintain() {
     statusChanged = true;
-    if (!removed) {
-      addresses.askIfIncomplete();
-    }
+    addresses.askIfIncomplete(); // Even a removed node, which a new leader may add again.
     if (snapshots.freeMemoryIfIdle()) {
       dropEndedRequests();
     }
@@ -364,6 +362,10 @@ final class Member implements ReplicaDriver.Listener {
     String trouble = replica.trouble();
     if (trouble != null) {
       return trouble;
+    }
+    String fetching = catchUpClient.problem();
+    if (fetching != null) {
+      return fetching;
     }
     boolean isCutOff = driver.reachableLeader() == 0 && group.now() - lastLedAt > Ticks.OVERDUE;
     return isCutOff && replica.isNeeded(group.self()) ? connections() : snapshots.problem();

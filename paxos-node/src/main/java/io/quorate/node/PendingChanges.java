@@ -77,7 +77,9 @@ final class PendingChanges {
     if (state.roster().contains(node)) {
       request.fail(Reason.INVALID_CHANGE, "a later request has added node " + node);
     } else if (!replica.isNeeded(node) && replica.trusted() != node) {
-      request.answer();
+      // After a power cut this node would need the removed one again, unless its log knows better.
+      driver.afterDeliveries(group.log().appended(), request::answer);
+      group.node().syncWanted = true;
     }
   }
 

@@ -100,8 +100,10 @@ final class ReplicatedState {
     };
   }
 
+  /** Results are kept, and a machine may reuse its array. */
   private byte[] applyToMachine(byte[] command) {
-    return Objects.requireNonNull(machine.apply(command), "StateMachine.apply returned null");
+    return Objects.requireNonNull(machine.apply(command), "StateMachine.apply returned null")
+        .clone();
   }
 
   private byte @Nullable [] retry(RequestId original, byte[] command) {

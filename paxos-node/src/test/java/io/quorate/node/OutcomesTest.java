@@ -269,4 +269,24 @@ final class OutcomesTest {
 
     assertThat(cluster.time(cluster.submit(2, "a"))).isLessThan(Duration.ofMillis(300));
   }
+
+  @Test
+  void aMachineMayReuseTheArrayOfItsResults() {
+    cluster.machines =
+        () ->
+            new Journal() {
+              private final byte[] result = {'0'};
+
+              @Override
+              public byte[] apply(byte[] command) {
+                result[0]++;
+                return result;
+              }
+            };
+    cluster.found();
+
+    var results = List.of(cluster.submit(1, "a"), cluster.submit(1, "b"), cluster.submit(1, "c"));
+
+    assertThat(results).map(each -> Journal.text(cluster.get(each))).containsExactly("1", "2", "3");
+  }
 }
