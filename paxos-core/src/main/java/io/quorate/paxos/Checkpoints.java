@@ -35,6 +35,9 @@ final class Checkpoints {
   /** The state for the next checkpoint; null if none is in progress. */
   private @Nullable StateCopy copy;
 
+  /** The state for the checkpoint that ends a recovery; null if none is wanted. */
+  private @Nullable StateCopy prepared;
+
   Checkpoints(Member member, Answers answers, StateCopies copies, boolean isHostDriven) {
     this.isHostDriven = isHostDriven;
     this.member = member;
@@ -79,12 +82,31 @@ final class Checkpoints {
   }
 
   /**
-   * Takes a checkpoint in one step, whatever the state's size. For members that do not vote yet,
-   * and on the host's demand.
+   * Copies the state over as many steps as that takes, for a checkpoint that cannot wait once it is
+   * due. Returns true when a {@link #take} in this step has no copying left to do.
    */
+  boolean prepare() {
+    if (isHostDriven || !records.areKept()) {
+      return true;
+    }
+    StateCopy ready = prepared;
+    if (ready == null || !isCurrent(ready)) {
+      ready = copies.begin();
+      prepared = ready;
+    }
+    return ready.isOver();
+  }
+
+  /** True if the copy is finished, and has all values that were delivered since it was begun. */
+  private boolean isCurrent(StateCopy done) {
+    return done.isOver() && done.slot() + done.since().size() == learner.nextSlot();
+  }
+
+  /** Takes a checkpoint in one step, whatever the state's size, unless it was prepared. */
   void take(Effects out) {
     if (records.areKept()) {
-      StateCopy whole = copies.begin();
+      StateCopy whole = prepared != null && isCurrent(prepared) ? prepared : copies.begin();
+      prepared = null;
       while (!whole.isOver()) {
         whole.proceed();
       }

@@ -174,6 +174,9 @@ final class RecoveringMember {
       }
       return false;
     }
+    if (!checkpoints.prepare()) {
+      return false;
+    }
     boolean isFirst = recovery.isFirst();
     recovery.end(out);
     if (member.records().areKept()) {

@@ -6,10 +6,14 @@ import io.quorate.paxos.cluster.Cluster;
 import io.quorate.paxos.cluster.Packet;
 import io.quorate.paxos.cluster.Peers;
 import io.quorate.paxos.cluster.Setup;
+import io.quorate.paxos.machine.KeyValueMachine;
+import io.quorate.paxos.machine.PiecewiseStateMachine;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.paxos.store.Recovered;
+import io.quorate.paxos.store.StoreRecord;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;
 import io.quorate.paxos.wire.EtherType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -228,6 +232,88 @@ class LargeStateTest {
 
     assertThat(peers.replica(3).nextSlot()).isEqualTo(peers.leader().nextSlot());
     assertThat(peers.replica(3).stateDigest()).isEqualTo(peers.leader().stateDigest());
+  }
+
+  /** Counts the entries that it writes into snapshots. */
+  private static final class Metered implements PiecewiseStateMachine {
+    private final KeyValueMachine store = new KeyValueMachine();
+    int saved;
+
+    @Override
+    public byte[] apply(byte[] command) {
+      return store.apply(command);
+    }
+
+    @Override
+    public byte[] query(byte[] question) {
+      return store.query(question);
+    }
+
+    @Override
+    public long digest() {
+      return store.digest();
+    }
+
+    @Override
+    public Saving save() {
+      Saving saving = store.save();
+      return out -> {
+        saved++;
+        return saving.save(out);
+      };
+    }
+
+    @Override
+    public Loading load() {
+      return store.load();
+    }
+  }
+
+  private static ReplicaConfig twoAndAStandby(int node) {
+    return ReplicaConfig.durable(node, 3)
+        .withLimits(Limits.DEFAULT.withWindowSlots(16).withStepBytes(1000))
+        .withInitial(Configuration.of(List.of(1, 2), Quorums.majority(2)));
+  }
+
+  private static Replica started(int node, StateMachine machine, List<StoreRecord> records) {
+    Recovered stored = new Recovered(records);
+    return new Replica(
+        twoAndAStandby(node),
+        stored.incarnation() + 1,
+        machine,
+        new SplittableRandom(node),
+        stored);
+  }
+
+  @Test
+  void theCheckpointThatEndsARecoveryTakesManySteps() {
+    Peers peers = new Peers(List.of());
+    for (int node : List.of(1, 2)) {
+      peers.start(
+          started(
+              node, new KeyValueMachine(), List.of(Bootstrap.newGroup(twoAndAStandby(node), 7))));
+    }
+    peers.go(300);
+    for (int key = 1; key <= KEYS; key++) {
+      assertThat(peers.ask(7, key, "put k" + key + " " + LONG)).isEqualTo("ok");
+      peers.go(3); // The leader hears that there is room in the window.
+    }
+    Metered machine = new Metered();
+    peers.stored(3).add(Bootstrap.existingGroup(twoAndAStandby(3)));
+    peers.start(started(3, machine, peers.stored(3)));
+
+    List<Integer> savedBySteps = new ArrayList<>();
+    peers.afterStep(
+        () -> {
+          savedBySteps.add(machine.saved);
+          machine.saved = 0;
+        });
+    peers.go(500);
+
+    assertThat(savedBySteps).allMatch(entries -> entries < 10).anyMatch(entries -> entries > 0);
+    Replica restarted = started(3, new KeyValueMachine(), peers.stored(3));
+    assertThat(restarted.isRecovering()).isFalse();
+    assertThat(restarted.stateDigest()).isEqualTo(peers.leader().stateDigest());
   }
 
   private static void order(Cluster c, int request) {

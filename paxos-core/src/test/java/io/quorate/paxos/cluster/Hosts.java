@@ -7,13 +7,13 @@ import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
 import io.quorate.paxos.wire.ConfigurationBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +42,13 @@ public final class Hosts {
   private final SplittableRandom random;
   private final Map<Integer, Replica> running = new TreeMap<>();
   private final Map<Integer, List<StoreRecord>> disks = new HashMap<>();
+  private final Map<Integer, FallibleMachine> machines = new HashMap<>();
+
+  /**
+   * The nodes whose machine has thrown. Their hosts keep stepping them until they are restarted.
+   */
+  private final BitSet failed = new BitSet();
+
   private final Map<Place, Effect.Deliver> delivered = new HashMap<>();
   private final Map<Long, String> results = new HashMap<>();
   private Predicate<Packet> isLost = _ -> false;
@@ -68,7 +75,7 @@ public final class Hosts {
   }
 
   public boolean isRunning(int node) {
-    return running.containsKey(node);
+    return running.containsKey(node) && !failed.get(node);
   }
 
   /** For tests that go beyond what the group can survive. */
@@ -87,8 +94,10 @@ public final class Hosts {
   public void startWith(int node, Recovered disk) {
     disks.put(node, new ArrayList<>(disk.records()));
     int start = disk.incarnation() + 1;
-    running.put(
-        node, new Replica(config(node), start, new KeyValueMachine(), random.split(), disk));
+    FallibleMachine machine = new FallibleMachine();
+    machines.put(node, machine);
+    failed.clear(node);
+    running.put(node, new Replica(config(node), start, machine, random.split(), disk));
     step(node, new Event.Booted());
   }
 
@@ -106,6 +115,15 @@ public final class Hosts {
     for (int node : nodes) {
       running.remove(node);
     }
+  }
+
+  /** Makes the node's machine throw at its next command, if that comes during the action. */
+  boolean failDuring(int node, Runnable action) {
+    FallibleMachine machine = Objects.requireNonNull(machines.get(node));
+    machine.failsNext = true;
+    action.run();
+    machine.failsNext = false;
+    return failed.get(node);
   }
 
   // ---------------------------------------------------------------- network and time
@@ -162,9 +180,24 @@ public final class Hosts {
     inFlight().addAll(delayed);
   }
 
+  private Iterable<Effect> effectsOf(int node, Event event) {
+    try {
+      Iterable<Effect> effects = replica(node).step(event);
+      Violation.unless(!failed.get(node), node, () -> "goes on after its machine has thrown");
+      return effects;
+    } catch (FallibleMachine.Failure _) {
+      failed.set(node);
+    } catch (IllegalStateException stopped) {
+      if (!failed.get(node)) {
+        throw stopped;
+      }
+    }
+    return List.of();
+  }
+
   private void step(int node, Event event) {
     Replica replica = replica(node);
-    for (Effect effect : replica.step(event)) {
+    for (Effect effect : effectsOf(node, event)) {
       switch (effect) {
         case Effect.Store(StoreRecord record) ->
             Objects.requireNonNull(disks.get(node)).add(record);
@@ -188,7 +221,7 @@ public final class Hosts {
   /** The leader with the highest ballot. */
   public Optional<Replica> leader() {
     return running.values().stream()
-        .filter(Replica::isLeader)
+        .filter(each -> each.isLeader() && isRunning(each.config().self()))
         .max(Comparator.comparing(Replica::promised));
   }
 

@@ -33,6 +33,7 @@ public final class Peers {
   private final Deque<Sent> inFlight = new ArrayDeque<>();
   private final Map<Long, Message> answers = new HashMap<>();
   private final Map<Integer, List<StoreRecord>> stores = new HashMap<>();
+  private Runnable afterStep = () -> {};
 
   /** Boots them all. */
   public Peers(Collection<Replica> members) {
@@ -42,6 +43,12 @@ public final class Peers {
 
   public void step(Replica replica, Event event) {
     carryOut(replica, replica.step(event));
+    afterStep.run();
+  }
+
+  /** Sets what runs after each step of any replica. */
+  public void afterStep(Runnable action) {
+    afterStep = action;
   }
 
   /** All that the node has stored. */

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 
 /**
  * A random schedule in which one member, the victim, starts with older copies of its disk, with
- * disks of an earlier group, and with empty ones. In between, members stop and restart, links fail,
- * old questions and answers arrive again, and the group moves to other nodes.
+ * disks of an earlier group, and with empty ones. In between, members stop and restart, links and
+ * machines fail, old questions and answers arrive again, and the group moves to other nodes.
  *
  * <p>It keeps to the documented limit and no more: after a rollback the victim can reach the other
  * nodes for a while, however slowly. Members must agree on every slot, no other member may be
@@ -31,7 +31,8 @@ public final class WrongDiskSchedule {
     COPY_FROM_BEFORE_A_MOVE,
     FOREIGN_DISK,
     EMPTY_DISK,
-    VOTE_RETURNED
+    VOTE_RETURNED,
+    MACHINE_THREW
   }
 
   private static final Timing TIMING = new Timing(3, 16, 24, 4);
@@ -83,6 +84,7 @@ public final class WrongDiskSchedule {
         case 4, 5 -> move();
         case 6 -> useForeignDisk();
         case 7 -> replaceDisk();
+        case 8 -> failMachine();
         default -> {}
       }
     }
@@ -98,6 +100,7 @@ public final class WrongDiskSchedule {
             .windowSlots(window)
             .timing(TIMING)
             .messageBytesMax(256)
+            .stepBytes(random.nextBoolean() ? 8 : 1 << 16)
             .framed(random.nextInt(4) == 0)
             .clusterId(clusterId)
             .seed(random.nextLong()));
@@ -215,6 +218,13 @@ public final class WrongDiskSchedule {
     }
     if (hosts.replica(victim).isDisowned()) {
       replaceDisk();
+    }
+  }
+
+  private void failMachine() {
+    heal();
+    if (hosts.failDuring(1 + random.nextInt(nodes), () -> work(2 * TIMING.electionTicksMax()))) {
+      reached.add(Reached.MACHINE_THREW);
     }
   }
 
