@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +70,10 @@ final class FarMemberTest {
       startAndCutOff(limits, random.nextInt(2 * windowMs));
     }
 
-    for (int left = 200; left > 0 && !hasCaughtUp() && replica(FAR).trouble() == null; left--) {
+    // A member that needs several snapshots may report its lag for a while, and still catch up.
+    BooleanSupplier isOver =
+        isStateTooLarge ? () -> replica(FAR).trouble() != null : this::hasCaughtUp;
+    for (int left = 200; left > 0 && !isOver.getAsBoolean(); left--) {
       run(100);
     }
 
