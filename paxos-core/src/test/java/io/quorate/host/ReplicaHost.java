@@ -87,13 +87,14 @@ final class ReplicaHost {
         effects.forEach(effect -> carryOut(replica, effect));
         effects.clear();
       }
-      long waitNs = nextTick - System.nanoTime();
-      Event event = waitNs > 0 ? inbox.poll(waitNs, TimeUnit.NANOSECONDS) : null;
-      if (event == null) {
-        event = new Event.Ticked();
-        nextTick += TICK_NS;
+      Event event = inbox.poll(nextTick - System.nanoTime(), TimeUnit.NANOSECONDS);
+      // After a pause the missed ticks come first, so that no lease looks younger than it is.
+      for (long now = System.nanoTime(); now - nextTick >= 0; nextTick += TICK_NS) {
+        replica.step(new Event.Ticked(), effects);
       }
-      replica.step(event, effects);
+      if (event != null) {
+        replica.step(event, effects);
+      }
     }
   }
 

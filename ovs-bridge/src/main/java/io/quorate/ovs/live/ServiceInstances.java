@@ -19,6 +19,7 @@ final class ServiceInstances {
   private final List<ServiceInstance> instances = new ArrayList<>();
   private final List<ServiceInstance> seen = Collections.unmodifiableList(instances);
   private final List<TickClock> clocks = new ArrayList<>();
+  private boolean haveLeases;
 
   ServiceInstances(Fabric fabric) {
     this.fabric = fabric;
@@ -26,7 +27,12 @@ final class ServiceInstances {
 
   void add(ServiceInstance instance) {
     clocks.add(new TickClock(fabric.views().get(instances.size()).group()));
+    haveLeases |= clocks.getLast().hasLeases();
     instances.add(instance);
+  }
+
+  boolean haveLeases() {
+    return haveLeases;
   }
 
   /** Swaps in a new incarnation; the clock keeps running. */

@@ -192,9 +192,12 @@ public final class SwitchProcess implements AutoCloseable {
     instances.all().forEach(ServiceInstance::tellTrouble);
   }
 
-  /** Delivers the ticks that passed during a sleep, before any other event. */
+  /**
+   * Delivers the ticks that passed during a sleep, before any other event. With leases it does so
+   * before every event: a paused leader must not answer a read by a lease that has ended.
+   */
   private void wake() {
-    if (asleep) {
+    if (asleep || instances.haveLeases()) {
       asleep = false;
       instances.wake(System.nanoTime());
     }

@@ -11,6 +11,7 @@ final class TickClock {
 
   private final long tickNs;
   private final int owedMax;
+  private final boolean hasLeases;
   private long intervalNs;
   private long nextNs;
   private int quiet;
@@ -21,6 +22,7 @@ final class TickClock {
     this.tickNs = group.tickNs();
     this.intervalNs = tickNs;
     this.owedMax = Math.max(1, group.reads().lease().ticks());
+    this.hasLeases = group.reads().lease().isOn();
   }
 
   void start(long nowNs) {
@@ -37,8 +39,21 @@ final class TickClock {
     return Math.max(0, nextNs + quiet * intervalNs - nowNs);
   }
 
-  /** How many quiet ticks have passed: they are to be given before anything else happens. */
+  /**
+   * True if {@link #slept} must be asked before every event, since a pause may come at any time.
+   */
+  boolean hasLeases() {
+    return hasLeases;
+  }
+
+  /**
+   * The ticks to give before anything else happens: the quiet ones that have passed, and with
+   * leases all that are due.
+   */
   int slept(long nowNs) {
+    if (hasLeases) {
+      return due(nowNs);
+    }
     int ticks = (int) Math.min(passed(nowNs), quiet);
     nextNs += ticks * intervalNs;
     quiet -= ticks;

@@ -3,6 +3,7 @@ package io.quorate.ovs.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.PaxosGroup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,5 +62,16 @@ final class TickClockTest {
     clock.expectQuiet(9);
 
     assertThat(clock.slept(5 * TICK_NS)).isEqualTo(2);
+  }
+
+  @Test
+  void withLeasesTheTicksOfAPauseComeBeforeAnyEvent() {
+    PaxosGroup leases =
+        FabricFile.read(TestFabric.SHIPPED.resolve("wan-three-kv-leases.yaml")).group();
+    TickClock paused = new TickClock(leases);
+    paused.start(0);
+
+    assertThat(paused.slept(10_000 * leases.tickNs())).isEqualTo(leases.reads().lease().ticks());
+    assertThat(paused.due(10_000 * leases.tickNs())).isZero();
   }
 }
