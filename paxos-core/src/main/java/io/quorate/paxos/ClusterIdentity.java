@@ -110,6 +110,11 @@ final class ClusterIdentity {
     return holders(other) > (members.size() - 1) / 2;
   }
 
+  /** True if some member's last message had another id. */
+  boolean isDisputed() {
+    return !foreign.isEmpty();
+  }
+
   /** True if most acceptors of this member's configuration belong to another cluster. */
   boolean isOutnumbered(Configuration own) {
     return !isOpen

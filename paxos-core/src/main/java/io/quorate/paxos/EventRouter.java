@@ -208,7 +208,9 @@ final class EventRouter {
   /** Its sessions may be another group's, and must not answer a request that looks repeated. */
   private boolean isStoreInDoubt() {
     return parts.leadership.leader() == null
-        && (!parts.rejoin.mayVote() || parts.storeCheck.isDisowned());
+        && (!parts.rejoin.mayVote()
+            || parts.storeCheck.isDisowned()
+            || (parts.leadership.trusted() == 0 && member.cluster().isDisputed()));
   }
 
   private void receiveFromMember(Envelope envelope, Effects out) {

@@ -27,13 +27,18 @@ final class SharedRules {
   /** By index, the incarnation in which a member sent the same hash, or none. */
   private int[] agreeingIn;
 
-  /** Whether a leader with another hash was ever heard, and one with the same. */
-  private boolean heardDifferingLeader;
+  /**
+   * True while others vouch for these rules: the last leader that was heard has them, or a member
+   * has answered a question that carried them. A durable member asks such a question at every
+   * start.
+   */
+  private boolean areConfirmed;
 
-  private boolean heardAgreeingLeader;
+  private boolean hasRefusedValues;
 
   SharedRules(ReplicaConfig config, Members members) {
     this.members = members;
+    this.areConfirmed = config.durability() == Durability.DURABLE;
     this.own = number(config, members.isOpen());
     this.differingIn = new int[members.size()];
     this.agreeingIn = new int[members.size()];
@@ -88,17 +93,17 @@ final class SharedRules {
 
   /**
    * True if the sender has other rules, or proposes before it has sent its hash: a member with
-   * other quorums may lead by mistake. Followers send no hash, so a member that knows only leaders
-   * with other rules takes no values from them either.
+   * other quorums may lead by mistake. Followers send no hash, so a member takes values from them
+   * only while its own rules are confirmed.
    */
   boolean refuse(int index, int incarnation, Message message) {
     if (message instanceof Message.Accept accept) {
       return agreeingIn[index] != incarnation && accept.ballot().node() == members.node(index);
     }
-    if (heardDifferingLeader
-        && !heardAgreeingLeader
+    if (!areConfirmed
         && agreeingIn[index] != incarnation
         && (message instanceof Message.Chosen || message instanceof Message.Piece)) {
+      hasRefusedValues = true;
       return true;
     }
     if (message instanceof Message.Recover) {
@@ -123,9 +128,9 @@ final class SharedRules {
     switch (message) {
       case Message.Trust trust -> {
         hear(index, incarnation, trust.rules());
-        heardDifferingLeader |= differs(index, incarnation);
-        heardAgreeingLeader |= !differs(index, incarnation);
+        areConfirmed = !differs(index, incarnation);
       }
+      case Message.Recovered _ -> areConfirmed |= !differs(index, incarnation);
       case Message.Canvass canvass -> hear(index, incarnation, canvass.rules());
       case Message.Prepare prepare -> hear(index, incarnation, prepare.rules());
       case Message.Join join when join.rules() != 0 -> hear(index, incarnation, join.rules());
@@ -148,6 +153,8 @@ final class SharedRules {
             .formatted(members.node(index), WHAT);
       }
     }
-    return null;
+    return hasRefusedValues && !areConfirmed
+        ? "it stays behind until it hears a leader, with whose settings it must compare its own"
+        : null;
   }
 }

@@ -75,6 +75,20 @@ final class ClusterIdentityTest {
   }
 
   @Test
+  void twoForeignStoresDoNotVouchForEachOther() {
+    Hosts earlier = new Hosts(Setup.of(5).clusterId(1));
+    assertThat(earlier.ask("put k theirs")).isEqualTo("ok");
+    Hosts hosts = new Hosts(Setup.of(5).clusterId(2));
+    List.of(4, 5).forEach(node -> hosts.startWith(node, earlier.copy(node)));
+    hosts.run(500);
+
+    assertThat(
+            hosts.replica(5).step(new Event.Proposed(Value.of(7, 1, "put k ours".getBytes(UTF_8)))))
+        .containsExactly(
+            new Effect.Answer(7, new Message.Refusal(7, 1, Message.Refusal.Reason.NOT_LEADER, 0)));
+  }
+
+  @Test
   void emptyingTheForeignStoreEndsTheAlarm() {
     Hosts hosts = group(2, "ours", 5);
     hosts.startWith(3, group(1, "theirs", 9).copy(3));

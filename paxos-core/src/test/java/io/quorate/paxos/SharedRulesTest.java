@@ -71,6 +71,20 @@ final class SharedRulesTest {
   }
 
   @Test
+  void aVolatileMemberTakesValuesFromFollowersOnlyWhileTheLastLeaderAgrees() {
+    ReplicaConfig config = ReplicaConfig.of(3, 3);
+    SharedRules rules = new SharedRules(config, new Members(config, false));
+    Message chosen = new Message.Chosen(0, Value.NOOP);
+
+    assertThat(rules.refuse(0, 1, chosen)).isTrue();
+    assertThat(rules.objection()).contains("until it hears a leader");
+    rules.refuse(1, 1, new Trust(NEXT, 0, 0, 0, rules.own()));
+    assertThat(rules.refuse(0, 1, chosen)).isFalse();
+    rules.refuse(1, 2, new Trust(NEXT, 0, 0, 0, rules.own() + 1));
+    assertThat(rules.refuse(0, 1, chosen)).isTrue();
+  }
+
+  @Test
   void oneThatIsMendedDoesNotHideAnother() {
     int own = SharedRules.number(follower.config());
     SharedRules rules = new SharedRules(follower.config(), new Members(follower.config(), false));
