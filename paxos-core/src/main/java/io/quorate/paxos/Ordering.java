@@ -61,7 +61,9 @@ final class Ordering {
     Ballot ballot = accept.ballot();
     long slot = accept.slot();
     if (leadership.owns(sender, ballot) && window.takes(slot, accept.value())) {
-      if (!acceptor.refuses(ballot) && !acceptor.hasForgotten(slot)) {
+      // After a restart it has the proposals that it kept, but no promise.
+      boolean isOlder = acceptor.refuses(ballot) || ballot.packed() < acceptor.votedBallot(slot);
+      if (!isOlder && !acceptor.hasForgotten(slot)) {
         acceptor.vote(ballot, slot, accept.value());
       }
       offer(ballot.packed(), slot, accept.value());

@@ -479,4 +479,30 @@ final class LostDiskTest {
     assertThat(c.replica(3).trouble()).contains("lost its disk");
     assertThat(c.stored(3).records()).hasSizeLessThan(500);
   }
+
+  @Test
+  void aProposalThatItKeptBeforeARestartIsNotReplacedByAnOlderOne() {
+    ReplicaConfig config = ReplicaConfig.durable(3, 3);
+    Recovered empty = new Recovered(List.of(Bootstrap.hostedGroup(config, 7, false)));
+    Replica first = Replica.hosted(config, 1, null, new SplittableRandom(1), empty);
+    first.step(new Event.Booted());
+    propose(first, new Ballot(1, 2));
+    Effects effects = new Effects();
+    first.checkpoint(effects);
+    Recovered stored = new Recovered(List.of(((Effect.Store) effects.get(0)).record()));
+    Replica second = Replica.hosted(config, 2, null, new SplittableRandom(1), stored);
+    second.step(new Event.Booted());
+
+    propose(second, new Ballot(0, 1));
+
+    assertThat(second.member().acceptor().votedBallot(0)).isEqualTo(new Ballot(1, 2).packed());
+  }
+
+  private static void propose(Replica to, Ballot ballot) {
+    Value value = Value.of(7, ballot.node(), new byte[1]);
+    for (Message message :
+        List.of(new Message.Trust(ballot, 0, 0, 0, 0), new Message.Accept(ballot, 0, value))) {
+      to.step(new Event.Received(new Envelope(1, 7, ballot.node(), 1, message)));
+    }
+  }
 }
