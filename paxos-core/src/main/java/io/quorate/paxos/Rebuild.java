@@ -117,9 +117,12 @@ public final class Rebuild {
     Ballot ballot = new Ballot(ahead, next.firstLeader());
     long slot = furthest.nextSlot();
     Configurations governing = new Configurations(next, new Members(next, false));
-    int rules = SharedRules.number(next, furthest.member().members().isOpen());
+    boolean isOpen = furthest.member().members().isOpen();
+    int rules = SharedRules.number(next, isOpen);
+    // An open group numbers disks by its versions, and those begin again.
+    int starts = isOpen ? 1 : starts(survivors) + STARTS_AHEAD;
     return new Checkpoint(
-        starts(survivors) + STARTS_AHEAD,
+        starts,
         ballot,
         slot,
         slot,

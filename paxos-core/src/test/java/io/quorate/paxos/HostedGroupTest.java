@@ -198,6 +198,9 @@ class HostedGroupTest {
     rebuilt.go(100);
 
     assertThat(rebuilt.ask(8, 1, "get k")).isEqualTo("ok v");
+    assertThat(IncarnationTracker.disk(rebuilt.leader().incarnation()))
+        .as("a node that returns later takes its disk's number from the version")
+        .isZero();
   }
 
   @Test
