@@ -18,6 +18,11 @@ public interface Registers {
     registers.set(Places.GIVEN_UP, -1);
   }
 
+  /** Makes an edge switch accept replies whose numbers it has seen from other hosts before. */
+  static void forgetReplies(Registers registers) {
+    registers.set(Places.ANSWERED, 0);
+  }
+
   /** True if the local service hosts have been given a packet of this slot, or of a later one. */
   static boolean haveHostsReached(Registers registers, long slot) {
     long next = registers.get(Places.NEXT_SLOT);

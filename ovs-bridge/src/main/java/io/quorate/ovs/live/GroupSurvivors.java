@@ -1,6 +1,7 @@
 package io.quorate.ovs.live;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.program.Journal;
@@ -104,6 +105,17 @@ final class GroupSurvivors {
   boolean hasHostsAt(String switchName) {
     return view.service().delivery() == Service.Delivery.PACKETS
         && view.group().node(switchName) > 0;
+  }
+
+  /** The switches that number the clients' packets; no log holds their last number. */
+  List<String> edges() {
+    return view.service().delivery() == Service.Delivery.PACKETS
+        ? view.hosts().stream()
+            .filter(each -> each.role() == Host.Role.CLIENT)
+            .map(Host::attachedTo)
+            .distinct()
+            .toList()
+        : List.of();
   }
 
   boolean hasSurvived(String switchName) {

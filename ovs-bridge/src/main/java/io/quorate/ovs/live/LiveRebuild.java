@@ -99,6 +99,11 @@ public final class LiveRebuild {
             "nothing is left of group " + each.group(),
             "build the fabric anew: quorate live down, quorate live up");
       }
+      if (each.isLost()) {
+        for (String edge : each.edges()) {
+          new SwitchFiles(runDirectory, edge, fabric).requireIntact(each.place());
+        }
+      }
     }
   }
 
@@ -169,6 +174,7 @@ public final class LiveRebuild {
       }
       Path file = new SwitchFiles(runDirectory, each.name(), next).registers(place);
       Registers registers = MappedRegisters.open(file, count);
+      Registers.forgetReplies(registers); // The hosts that are left may have sent fewer.
       // Hosts that are ahead of the new group hold writes that it lacks, and would skip its own.
       if (group.hasHostsAt(each.name())
           && (!hasRegisters

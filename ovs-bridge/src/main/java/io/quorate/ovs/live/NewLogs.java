@@ -34,7 +34,7 @@ final class NewLogs {
       int registers = Registers.Places.count(new Directory(fabric.views().get(place)));
       for (Switch each : fabric.switches()) {
         SwitchFiles files = new SwitchFiles(live, each.name());
-        files.createRegisters(place, registers);
+        files.create(place, registers);
         InstanceMachine.Position position =
             new InstanceMachine.Position(fabric, place, each.name());
         if (InstanceFactory.isDurable(position)) {

@@ -132,24 +132,32 @@ public final class SwitchFiles {
     return instance(place).resolve(REGISTERS);
   }
 
-  void createRegisters(int place, int count) {
+  /** Creates the registers and the count of starts, so that a missing file is a lost one. */
+  void create(int place, int count) {
     try {
       Files.createDirectories(instance(place));
       Files.write(registers(place), new byte[count * Long.BYTES]);
+      Files.writeString(instance(place).resolve(STARTS), "0\n");
     } catch (IOException e) {
       throw BadFile.whole(
           registers(place).toString(), "cannot be written: " + e, "is there room on the disk?");
     }
   }
 
-  /** A switch that began again from zero would repeat packets and their numbers. */
-  MappedRegisters openRegisters(int place, int count) {
-    if (!Files.exists(registers(place))) {
-      throw BadFile.whole(
-          registers(place).toString(),
-          "is lost, so the switch does not know which packets it has passed on",
-          "take the fabric down and up again");
+  /** A switch that began again from zero would repeat packets, their numbers and incarnations. */
+  void requireIntact(int place) {
+    for (Path file : List.of(registers(place), instance(place).resolve(STARTS))) {
+      if (!Files.exists(file)) {
+        throw BadFile.whole(
+            file.toString(),
+            "is lost, so the switch does not know what it has done before",
+            "take the fabric down and up again");
+      }
     }
+  }
+
+  MappedRegisters openRegisters(int place, int count) {
+    requireIntact(place);
     return MappedRegisters.open(registers(place), count);
   }
 

@@ -75,6 +75,7 @@ final class LiveRebuildTest {
 
   /** S2 has delivered two slots and voted in the next; nothing is left of the others. */
   private void loseQuorum(Fabric fabric) {
+    new SwitchFiles(run, "WAN0", fabric).create(0, Registers.Places.count(new Directory(fabric)));
     store(
         fabric,
         "S2",
@@ -193,6 +194,26 @@ final class LiveRebuildTest {
     Fabric next = new LiveRebuild(run, former).prepare(SMALL);
     assertThat(new SwitchFiles(run, "S2", next).openRegisters(0, count).toArray())
         .startsWith(0, 0, 0, 0, -1);
+  }
+
+  @Test
+  void anEdgeKeepsItsPacketNumbersAndForgetsThoseOfReplies() throws IOException {
+    Fabric former = fabric("wan-three.yaml");
+    loseQuorum(former);
+    int count = Registers.Places.count(new Directory(former));
+    SwitchFiles edge = new SwitchFiles(run, "WAN0", former);
+    Registers before = edge.openRegisters(0, count);
+    before.set(0, 105);
+    before.set(5, 105);
+
+    Fabric next = new LiveRebuild(run, former).prepare(SMALL);
+
+    assertThat(new SwitchFiles(run, "WAN0", next).openRegisters(0, count).toArray())
+        .startsWith(105, 0, 0, 0, 0, 0);
+    Files.delete(edge.registers(0).resolveSibling("starts"));
+    assertThatThrownBy(() -> new LiveRebuild(run, former).prepare(SMALL))
+        .isInstanceOf(BadFile.class)
+        .hasMessageContaining("starts: is lost");
   }
 
   @Test
