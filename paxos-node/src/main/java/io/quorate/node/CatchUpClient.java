@@ -14,6 +14,8 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   private static final int PATIENCE_TICKS = 3 * Ticks.ELECTION;
   private static final int STALLS_TO_REPORT = 3;
 
+  private static final int PENDING_TICKS_LEAST = 60 * Ticks.ELECTION;
+
   private final GroupContext group;
   private final Replica replica;
   private final Snapshots snapshots;
@@ -27,6 +29,17 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   private int stalls;
 
   private long stalledAt;
+
+  /** When the source last began to keep this member waiting, or sent something of use. */
+  private long pendingSince;
+
+  /** How long a source may take for its snapshot. It doubles, because a state may need longer. */
+  private long pendingTicks = PENDING_TICKS_LEAST;
+
+  /** A source that took too long, and the tick until which others get their turn. */
+  private int slow;
+
+  private long slowUntil;
 
   CatchUpClient(GroupContext group, Replica replica, Snapshots snapshots, Runnable onInstalled) {
     this.group = group;
@@ -43,21 +56,43 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   void heardFrom(int peer) {
     if (peer == source && group.now() < sourceUntil) {
       sourceUntil = group.now() + PATIENCE_TICKS;
+      pendingSince = group.now();
     }
   }
 
   void onPending(int peer) {
-    if (download == null && (peer == source || group.now() >= sourceUntil)) {
+    if (peer == slow && group.now() < slowUntil) {
+      return;
+    }
+    choose(peer);
+    if (download == null && peer == source && group.now() - pendingSince > pendingTicks) {
+      pendingTicks *= 2;
+      noteStalls(STALLS_TO_REPORT);
+      slow = peer;
+      slowUntil = group.now() + PATIENCE_TICKS;
+      sourceUntil = 0;
+    }
+  }
+
+  private void choose(int peer) {
+    boolean isFree = group.now() >= sourceUntil;
+    if (download == null && (peer == source || isFree)) {
+      pendingSince = isFree ? group.now() : pendingSince;
       source = peer;
       sourceUntil = group.now() + PATIENCE_TICKS;
     }
+  }
+
+  private void noteStalls(int count) {
+    stalls = count + (stalledAt == replica.nextSlot() ? stalls : 0);
+    stalledAt = replica.nextSlot();
   }
 
   void onOffer(int peer, Frame.SnapshotOffer offer) {
     if (offer.slot() <= replica.nextSlot() || replica.isDisowned()) {
       return;
     }
-    onPending(peer);
+    choose(peer);
     if (peer == source && !snapshots.isBusy() && group.now() >= retryAt) {
       snapshots.begin(peer);
       download = new SnapshotDownload(group, peer, offer, this);
@@ -86,8 +121,7 @@ final class CatchUpClient implements SnapshotDownload.Listener {
     if (current.isWriting()) {
       heardFrom(source); // The delay is this node's own.
     } else if (group.now() >= sourceUntil || current.slot() <= replica.nextSlot()) {
-      stalls = stalledAt == replica.nextSlot() ? stalls + 1 : 1;
-      stalledAt = replica.nextSlot();
+      noteStalls(1);
       current.discard();
       download = null;
       snapshots.cancel();
@@ -99,7 +133,9 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   /** Why this member stays behind; null if nothing is known to keep it. */
   @Nullable String problem() {
     return stalls >= STALLS_TO_REPORT && stalledAt == replica.nextSlot()
-        ? "it stays behind at slot " + stalledAt + ": its downloads of a snapshot do not finish"
+        ? "it stays behind at slot "
+            + stalledAt
+            + ": its downloads of a snapshot do not begin or do not finish"
         : null;
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.paxos.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,16 +17,18 @@ import org.jspecify.annotations.Nullable;
 final class CreationGuard {
 
   private final GroupContext group;
+  private final Replica replica;
   private final List<Integer> founders;
 
-  CreationGuard(GroupContext group, List<Integer> founders) {
+  CreationGuard(GroupContext group, Replica replica, List<Integer> founders) {
+    this.replica = replica;
     this.group = group;
     this.founders = founders;
   }
 
   /** Why a node must not be added here; null if it may. */
   @Nullable String objectionTo(int newcomer, Roster roster) {
-    List<Integer> members = new ArrayList<>(roster.nodes());
+    List<Integer> members = new ArrayList<>(voters());
     members.add(newcomer);
     return founders.size() == 1 && !roster.contains(newcomer) && wouldOverlook(members)
         ? "with an empty disk this node would create a second group: list node %d under its peers, or set auto-create: no"
@@ -34,11 +37,16 @@ final class CreationGuard {
   }
 
   /** What to report if the group has outgrown this founder's file; otherwise null. */
-  @Nullable String warning(Roster roster) {
-    return wouldOverlook(roster.nodes())
+  @Nullable String warning() {
+    return wouldOverlook(voters())
         ? "with empty disks the founders %s would create a second group: list the members %s under this node's peers, or set auto-create: no"
-            .formatted(founders, roster.nodes())
+            .formatted(founders, voters())
         : null;
+  }
+
+  /** Only these count: a node that was added may never have come. */
+  private List<Integer> voters() {
+    return replica.configuration().acceptors();
   }
 
   private boolean wouldOverlook(List<Integer> members) {

@@ -70,7 +70,7 @@ final class Member implements ReplicaDriver.Listener {
     reconfigurer = new Reconfigurer(group, driver, state);
     changes = new PendingChanges(group, driver, state);
     addresses = new AddressBook(group, replica, state, loaded.metadata());
-    guard = new CreationGuard(group, loaded.identity().founders());
+    guard = new CreationGuard(group, replica, loaded.identity().founders());
     snapshots = new Snapshots(group, driver, loaded);
     catchUpServer = new CatchUpServer(group, replica, recent, snapshots);
     catchUpClient = new CatchUpClient(group, replica, snapshots, proposals::snapshotInstalled);
@@ -352,7 +352,7 @@ final class Member implements ReplicaDriver.Listener {
             now.acceptors(),
             learners,
             state.format(),
-            Optional.ofNullable(problem()).or(() -> Optional.ofNullable(guard.warning(roster)))));
+            Optional.ofNullable(problem()).or(() -> Optional.ofNullable(guard.warning()))));
   }
 
   private @Nullable String problem() {

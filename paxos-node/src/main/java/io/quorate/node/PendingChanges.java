@@ -101,7 +101,8 @@ final class PendingChanges {
   }
 
   private boolean isVoter(int node) {
-    return replica.configuration().isAcceptor(node)
+    return driver.isConfigurationDurable()
+        && replica.configuration().isAcceptor(node)
         && replica.newestConfiguration().isAcceptor(node);
   }
 }

@@ -71,6 +71,9 @@ final class ReplicaDriver {
   /** The ticket that the next message must wait for. */
   private long barrier;
 
+  /** The ticket of the records that the present configurations follow from. */
+  private long configured;
+
   private long syncRequested;
   private long ticks;
   private boolean paused;
@@ -99,6 +102,11 @@ final class ReplicaDriver {
   /** True from when a change of the configuration is chosen until it is in force. */
   boolean isReconfiguring() {
     return replica.configuration().version() != replica.newestConfiguration().version();
+  }
+
+  /** True if this member would start with its present configurations after a power cut. */
+  boolean isConfigurationDurable() {
+    return log.durable() >= configured;
   }
 
   boolean hasUnsyncedVotes() {
@@ -210,6 +218,7 @@ final class ReplicaDriver {
       case Effect.LeaderChanged _ -> listener.leaderChanged();
       case Effect.Reconfigured _ -> {
         barrier = log.appended();
+        configured = barrier;
         listener.configurationChanged();
       }
       // The node restores the state itself, and a durable group cannot lose its memory.

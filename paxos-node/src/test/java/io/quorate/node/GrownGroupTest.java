@@ -107,6 +107,17 @@ final class GrownGroupTest {
   }
 
   @Test
+  void aListedNodeThatWasAddedAndNeverCameDoesNotCount() {
+    cluster.founders = List.of(1);
+    cluster.otherPeers = List.of(2);
+    cluster.open(2, address(2));
+    cluster.found();
+    cluster.failure(UnknownOutcomeException.class, cluster.group(1).add(2, address(2)));
+
+    cluster.refusal(Reason.INVALID_CHANGE, cluster.group(1).add(3, address(3)));
+  }
+
+  @Test
   void foundersReportAFileThatNoLongerNamesAMajority() {
     cluster.found();
     add(List.of(4, 5));

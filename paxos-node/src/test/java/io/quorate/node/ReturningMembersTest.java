@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that leave a group, or fall behind it, and come back. */
 final class ReturningMembersTest {
@@ -91,5 +94,46 @@ final class ReturningMembersTest {
     cluster.loss = (_, _, _) -> false;
     cluster.runUntil(() -> cluster.group(3).status().problem().isEmpty());
     assertThat(cluster.read(3)).endsWith("x199");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aLaggingMemberTurnsAwayFromASourceWhoseSnapshotHangs(int hung) {
+    cluster.found();
+    cluster.crash(3);
+    IntStream.range(0, 100).forEach(count -> cluster.propose(1, "x" + count));
+    cluster.run(Duration.ofSeconds(10));
+    long usualNs = cluster.backgroundNs;
+    cluster.backgroundNs = Duration.ofHours(1).toNanos();
+    CompletableFuture<Void> snapshot = cluster.group(hung).snapshot();
+    cluster.run(Duration.ofSeconds(1));
+    cluster.backgroundNs = usualNs;
+
+    cluster.start(3);
+    cluster.run(Duration.ofSeconds(90));
+
+    assertThat(snapshot).isNotDone();
+    assertThat(cluster.readLocal(3)).endsWith("x99");
+  }
+
+  @Test
+  void aCompletedAdditionSurvivesAPowerCutAndTheNextLostDisk() {
+    for (int seed = 0; seed < 24; seed++) {
+      VirtualCluster cut = new VirtualCluster();
+      cut.random = new SplittableRandom(seed);
+      cut.found();
+      cut.propose(1, "a");
+      cut.jitterNs = 30_000_000;
+      cut.wipe(3);
+      cut.start(3);
+
+      cut.get(cut.group(2 + seed % 2).add(3, address(3)));
+      cut.wipe(2);
+      List.of(1, 3).forEach(cut::crash);
+      cut.jitterNs = 0;
+      List.of(1, 3).forEach(cut::start);
+
+      assertThat(cut.propose(1, "b")).as("seed %d", seed).isEqualTo("2");
+    }
   }
 }
