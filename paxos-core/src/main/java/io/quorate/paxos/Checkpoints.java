@@ -148,9 +148,10 @@ final class Checkpoints {
       int latest = member.incarnationTracker().lastParticipation(index);
       takenPart.add(new StoreRecord.Participant(member.members().node(index), latest));
     }
-    // A member that has not taken part yet may still have its settings corrected.
+    // A member that has neither taken part nor executed anything may have its settings corrected.
+    boolean isBound = records.haveBegun() || learner.nextSlot() > 0;
     return new StoreRecord.Group(
-        records.haveBegun() ? member.rules().own() : 0, takenPart, member.cluster().id());
+        isBound ? member.rules().own() : 0, takenPart, member.cluster().id());
   }
 
   private List<Held> held() {

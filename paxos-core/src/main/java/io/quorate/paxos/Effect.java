@@ -33,7 +33,9 @@ public sealed interface Effect {
 
   /**
    * A delivery from before the restart, replayed from the store. A host that acts on deliveries
-   * itself must know how far it had come, and act once on those that it missed.
+   * itself must know how far it had come, and act once on those that it missed. No other member has
+   * checked the store yet, so the host must also know that {@link Replica#clusterId} is that of its
+   * earlier deliveries.
    */
   record Redelivered(Deliver before) implements Effect {}
 

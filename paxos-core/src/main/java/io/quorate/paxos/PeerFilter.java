@@ -140,7 +140,11 @@ final class PeerFilter {
 
   /** A member whose store was lost or rolled back has also lost its count of starts. */
   private void answerOutdated(int index, Envelope envelope, Effects out) {
-    if (envelope.message() instanceof Message.Recover recover) {
+    if (envelope.message() instanceof Message.Recover recover
+        && !rules.agreesWith(recover.rules())) {
+      rules.refuse(index, envelope.incarnation(), recover);
+      member.counters().configuredOtherwise++;
+    } else if (envelope.message() instanceof Message.Recover recover) {
       election.onRecover(envelope.sender(), envelope.incarnation(), recover, out);
     } else if (envelope.message() instanceof Message.Join join && join.nonce() != 0) {
       storeCheck.disown(index, join, out);

@@ -29,8 +29,7 @@ final class SharedRules {
 
   /**
    * True while others vouch for these rules: the last leader that was heard has them, or a member
-   * has answered a question that carried them. A durable member asks such a question at every
-   * start.
+   * has answered a question that carried them.
    */
   private boolean areConfirmed;
 
@@ -38,7 +37,6 @@ final class SharedRules {
 
   SharedRules(ReplicaConfig config, Members members) {
     this.members = members;
-    this.areConfirmed = config.durability() == Durability.DURABLE;
     this.own = number(config, members.isOpen());
     this.differingIn = new int[members.size()];
     this.agreeingIn = new int[members.size()];
@@ -84,6 +82,10 @@ final class SharedRules {
 
   int own() {
     return own;
+  }
+
+  boolean agreesWith(int told) {
+    return told == 0 || told == own;
   }
 
   /** The message with this member's hash in it. */
@@ -140,7 +142,7 @@ final class SharedRules {
   }
 
   private void hear(int index, int incarnation, int told) {
-    boolean agrees = told == 0 || told == own;
+    boolean agrees = agreesWith(told);
     differingIn[index] = agrees ? 0 : incarnation;
     agreeingIn[index] = agrees ? incarnation : 0;
   }

@@ -84,6 +84,42 @@ final class SharedRulesTest {
     assertThat(rules.refuse(0, 1, chosen)).isTrue();
   }
 
+  private static ReplicaConfig withStandby(int node, int sessionsMax) {
+    return ReplicaConfig.durable(node, 4)
+        .withInitial(Configuration.of(List.of(1, 2, 3), Quorums.majority(3)))
+        .withLimits(Limits.DEFAULT.withSessionsMax(sessionsMax));
+  }
+
+  private static void start(Peers peers, ReplicaConfig config) {
+    Recovered stored = new Recovered(peers.stored(config.self()));
+    SplittableRandom random = new SplittableRandom(config.self());
+    peers.start(
+        new Replica(config, stored.incarnation() + 1, new KeyValueMachine(), random, stored));
+    peers.go(300);
+  }
+
+  /** Its restart has outdated the incarnation with which an empty store begins. */
+  @Test
+  void aMemberThatReturnsWithAnEmptyDiskAndOtherRulesExecutesNothing() {
+    Peers peers = new Peers(List.of());
+    for (int node = 1; node <= 4; node++) {
+      peers.stored(node).add(Bootstrap.newGroup(withStandby(node, 100), 7));
+      start(peers, withStandby(node, 100));
+    }
+    start(peers, withStandby(4, 100));
+    assertThat(peers.ask(7, 1, "put k v")).isEqualTo("ok");
+
+    peers.stored(4).clear();
+    peers.stored(4).add(Bootstrap.existingGroup(withStandby(4, 2)));
+    start(peers, withStandby(4, 2));
+
+    assertThat(peers.replica(4).nextSlot()).isZero();
+    assertThat(peers.leader().trouble()).startsWith("member 4 is configured otherwise");
+    start(peers, withStandby(4, 100));
+    assertThat(peers.replica(4).stateDigest()).isEqualTo(peers.leader().stateDigest());
+    assertThat(peers.leader().trouble()).isNull();
+  }
+
   @Test
   void oneThatIsMendedDoesNotHideAnother() {
     int own = SharedRules.number(follower.config());

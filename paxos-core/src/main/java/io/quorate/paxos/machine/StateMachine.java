@@ -12,7 +12,7 @@ public interface StateMachine {
    * stops for good ({@link io.quorate.paxos.Replica#step}).
    *
    * @param command as the client sent it; hostile, so anything must have an answer
-   * @return the result for the client; not copied
+   * @return the result for the client; kept and not copied, so never change it afterwards
    */
   byte[] apply(byte[] command);
 
