@@ -99,6 +99,9 @@ public final class PaxosProcess implements MemberProgram {
 
   /** Steps the replica with an event other than a frame. */
   public void step(Event event) {
+    if (event instanceof Event.Booted && !isForeign()) {
+      Registers.joinCluster(registers, replica.clusterId());
+    }
     if (takesPart()) {
       replica.step(event, effects);
       carryOut(null, null);
@@ -254,6 +257,11 @@ public final class PaxosProcess implements MemberProgram {
     return registers.get(Registers.Places.NEXT_SLOT);
   }
 
+  /** True if the replica has another group's log. Nothing of that may reach the service hosts. */
+  private boolean isForeign() {
+    return Registers.areOfAnotherCluster(registers, replica.clusterId());
+  }
+
   private void advanceTo(long slot, int index) {
     registers.set(Registers.Places.NEXT_SLOT, slot);
     registers.set(Registers.Places.NEXT_INDEX, index);
@@ -261,13 +269,13 @@ public final class PaxosProcess implements MemberProgram {
 
   /** Slots in the checkpoint that were not delivered before the crash are skipped permanently. */
   private void restored(Effect.Restored restored) {
-    if (restored.slot() > nextSlot()) {
+    if (restored.slot() > nextSlot() && !isForeign()) {
       install(new Effect.Installed(nextSlot(), restored.slot(), restored.stateDigest()));
     }
   }
 
   private void redelivered(Effect.Deliver before) {
-    if (!wasDelivered(before)) {
+    if (!wasDelivered(before) && !isForeign()) {
       deliver(before);
     }
   }
@@ -283,7 +291,7 @@ public final class PaxosProcess implements MemberProgram {
    * values twice.
    */
   private void deliver(Effect.Deliver deliver) {
-    if (wasDelivered(deliver)) {
+    if (wasDelivered(deliver) || isForeign()) {
       host.delivered(deliver);
       return;
     }
@@ -303,7 +311,7 @@ public final class PaxosProcess implements MemberProgram {
   }
 
   private void install(Effect.Installed installed) {
-    if (installed.slot() > nextSlot()) {
+    if (installed.slot() > nextSlot() && !isForeign()) {
       if (delivery != null) {
         delivery.skip();
       }
@@ -315,7 +323,7 @@ public final class PaxosProcess implements MemberProgram {
   /** Service hosts get packets only while their switch is a learner. */
   private void reconfigured(Effect.Reconfigured now) {
     host.reconfigured(now);
-    if (delivery != null && now.inForce()) {
+    if (delivery != null && now.inForce() && !isForeign()) {
       delivery.serve(now.configuration().isLearner(replica.config().self()));
     }
   }

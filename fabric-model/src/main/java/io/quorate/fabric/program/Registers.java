@@ -18,6 +18,17 @@ public interface Registers {
     registers.set(Places.GIVEN_UP, -1);
   }
 
+  /** True if the local service hosts have had the packets of another cluster than this one. */
+  static boolean areOfAnotherCluster(Registers registers, int clusterId) {
+    long own = registers.get(Places.CLUSTER);
+    return own != 0 && own != clusterId;
+  }
+
+  /** Sets the cluster whose packets the local service hosts get from now on. */
+  static void joinCluster(Registers registers, int clusterId) {
+    registers.set(Places.CLUSTER, clusterId);
+  }
+
   /** Makes an edge switch accept replies whose numbers it has seen from other hosts before. */
   static void forgetReplies(Registers registers) {
     registers.set(Places.ANSWERED, 0);
@@ -63,6 +74,9 @@ public interface Registers {
 
     /** Highest reply number received at this edge. */
     static final int ANSWERED = 5;
+
+    /** The cluster id of the group whose slots are counted here; 0 if it is unknown. */
+    static final int CLUSTER = 6;
 
     /**
      * Start of two arrays indexed by edge switch and service host: replies sent, then requests

@@ -75,6 +75,10 @@ final class GroupSurvivors {
     return members.stream().map(Member::survivor).filter(Objects::nonNull).toList();
   }
 
+  int clusterId() {
+    return Rebuild.furthest(survivors()).clusterId();
+  }
+
   boolean isVolatile() {
     return view.group().durability() == Durability.VOLATILE;
   }

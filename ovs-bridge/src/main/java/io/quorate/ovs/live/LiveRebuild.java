@@ -179,9 +179,11 @@ public final class LiveRebuild {
       if (group.hasHostsAt(each.name())
           && (!hasRegisters
               || !group.hasSurvived(each.name())
+              || Registers.areOfAnotherCluster(registers, group.clusterId())
               || Registers.haveHostsReached(registers, first.nextSlot()))) {
         Registers.giveHostsUp(registers);
       }
+      Registers.joinCluster(registers, first.group().clusterId());
     }
   }
 }

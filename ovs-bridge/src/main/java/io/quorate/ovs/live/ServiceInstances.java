@@ -52,10 +52,11 @@ final class ServiceInstances {
     return clocks.get(place);
   }
 
-  /** Boots the members; their clocks start at {@code clocksNs}. */
-  void boot(long clocksNs) {
+  /** Boots the members. Their clocks start after the warm-up, unless leases depend on them. */
+  void boot(long nowNs, long warmUpNs) {
     for (int place = 0; place < instances.size(); place++) {
-      clocks.get(place).start(clocksNs);
+      TickClock clock = clocks.get(place);
+      clock.start(clock.hasLeases() ? nowNs : nowNs + warmUpNs);
       instances.get(place).step(new Event.Booted());
     }
   }

@@ -1,6 +1,7 @@
 package io.quorate.ovs.live;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.FileTrees;
@@ -41,7 +42,12 @@ public final class SwitchFiles {
   /** Group ids in service order; may be empty if no group was rebuilt. */
   private final List<Integer> groups;
 
-  private SwitchFiles(Path runDirectory, String switchName, List<Integer> groups) {
+  /** The names of all switches; empty if the groups are. */
+  private final List<String> switches;
+
+  private SwitchFiles(
+      Path runDirectory, String switchName, List<Integer> groups, List<String> switches) {
+    this.switches = switches;
     this.directory = runDirectory;
     this.switchName = switchName;
     this.groups = groups;
@@ -49,7 +55,7 @@ public final class SwitchFiles {
 
   /** Of a fabric whose groups are those that it was built with. */
   public SwitchFiles(Path runDirectory, String switchName) {
-    this(runDirectory, switchName, List.of());
+    this(runDirectory, switchName, List.of(), List.of());
   }
 
   SwitchFiles(Deployment live, String switchName) {
@@ -60,7 +66,8 @@ public final class SwitchFiles {
     this(
         runDirectory,
         switchName,
-        fabric.tenants().stream().map(each -> each.group().id()).toList());
+        fabric.tenants().stream().map(each -> each.group().id()).toList(),
+        fabric.switches().stream().map(Switch::name).toList());
   }
 
   /** Everything of the switch but its recorded inputs. */
@@ -68,11 +75,16 @@ public final class SwitchFiles {
     return RunFile.SWITCHES.in(directory).resolve(switchName);
   }
 
-  /** A rebuilt group has its own directory, so the description alone selects the current group. */
+  /**
+   * A rebuilt group has its own directory, so the description alone selects the current group. A
+   * switch that has lost it sees it at the others, and does not go back to the former group's.
+   */
   private Path instance(int place) {
-    Path first = own().resolve(Integer.toString(place));
-    Path later = groups.isEmpty() ? first : own().resolve(place + "-" + groups.get(place));
-    return Files.isDirectory(later) ? later : first;
+    String later = groups.isEmpty() ? "" : place + "-" + groups.get(place);
+    Path all = RunFile.SWITCHES.in(directory);
+    boolean isRebuilt =
+        switches.stream().anyMatch(each -> Files.isDirectory(all.resolve(each).resolve(later)));
+    return own().resolve(isRebuilt ? later : Integer.toString(place));
   }
 
   /** Creates the files of a rebuilt group and returns the path for its log. */

@@ -153,7 +153,7 @@ public final class SwitchProcess implements AutoCloseable {
     }
     serving = true;
     reloadSettings(); // Commands were rejected during start-up.
-    instances.boot(System.nanoTime() + WARM_UP_NS);
+    instances.boot(System.nanoTime(), WARM_UP_NS);
     logger.accept("running");
     FrameHandler handler = new Incoming();
     turn(handler, 0); // Sends and syncs what booting has produced.

@@ -217,6 +217,33 @@ final class LiveRebuildTest {
   }
 
   @Test
+  void hostsThatFollowedAnotherClusterAreGivenUp() {
+    Fabric former = fabric("wan-three.yaml");
+    loseQuorum(former);
+    int count = Registers.Places.count(new Directory(former));
+    Registers.joinCluster(new SwitchFiles(run, "S2", former).openRegisters(0, count), 22);
+
+    Fabric next = new LiveRebuild(run, former).prepare(SMALL);
+
+    MappedRegisters now = new SwitchFiles(run, "S2", next).openRegisters(0, count);
+    assertThat(now.toArray()).startsWith(99, 0, 0, 0, -1);
+    assertThat(Registers.areOfAnotherCluster(now, new GroupSurvivors(run, next, 0).clusterId()))
+        .isFalse();
+  }
+
+  @Test
+  void aSwitchThatLosesTheNewGroupsFilesDoesNotReturnToTheFormerOnes() throws IOException {
+    Fabric former = fabric("wan-three.yaml");
+    loseQuorum(former);
+    Fabric next = new LiveRebuild(run, former).prepare(SMALL);
+
+    Files.move(run.resolve("switches/S2/0-2"), run.resolve("lost"));
+
+    assertThatThrownBy(() -> new SwitchFiles(run, "S2", next).requireIntact(0))
+        .hasMessageContaining("0-2/registers: is lost");
+  }
+
+  @Test
   void whereNothingIsLeftNothingIsMade() throws IOException {
     Fabric former = fabric("wan-three-kv.yaml");
 
