@@ -71,7 +71,8 @@ public final class Execution {
       case EXPIRED -> Outcome.EXPIRED;
       case FRESH -> {
         if (machine != null) {
-          byte[] result = machine.apply(value.bytes());
+          // The log still needs its array, and the machine may keep this one and change it.
+          byte[] result = machine.apply(value.bytes().clone());
           boolean isLong = result.length > resultBytesMax;
           sessions.remember(
               value.session(),
@@ -161,7 +162,8 @@ public final class Execution {
         switch (machine) {
           case null -> out -> false;
           case PiecewiseStateMachine piecewise -> piecewise.save();
-          default -> whole(machine.snapshot());
+          // It is written in a later step, and may be the array that the machine works on.
+          default -> whole(machine.snapshot().clone());
         };
     return new NestedSaving(first, second);
   }

@@ -11,7 +11,8 @@ public interface StateMachine {
    * Executes one command. If it throws, this replica has missed what others may have executed, and
    * stops for good ({@link io.quorate.paxos.Replica#step}).
    *
-   * @param command as the client sent it; hostile, so anything must have an answer
+   * @param command as the client sent it; hostile, so anything must have an answer. The array is
+   *     the machine's own.
    * @return the result for the client; kept and not copied, so never change it afterwards
    */
   byte[] apply(byte[] command);
@@ -20,7 +21,7 @@ public interface StateMachine {
    * Answers a question without changing anything: digest and snapshot are the same afterwards.
    *
    * @param question as the client sent it; hostile, so anything must have an answer
-   * @return the answer for the client; not copied
+   * @return the answer for the client; not copied, so never change it afterwards
    */
   byte[] query(byte[] question);
 
