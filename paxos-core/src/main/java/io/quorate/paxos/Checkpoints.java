@@ -94,7 +94,7 @@ final class Checkpoints {
       ready = copies.begin();
       prepared = ready;
     }
-    return ready.isOver();
+    return ready.isOver() && !ready.isTooLarge();
   }
 
   /** True if the copy is finished, and has all values that were delivered since it was begun. */

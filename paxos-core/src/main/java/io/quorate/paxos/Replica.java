@@ -278,6 +278,7 @@ public final class Replica {
       member.cluster().objection(),
       member.rules().objection(),
       recovering,
+      parts.catchUp.isBehind() ? member.rules().unconfirmed() : null,
       parts.catchUp.objection(),
       parts.copies.objection()
     };

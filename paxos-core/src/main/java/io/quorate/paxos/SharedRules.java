@@ -155,6 +155,11 @@ final class SharedRules {
             .formatted(members.node(index), WHAT);
       }
     }
+    return null;
+  }
+
+  /** Why a member that is behind takes no values, for the operator; null if it takes them. */
+  @Nullable String unconfirmed() {
     return hasRefusedValues && !areConfirmed
         ? "it stays behind until it hears a leader, with whose settings it must compare its own"
         : null;

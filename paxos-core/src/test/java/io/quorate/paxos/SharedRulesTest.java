@@ -77,7 +77,7 @@ final class SharedRulesTest {
     Message chosen = new Message.Chosen(0, Value.NOOP);
 
     assertThat(rules.refuse(0, 1, chosen)).isTrue();
-    assertThat(rules.objection()).contains("until it hears a leader");
+    assertThat(rules.unconfirmed()).contains("until it hears a leader");
     rules.refuse(1, 1, new Trust(NEXT, 0, 0, 0, rules.own()));
     assertThat(rules.refuse(0, 1, chosen)).isFalse();
     rules.refuse(1, 2, new Trust(NEXT, 0, 0, 0, rules.own() + 1));

@@ -38,6 +38,7 @@ final class NewLogs {
         InstanceMachine.Position position =
             new InstanceMachine.Position(fabric, place, each.name());
         if (InstanceFactory.isDurable(position)) {
+          Registers.joinCluster(files.openRegisters(place, registers), clusterId);
           write(
               Bootstrap.newGroup(replicas.config(each.name()), clusterId),
               files.log(place),
