@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Discovery} would then take it for new, and create a second one.
  *
  * <p>One founder prevents that if it creates no group by itself, or if it asks a majority of the
- * members, which then must all have lost their disks. Each founder knows only its own settings, so
- * a sole founder refuses to grow, and one of several warns.
+ * voters, which then must all have lost their disks. Each founder knows only its own settings, so a
+ * sole founder refuses to grow, and one of several warns.
  */
 final class CreationGuard {
 

@@ -91,7 +91,7 @@ public final class Group {
    * it is {@linkplain #remove removed}.
    *
    * <p>A group's sole founder refuses this if, after losing its disk, it would not find the group
-   * again: it and its peers must be a majority of the members, or it must have {@linkplain
+   * again: it and its peers must be a majority of the voters, or it must have {@linkplain
    * NodeConfig#autoCreate auto-create} off.
    *
    * @param address {@code host:port}

@@ -2,9 +2,9 @@ package io.quorate.node;
 
 import io.quorate.node.log.SharedLog;
 import io.quorate.paxos.message.Envelope;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Answers for the groups that the program has not joined. A founder waits for all its peers before
@@ -15,7 +15,7 @@ final class UnjoinedGroups {
   private final Peers peers;
 
   /** The keys of the groups that the disk held at the start. These answer once they are joined. */
-  private final Set<Long> stored = new HashSet<>();
+  private final Set<Long> stored = new TreeSet<>();
 
   UnjoinedGroups(SharedLog log, Peers peers) {
     this.peers = peers;
