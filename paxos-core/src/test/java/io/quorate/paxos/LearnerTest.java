@@ -53,4 +53,16 @@ final class LearnerTest {
     assertThat(learner.learn(2, LOW, 6)).as("one vote of two is void").isFalse();
     assertThat(learner.learn(0, LOW, 6)).isTrue();
   }
+
+  /** Others would fetch that value from this member, though another was chosen. */
+  @Test
+  void aVoidVoteChoosesNothingInASlotThatASnapshotHasSkipped() {
+    learner.learn(1, LOW, 5);
+    learner.skipTo(9);
+    learner.voidVotes(1);
+
+    assertThat(learner.learn(2, LOW, 5)).isFalse();
+    learner.offer(LOW.packed(), 5, A);
+    assertThat(learner.chosen(5)).isNull();
+  }
 }

@@ -53,7 +53,7 @@ public final class Learner {
    * @return true if a quorum is known for the slot, and its value is not
    */
   public boolean learn(int member, Ballot ballot, long slot) {
-    if (decisions.chosen(slot) != null) {
+    if (!isOpen(slot)) {
       return false;
     }
     QuorumSystem quorums = configurations.at(slot);
@@ -62,6 +62,14 @@ public final class Learner {
             ? decisions.count(slot, ballot.packed(), member)
             : decisions.voters(slot);
     return voters >= quorums.phase2();
+  }
+
+  /**
+   * True if the slot's tally may still choose a value. That of a slot which a snapshot has skipped
+   * may not: it can hold void votes, and its configuration may be forgotten.
+   */
+  private boolean isOpen(long slot) {
+    return slot >= nextSlot && decisions.chosen(slot) == null;
   }
 
   /** Discards a restarted member's votes in slots that are not decided yet. */
@@ -94,7 +102,7 @@ public final class Learner {
    * @param ballot packed ballot of the proposal
    */
   public void offer(long ballot, long slot, Value value) {
-    if (decisions.chosen(slot) == null && hasQuorum(slot) && ballot >= decisions.ballot(slot)) {
+    if (isOpen(slot) && hasQuorum(slot) && ballot >= decisions.ballot(slot)) {
       decisions.choose(slot, value);
     }
   }
