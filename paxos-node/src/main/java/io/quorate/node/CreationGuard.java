@@ -1,9 +1,13 @@
 package io.quorate.node;
 
+import io.quorate.node.RefusedException.Reason;
 import io.quorate.paxos.Replica;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,20 +24,35 @@ final class CreationGuard {
   private final Replica replica;
   private final List<Integer> founders;
 
+  /** The additions that may not be in the roster yet, by node. */
+  private final Map<Integer, Request> admitted = new TreeMap<>();
+
   CreationGuard(GroupContext group, Replica replica, List<Integer> founders) {
     this.replica = replica;
     this.group = group;
     this.founders = founders;
   }
 
-  /** Why a node must not be added here; null if it may. */
-  @Nullable String objectionTo(int newcomer, Roster roster) {
-    List<Integer> members = new ArrayList<>(voters());
+  /** Returns true if a node may be added here, and otherwise refuses the request. */
+  boolean admits(Request request, int newcomer, Roster roster) {
+    if (founders.size() > 1 || roster.contains(newcomer)) {
+      return true;
+    }
+    admitted.values().removeIf(Request::isDone);
+    Set<Integer> members = new TreeSet<>(roster.nodes());
+    members.addAll(admitted.keySet());
+    members.removeAll(group.peers().configured()); // Those that are coming may only count against.
+    members.addAll(voters());
     members.add(newcomer);
-    return founders.size() == 1 && !roster.contains(newcomer) && wouldOverlook(members)
-        ? "with an empty disk this node would create a second group: list node %d under its peers, or set auto-create: no"
-            .formatted(newcomer)
-        : null;
+    if (wouldOverlook(members)) {
+      request.fail(
+          Reason.INVALID_CHANGE,
+          "with an empty disk this node would create a second group: list node %d under its peers, or set auto-create: no"
+              .formatted(newcomer));
+      return false;
+    }
+    admitted.put(newcomer, request);
+    return true;
   }
 
   /** What to report if the group has outgrown this founder's file; otherwise null. */
@@ -49,7 +68,7 @@ final class CreationGuard {
     return replica.configuration().acceptors();
   }
 
-  private boolean wouldOverlook(List<Integer> members) {
+  private boolean wouldOverlook(Collection<Integer> members) {
     Set<Integer> peers = group.peers().configured();
     long asked = members.stream().filter(id -> id == group.self() || peers.contains(id)).count();
     return group.node().config().autoCreate()

@@ -95,19 +95,14 @@ final class Member implements ReplicaDriver.Listener {
       case Operation.Create _ -> request.answer();
       case Operation.Snapshot _ -> snapshots.request(request);
       case Operation _ when removed -> request.fail(Reason.NOT_A_MEMBER, NOT_A_MEMBER);
-      case Command.Add add -> submitAddition(request, add.node());
+      case Command.Add add -> {
+        if (guard.admits(request, add.node(), state.roster())) {
+          proposals.add(request);
+        }
+      }
       case Command _ -> proposals.add(request);
       case Operation.Read _ -> reads.add(request, false);
       case Operation.TransferLeadership _ -> changes.add(request);
-    }
-  }
-
-  private void submitAddition(Request request, int node) {
-    String objection = guard.objectionTo(node, state.roster());
-    if (objection == null) {
-      proposals.add(request);
-    } else {
-      request.fail(Reason.INVALID_CHANGE, objection);
     }
   }
 

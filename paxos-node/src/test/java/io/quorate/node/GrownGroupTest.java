@@ -107,6 +107,17 @@ final class GrownGroupTest {
   }
 
   @Test
+  void additionsThatAreUnderWayCountTogether() {
+    foundAndAdd(List.of(1), List.of(2));
+    cluster.start(3);
+
+    CompletableFuture<Void> third = cluster.group(1).add(3, address(3));
+
+    cluster.refusal(Reason.INVALID_CHANGE, cluster.group(1).add(4, address(4)));
+    cluster.get(third);
+  }
+
+  @Test
   void aListedNodeThatWasAddedAndNeverCameDoesNotCount() {
     cluster.founders = List.of(1);
     cluster.otherPeers = List.of(2);
