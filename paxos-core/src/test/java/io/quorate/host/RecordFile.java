@@ -41,6 +41,7 @@ final class RecordFile implements AutoCloseable {
     switch (LogReader.read(0, Files.readAllBytes(path))) {
       case LogReader.Intact(Recovered recovered, long sound, int _) -> {
         file.truncate(sound);
+        file.force(false); // A killed process may have left the last records unsynced.
         end = sound;
         return recovered;
       }
