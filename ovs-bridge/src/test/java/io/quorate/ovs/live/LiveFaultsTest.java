@@ -291,7 +291,9 @@ final class LiveFaultsTest {
             DURABLE,
             LinkMode.DIRECT,
             small,
-            live -> link(new SwitchFiles(live.runDirectory(), "S3").log(0), disk))) {
+            live ->
+                Privileges.withTheirFiles(
+                    live, () -> link(new SwitchFiles(live.runDirectory(), "S3").log(0), disk)))) {
       AtomicBoolean fills = new AtomicBoolean(true);
       CompletableFuture<Boolean> wasFull =
           CompletableFuture.supplyAsync(() -> fillUntilSilent(standing, disk, fills));
