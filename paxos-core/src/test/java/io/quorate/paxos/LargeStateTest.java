@@ -6,8 +6,8 @@ import io.quorate.paxos.cluster.Cluster;
 import io.quorate.paxos.cluster.Packet;
 import io.quorate.paxos.cluster.Peers;
 import io.quorate.paxos.cluster.Setup;
+import io.quorate.paxos.cluster.WrappedStore;
 import io.quorate.paxos.machine.KeyValueMachine;
-import io.quorate.paxos.machine.PiecewiseStateMachine;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
@@ -235,37 +235,16 @@ class LargeStateTest {
   }
 
   /** Counts the entries that it writes into snapshots. */
-  private static final class Metered implements PiecewiseStateMachine {
-    private final KeyValueMachine store = new KeyValueMachine();
+  private static final class Metered extends WrappedStore {
     int saved;
 
     @Override
-    public byte[] apply(byte[] command) {
-      return store.apply(command);
-    }
-
-    @Override
-    public byte[] query(byte[] question) {
-      return store.query(question);
-    }
-
-    @Override
-    public long digest() {
-      return store.digest();
-    }
-
-    @Override
     public Saving save() {
-      Saving saving = store.save();
+      Saving saving = super.save();
       return out -> {
         saved++;
         return saving.save(out);
       };
-    }
-
-    @Override
-    public Loading load() {
-      return store.load();
     }
   }
 

@@ -3,8 +3,8 @@ package io.quorate.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.cluster.Peers;
+import io.quorate.paxos.cluster.WrappedStore;
 import io.quorate.paxos.machine.KeyValueMachine;
-import io.quorate.paxos.machine.PiecewiseStateMachine;
 import io.quorate.paxos.machine.PiecewiseStateMachine.Loading;
 import io.quorate.paxos.machine.SnapshotReader;
 import io.quorate.paxos.machine.StateMachine;
@@ -20,28 +20,7 @@ final class SnapshotLimitTest {
   private final Peers peers = new Peers(List.of());
 
   /** An older version of the machine, which does not know the others' format. */
-  private static final class Outdated implements PiecewiseStateMachine, Loading {
-    private final KeyValueMachine store = new KeyValueMachine();
-
-    @Override
-    public byte[] apply(byte[] command) {
-      return store.apply(command);
-    }
-
-    @Override
-    public byte[] query(byte[] question) {
-      return store.query(question);
-    }
-
-    @Override
-    public long digest() {
-      return store.digest();
-    }
-
-    @Override
-    public Saving save() {
-      return store.save();
-    }
+  private static final class Outdated extends WrappedStore implements Loading {
 
     @Override
     public Loading load() {

@@ -87,6 +87,11 @@ final class LiveRebuildTest {
         voted(2));
   }
 
+  private MappedRegisters registers(Fabric fabric, String switchName) {
+    return new SwitchFiles(run, switchName, fabric)
+        .openRegisters(0, Registers.Places.count(new Directory(fabric)));
+  }
+
   private Map<String, String> files() throws IOException {
     Map<String, String> all = new TreeMap<>();
     try (Stream<Path> walk = Files.walk(run)) {
@@ -169,47 +174,41 @@ final class LiveRebuildTest {
   void hostsThatAreAheadOfTheNewGroupAreGivenUp(long nextSlot, long nextIndex, long givenUp) {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
-    int count = Registers.Places.count(new Directory(former));
-    Registers before = new SwitchFiles(run, "S2", former).openRegisters(0, count);
+    Registers before = registers(former, "S2");
     before.set(1, nextSlot);
     before.set(2, nextIndex);
 
     Fabric next = new LiveRebuild(run, former).prepare(SMALL);
 
-    assertThat(new SwitchFiles(run, "S2", next).openRegisters(0, count).toArray())
-        .startsWith(99, nextSlot, nextIndex, 0, givenUp);
+    assertThat(registers(next, "S2").toArray()).startsWith(99, nextSlot, nextIndex, 0, givenUp);
   }
 
   @Test
   void aSwitchWithoutItsRegistersDoesNotStartAndARebuildGivesItsHostsUp() throws IOException {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
-    int count = Registers.Places.count(new Directory(former));
     SwitchFiles files = new SwitchFiles(run, "S2", former);
     Files.delete(files.registers(0));
 
-    assertThatThrownBy(() -> files.openRegisters(0, count))
+    assertThatThrownBy(() -> registers(former, "S2"))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining("registers: is lost");
     Fabric next = new LiveRebuild(run, former).prepare(SMALL);
-    assertThat(new SwitchFiles(run, "S2", next).openRegisters(0, count).toArray())
-        .startsWith(0, 0, 0, 0, -1);
+    assertThat(registers(next, "S2").toArray()).startsWith(0, 0, 0, 0, -1);
   }
 
   @Test
   void anEdgeKeepsItsPacketNumbersAndForgetsThoseOfReplies() throws IOException {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
-    int count = Registers.Places.count(new Directory(former));
     SwitchFiles edge = new SwitchFiles(run, "WAN0", former);
-    Registers before = edge.openRegisters(0, count);
+    Registers before = registers(former, "WAN0");
     before.set(0, 105);
     before.set(5, 105);
 
     Fabric next = new LiveRebuild(run, former).prepare(SMALL);
 
-    assertThat(new SwitchFiles(run, "WAN0", next).openRegisters(0, count).toArray())
-        .startsWith(105, 0, 0, 0, 0, 0);
+    assertThat(registers(next, "WAN0").toArray()).startsWith(105, 0, 0, 0, 0, 0);
     Files.delete(edge.registers(0).resolveSibling("starts"));
     assertThatThrownBy(() -> new LiveRebuild(run, former).prepare(SMALL))
         .isInstanceOf(BadFile.class)
@@ -220,12 +219,11 @@ final class LiveRebuildTest {
   void hostsThatFollowedAnotherClusterAreGivenUp() {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
-    int count = Registers.Places.count(new Directory(former));
-    Registers.joinCluster(new SwitchFiles(run, "S2", former).openRegisters(0, count), 22);
+    Registers.joinCluster(registers(former, "S2"), 22);
 
     Fabric next = new LiveRebuild(run, former).prepare(SMALL);
 
-    MappedRegisters now = new SwitchFiles(run, "S2", next).openRegisters(0, count);
+    MappedRegisters now = registers(next, "S2");
     assertThat(now.toArray()).startsWith(99, 0, 0, 0, -1);
     assertThat(Registers.areOfAnotherCluster(now, new GroupSurvivors(run, next, 0).clusterId()))
         .isFalse();

@@ -1,10 +1,8 @@
 package io.quorate.paxos.cluster;
 
-import io.quorate.paxos.machine.KeyValueMachine;
-import io.quorate.paxos.machine.PiecewiseStateMachine;
 
 /** The key-value machine, which throws instead of executing a command when it is told to. */
-final class FallibleMachine implements PiecewiseStateMachine {
+final class FallibleMachine extends WrappedStore {
 
   /** What it throws. */
   static final class Failure extends RuntimeException {
@@ -13,7 +11,6 @@ final class FallibleMachine implements PiecewiseStateMachine {
     }
   }
 
-  private final KeyValueMachine store = new KeyValueMachine();
   boolean failsNext;
 
   @Override
@@ -22,26 +19,6 @@ final class FallibleMachine implements PiecewiseStateMachine {
       failsNext = false;
       throw new Failure();
     }
-    return store.apply(command);
-  }
-
-  @Override
-  public byte[] query(byte[] question) {
-    return store.query(question);
-  }
-
-  @Override
-  public long digest() {
-    return store.digest();
-  }
-
-  @Override
-  public Saving save() {
-    return store.save();
-  }
-
-  @Override
-  public Loading load() {
-    return store.load();
+    return super.apply(command);
   }
 }
