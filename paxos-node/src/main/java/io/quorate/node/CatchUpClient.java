@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fetches a snapshot when this member lags too far. The replica asks the other members in turn for
  * what it misses; once one of them prepares a snapshot, all requests go to that one for as long as
- * it answers, because only it keeps the values that follow.
+ * it answers, because only it keeps the values that follow. A source whose snapshot never comes
+ * loses its turn.
  */
 final class CatchUpClient implements SnapshotDownload.Listener {
 
