@@ -1,6 +1,5 @@
 package io.quorate.paxos.cluster;
 
-
 /** The key-value machine, which throws instead of executing a command when it is told to. */
 final class FallibleMachine extends WrappedStore {
 
