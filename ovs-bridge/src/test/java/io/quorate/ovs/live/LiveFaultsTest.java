@@ -66,28 +66,48 @@ final class LiveFaultsTest {
       assertThat(result.figures())
           .containsEntry("faults", Integer.toString(faults.faults().size()));
       awaitSaid(standing, "S3", "node 3 takes no part: the log");
-      awaitSaid(standing, "S2", "there is room again: node 2");
       Path run = standing.lastRun();
       assertThat(ReplayedRun.of(run.resolve("fabric.yaml"), run.resolve("inputs")))
           .isEqualTo(result.replayed());
+      fillAndFreeTheSecondDisk(standing);
     }
+  }
+
+  /**
+   * A member may have nothing to write while a scheduled fault lasts; this one lasts until it has.
+   */
+  private static void fillAndFreeTheSecondDisk(TestFabric standing) {
+    SwitchFaultInjector injector =
+        new SwitchFaultInjector(standing.live, standing.processes, TestFabric.SEED);
+    int before = said(standing, "S2").length();
+    injector.apply(new Fault.DiskFull("S2"), true);
+    Wait.until(
+        "S2 does not find its disk full",
+        () -> {
+          // Every new leader makes it store a promise.
+          List.of("S1", "S3").forEach(to -> injector.apply(new Fault.HandOver(to), true));
+          return said(standing, "S2").indexOf("there is no room for the log of node 2", before)
+              >= 0;
+        });
+    injector.apply(new Fault.DiskFull("S2"), false);
+    Wait.until(
+        "S2 does not start again",
+        () -> said(standing, "S2").indexOf("there is room again: node 2", before) >= 0);
   }
 
   /** Waits until a switch's process has written this into its log. */
   private static void awaitSaid(TestFabric standing, String switchName, String words) {
-    Path log =
-        RunFile.LOGS
-            .in(standing.live.runDirectory())
-            .resolve(FabricProcesses.processName(switchName) + ".log");
     Wait.until(
-        switchName + " does not say: " + words,
-        () -> {
-          try {
-            return Files.readString(log).contains(words);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+        switchName + " does not say: " + words, () -> said(standing, switchName).contains(words));
+  }
+
+  private static String said(TestFabric standing, String switchName) {
+    Path logs = RunFile.LOGS.in(standing.live.runDirectory());
+    try {
+      return Files.readString(logs.resolve(FabricProcesses.processName(switchName) + ".log"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   // ---------------------------------------------------------------- data plane
