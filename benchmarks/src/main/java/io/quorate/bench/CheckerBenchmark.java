@@ -11,7 +11,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;

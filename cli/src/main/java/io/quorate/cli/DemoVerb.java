@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.Summary;
-import io.quorate.fabric.scenario.Scenario;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 

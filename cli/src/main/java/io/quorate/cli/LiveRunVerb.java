@@ -6,7 +6,7 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.ovs.live.FabricProcesses;
 import io.quorate.ovs.live.LaunchOptions;
 import io.quorate.ovs.live.LiveNetwork;
@@ -14,6 +14,7 @@ import io.quorate.ovs.live.LiveNetworkResult;
 import io.quorate.ovs.live.LiveResult;
 import io.quorate.ovs.live.LiveRun;
 import io.quorate.ovs.live.LiveRunDirectory;
+import io.quorate.ovs.live.LiveScenario;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Path;
@@ -85,10 +86,20 @@ final class LiveRunVerb implements Callable<Integer> {
               "write a fault file; `quorate run --faults random --out DIR` leaves one to begin"
                   + " with"));
     }
-    return LiveVerb.told(console, () -> run(scenario));
+    return LiveVerb.told(console, () -> run(live(scenario)));
   }
 
-  private Integer run(Scenario scenario) {
+  private static LiveScenario live(Scenario scenario) {
+    return new LiveScenario(
+        scenario.fabric(),
+        scenario.workload(),
+        scenario.faults(),
+        scenario.seed(),
+        scenario.durationNs(),
+        scenario.application());
+  }
+
+  private Integer run(LiveScenario scenario) {
     LiveRun.refuseMoments(scenario.faults());
     Path place = UpOptions.defaults().runDirectory(scenario.fabric().name());
     boolean there = LiveFabric.isOne(place);
@@ -126,7 +137,10 @@ final class LiveRunVerb implements Callable<Integer> {
   }
 
   private Integer runNetwork(
-      Scenario scenario, LiveFabric live, LiveRunDirectory directory, Consumer<String> progress) {
+      LiveScenario scenario,
+      LiveFabric live,
+      LiveRunDirectory directory,
+      Consumer<String> progress) {
     LiveNetworkResult result =
         new LiveNetwork(live, progress)
             .run(scenario.faults(), scenario.durationNs(), directory.draft());
@@ -142,7 +156,10 @@ final class LiveRunVerb implements Callable<Integer> {
   }
 
   private Integer runPaxos(
-      Scenario scenario, LiveFabric live, LiveRunDirectory directory, Consumer<String> progress) {
+      LiveScenario scenario,
+      LiveFabric live,
+      LiveRunDirectory directory,
+      Consumer<String> progress) {
     FabricProcesses processes =
         FabricProcesses.sharing(live, LaunchOptions.of(live), scenario.faults());
     if (processes.sharesProcessHitBy(scenario.faults())) {
@@ -170,7 +187,7 @@ final class LiveRunVerb implements Callable<Integer> {
   }
 
   /** The user's service; empty for the built-in one. */
-  private static String service(Scenario scenario) {
+  private static String service(LiveScenario scenario) {
 
     if (!(scenario.application() instanceof OwnService own) || own.source() == null) {
       return "";
@@ -198,7 +215,7 @@ final class LiveRunVerb implements Callable<Integer> {
   }
 
   /** Clients and servers must use the same protocol. */
-  private static void requireServer(Scenario scenario, @Nullable String standing) {
+  private static void requireServer(LiveScenario scenario, @Nullable String standing) {
     if (scenario.workload().protocol() == Protocol.MEMCACHED && standing == null) {
       throw BadFile.whole(
           "workload memcached",

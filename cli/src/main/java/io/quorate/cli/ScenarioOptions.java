@@ -17,7 +17,7 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.ReachabilityCheck;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.reach.Probe;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongFunction;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.function.LongFunction;
 
 /** Scenarios that differ only in their seed. */

@@ -4,7 +4,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.run.RunDirectory;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

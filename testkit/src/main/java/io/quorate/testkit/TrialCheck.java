@@ -17,7 +17,7 @@ import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
 import java.time.Duration;

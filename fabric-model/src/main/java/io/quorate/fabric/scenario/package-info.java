@@ -1,5 +1,5 @@
 /**
- * What decides a run, simulated or live, and which program made it.
+ * What simulated and live runs share: the liveness bound, and which program made a run.
  *
  * <p>Internal: may change in any version.
  */

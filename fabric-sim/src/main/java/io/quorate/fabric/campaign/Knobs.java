@@ -12,7 +12,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Swarm;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Lease;
 import io.quorate.paxos.Quorums;

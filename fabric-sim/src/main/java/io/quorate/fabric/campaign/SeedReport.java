@@ -4,7 +4,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.FailOvers;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

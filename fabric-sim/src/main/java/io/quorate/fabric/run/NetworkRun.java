@@ -11,7 +11,6 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.reach.Difference;
 import io.quorate.fabric.reach.Probe;
 import io.quorate.fabric.reach.Reachability;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.fabric.sim.ControllerListener.Message;
 import io.quorate.fabric.sim.FaultInjection;
 import io.quorate.fabric.sim.HostNode;

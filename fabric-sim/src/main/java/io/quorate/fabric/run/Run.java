@@ -2,7 +2,6 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.ClientProcesses;
-import io.quorate.fabric.scenario.Scenario;
 import java.io.UncheckedIOException;
 import java.util.stream.Stream;
 

@@ -11,7 +11,6 @@ import io.quorate.fabric.observe.RecoverySilence;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.program.Classifier;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.FaultInjection;
 import io.quorate.fabric.sim.FaultWatcher;

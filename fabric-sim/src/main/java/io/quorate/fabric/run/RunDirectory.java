@@ -12,7 +12,6 @@ import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.sampling.SampleCapture;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.fabric.tally.SlotsFile;
 import io.quorate.fabric.trace.PcapngWriter;

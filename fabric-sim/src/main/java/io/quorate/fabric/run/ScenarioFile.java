@@ -13,7 +13,6 @@ import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.fabric.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;

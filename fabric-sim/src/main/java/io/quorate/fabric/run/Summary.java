@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.sampling.SamplerResult;
-import io.quorate.fabric.scenario.Scenario;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

@@ -8,7 +8,7 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.shrink;
 
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

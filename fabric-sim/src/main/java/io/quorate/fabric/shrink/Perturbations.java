@@ -2,7 +2,7 @@ package io.quorate.fabric.shrink;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

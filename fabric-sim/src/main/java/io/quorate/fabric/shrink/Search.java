@@ -4,7 +4,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

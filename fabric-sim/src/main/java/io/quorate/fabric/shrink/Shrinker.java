@@ -7,7 +7,7 @@ import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.quorate.fabric.shrink;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.run.Figure;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -7,7 +7,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.LongStream;

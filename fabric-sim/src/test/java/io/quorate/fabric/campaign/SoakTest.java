@@ -13,7 +13,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult.Outcome;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

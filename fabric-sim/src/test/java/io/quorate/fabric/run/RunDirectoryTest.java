@@ -10,7 +10,6 @@ import io.quorate.check.history.HistoryReader;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.fabric.scenario.Scenario;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,6 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.fabric.trace.KeptTimeline;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;

@@ -7,7 +7,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.scenario.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,6 @@ import io.quorate.fabric.fault.Swarm;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.RunResult.Outcome;
-import io.quorate.fabric.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

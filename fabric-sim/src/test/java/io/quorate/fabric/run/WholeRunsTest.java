@@ -15,7 +15,6 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TimelineWriter;
 import java.io.ByteArrayOutputStream;

@@ -11,7 +11,6 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.sampling.LiveSampling;
@@ -55,7 +54,7 @@ public final class LiveRun {
 
   private final LiveFabric live;
   private final FabricProcesses processes;
-  private final Scenario scenario;
+  private final LiveScenario scenario;
   private final Path directory;
   private final Consumer<String> logger;
   private final SwitchFaultInjector switches;
@@ -70,7 +69,7 @@ public final class LiveRun {
   private LiveRun(
       LiveFabric live,
       FabricProcesses processes,
-      Scenario scenario,
+      LiveScenario scenario,
       Path directory,
       Consumer<String> logger) {
     this.live = live;
@@ -95,7 +94,7 @@ public final class LiveRun {
   public static LiveResult execute(
       LiveFabric live,
       FabricProcesses processes,
-      Scenario scenario,
+      LiveScenario scenario,
       Path directory,
       Budget budget,
       Consumer<String> logger) {

@@ -9,7 +9,6 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.json.JsonText;
 import io.quorate.ovs.topology.FileTrees;
@@ -118,7 +117,7 @@ public final class LiveRunDirectory implements AutoCloseable {
   }
 
   /** Writes the results and moves the directory to its final name. */
-  public void finish(Scenario scenario, LiveResult result) {
+  public void finish(LiveScenario scenario, LiveResult result) {
     for (LiveResult.ServiceResult service : result.services()) {
       boolean first = service.group() == scenario.fabric().group().id();
       String name = first ? "" : "-" + service.group();
@@ -141,7 +140,7 @@ public final class LiveRunDirectory implements AutoCloseable {
     }
   }
 
-  public static String text(Scenario scenario, LiveResult result) {
+  public static String text(LiveScenario scenario, LiveResult result) {
     StringBuilder text = new StringBuilder();
     line(
         text,
@@ -208,7 +207,7 @@ public final class LiveRunDirectory implements AutoCloseable {
     };
   }
 
-  public static String json(Scenario scenario, LiveResult result) {
+  public static String json(LiveScenario scenario, LiveResult result) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("format", 2L);
     document.put("version", ProgramVersion.current());

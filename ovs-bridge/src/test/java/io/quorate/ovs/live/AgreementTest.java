@@ -7,7 +7,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
-import io.quorate.fabric.scenario.Scenario;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.tally.Comparison;
 import io.quorate.fabric.tally.Counting;
 import io.quorate.ovs.Live;

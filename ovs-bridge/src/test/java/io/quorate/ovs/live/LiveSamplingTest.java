@@ -11,7 +11,6 @@ import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.sampling.SamplerResult;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.sampling.CollectorSocket;
@@ -44,8 +43,8 @@ final class LiveSamplingTest {
       try (TestFabric fabric = new TestFabric(file.toString(), LinkMode.DIRECT)) {
         assertThat(LiveReload.apply(fabric.live, changed)).contains("S3: samplers [lost]");
         fabric.processes.startAnew(""); // As live run does after a reload.
-        Scenario scenario =
-            new Scenario(
+        LiveScenario scenario =
+            new LiveScenario(
                 changed,
                 Workload.parse("kv:clients=1,requests=10"),
                 FaultSchedule.NONE,

@@ -7,7 +7,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.scenario.Scenario;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.topology.FileTrees;
@@ -102,8 +101,8 @@ final class TestFabric implements AutoCloseable {
 
   /** Runs a workload while these faults befall it. */
   LiveResult run(Duration duration, FaultSchedule faults, String workload) throws IOException {
-    Scenario scenario =
-        new Scenario(
+    LiveScenario scenario =
+        new LiveScenario(
             live.fabric(), Workload.parse(workload), faults, SEED + runs, duration.toNanos());
     return LiveRun.execute(
         live, processes, scenario, nextDirectory(), Budget.of(Duration.ofSeconds(60)), line -> {});

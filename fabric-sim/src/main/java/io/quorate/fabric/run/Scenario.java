@@ -1,15 +1,12 @@
-package io.quorate.fabric.scenario;
+package io.quorate.fabric.run;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.Tenant;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Swarm;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.scenario.LivenessBound;
 
 /**
  * Everything that decides a run. The same scenario gives the same run, to the last bit, on every
@@ -30,18 +27,6 @@ public record Scenario(
     long durationNs,
     Application application) {
 
-  /** Election timeouts allowed for electing a leader. */
-  private static final long ELECTIONS_MAX = 20;
-
-  /**
-   * Slots that a leader proposes again at a time, and so the least that it fills in a round before
-   * a change is in force: more go out at once, but a link's queue may not hold them.
-   */
-  private static final int REPEATED_SLOTS = 64;
-
-  /** Client timeouts allowed for an answer. */
-  private static final long RETRIES_MAX = 10;
-
   /** Uses the built-in service that the workload names. */
   public Scenario(
       Fabric fabric, Workload workload, FaultSchedule faults, long seed, long durationNs) {
@@ -58,43 +43,10 @@ public record Scenario(
 
   /**
    * The liveness bound: virtual time after healing within which every request must be answered, and
-   * again within which every replica must catch up. It includes the time by which clocks are set
-   * back, and the time that each reconfiguration needs to fill a window.
+   * again within which every replica must catch up.
    */
   public long patienceNs() {
-    return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
-            * fabric.group().tickNs()
-        + RETRIES_MAX * workload.timeoutMaxNs()
-        + changes() * changeNs();
-  }
-
-  private long changes() {
-    return faults.faults().stream()
-        .filter(timed -> timed.fault() instanceof Fault.Reconfigure)
-        .count();
-  }
-
-  /** How long the longest change of a group may take, where nothing fails. */
-  private long changeNs() {
-    return fabric.tenants().stream()
-        .map(Tenant::group)
-        .mapToLong(group -> rounds(group) * group.retransmitTicks() * group.tickNs())
-        .max()
-        .orElse(0);
-  }
-
-  private static long rounds(PaxosGroup group) {
-    return Math.ceilDiv(
-        group.windowSlots(), Math.min(REPEATED_SLOTS, group.limits().inFlightSlots()));
-  }
-
-  /** By how much all clocks together are set back. */
-  private long ticksSetBack() {
-    long ticks = 0;
-    for (TimedFault timed : faults.faults()) {
-      ticks += timed.fault() instanceof Fault.ClockJump(_, int jump) ? Math.max(0, -jump) : 0;
-    }
-    return ticks;
+    return new LivenessBound(fabric, workload, faults).ns();
   }
 
   /** A scenario whose faults are drawn from its seed too, from boot until everything is healed. */

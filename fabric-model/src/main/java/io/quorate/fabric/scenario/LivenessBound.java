@@ -1,0 +1,65 @@
+package io.quorate.fabric.scenario;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Tenant;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+
+/**
+ * The time after healing within which every request must be answered, and again within which every
+ * replica must catch up. It includes the time by which clocks are set back, and the time that each
+ * reconfiguration needs to fill a window.
+ */
+public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faults) {
+
+  /** Election timeouts allowed for electing a leader. */
+  private static final long ELECTIONS_MAX = 20;
+
+  /**
+   * Slots that a leader proposes again at a time, and so the least that it fills in a round before
+   * a change is in force: more go out at once, but a link's queue may not hold them.
+   */
+  private static final int REPEATED_SLOTS = 64;
+
+  /** Client timeouts allowed for an answer. */
+  private static final long RETRIES_MAX = 10;
+
+  public long ns() {
+    return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
+            * fabric.group().tickNs()
+        + RETRIES_MAX * workload.timeoutMaxNs()
+        + changes() * changeNs();
+  }
+
+  private long changes() {
+    return faults.faults().stream()
+        .filter(timed -> timed.fault() instanceof Fault.Reconfigure)
+        .count();
+  }
+
+  /** How long the longest change of a group may take, where nothing fails. */
+  private long changeNs() {
+    return fabric.tenants().stream()
+        .map(Tenant::group)
+        .mapToLong(group -> rounds(group) * group.retransmitTicks() * group.tickNs())
+        .max()
+        .orElse(0);
+  }
+
+  private static long rounds(PaxosGroup group) {
+    return Math.ceilDiv(
+        group.windowSlots(), Math.min(REPEATED_SLOTS, group.limits().inFlightSlots()));
+  }
+
+  /** By how much all clocks together are set back. */
+  private long ticksSetBack() {
+    long ticks = 0;
+    for (TimedFault timed : faults.faults()) {
+      ticks += timed.fault() instanceof Fault.ClockJump(_, int jump) ? Math.max(0, -jump) : 0;
+    }
+    return ticks;
+  }
+}
