@@ -107,6 +107,20 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- For the live tests of cli. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/quorate/ovs/Live*</include>
+                <include>io/quorate/ovs/KeptLogs*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

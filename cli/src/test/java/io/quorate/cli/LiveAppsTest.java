@@ -1,10 +1,11 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.switchapp.SwitchApp;
+import io.quorate.ovs.KeptLogs;
+import io.quorate.ovs.Live;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Shell;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The live commands with the apps of docs/switch-apps.md, compiled into a jar. */
-@Tag("live")
+@Live(openVSwitch = true)
 @Tag("long")
 final class LiveAppsTest {
   private static final String FAULTS =
@@ -48,13 +49,6 @@ final class LiveAppsTest {
 
   @BeforeEach
   void setUp() throws IOException {
-    boolean able =
-        System.getProperty("user.name").equals("root")
-            && Files.exists(Path.of("/dev/net/tun"))
-            && Files.isExecutable(Path.of("/usr/sbin/ovs-vswitchd"));
-    assumeTrue(
-        able || System.getProperty("quorate.live", "").equals("required"),
-        "live commands need root, /dev/net/tun and Open vSwitch");
     Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
     buildJar(block("class Quarantine"));
   }
@@ -77,6 +71,7 @@ final class LiveAppsTest {
 
   @AfterEach
   void removeFabrics() {
+    KeptLogs.save(root);
     for (String name : List.of("office", "wan-three")) {
       if (Files.exists(root.resolve(name))) {
         LiveFabric.down(root.resolve(name));

@@ -1,8 +1,9 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.ovs.KeptLogs;
+import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The live commands on real Open vSwitch, as a user types them. */
-@Tag("live")
+@Live(openVSwitch = true)
 final class LiveVerbIT {
 
   private static final String FABRIC = "wan-three-kv";
@@ -26,14 +27,6 @@ final class LiveVerbIT {
 
   @BeforeEach
   void machine() throws IOException {
-    boolean able =
-        System.getProperty("user.name").equals("root")
-            && Files.exists(Path.of("/dev/net/tun"))
-            && Files.isExecutable(Path.of("/usr/sbin/ovs-vswitchd"));
-    if (System.getProperty("quorate.live", "").equals("required")) {
-      assertThat(able).as("root, /dev/net/tun and Open vSwitch are here").isTrue();
-    }
-    assumeTrue(able, "live commands need root, /dev/net/tun and Open vSwitch");
     // Short, for there will be sockets in it, and open to the switches' user.
     root = Files.createTempDirectory(Path.of("/tmp"), "q");
     Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -42,6 +35,7 @@ final class LiveVerbIT {
   @AfterEach
   void leaveNothing() throws IOException, InterruptedException {
     if (!root.toString().isEmpty()) {
+      KeptLogs.save(root);
       live("down");
       Invocation.of(root, List.of("rm", "-r", root.toString()));
     }

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * A test on real interfaces, tagged {@code live}. Where the machine lacks what it needs, it is
  * skipped with the reason, unless the system property {@code quorate.live=required} is set: then it
- * fails.
+ * fails. A test that fails leaves its logs, see {@link KeptLogs}.
  */
 @Tag("live")
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(LiveCondition.class)
+@ExtendWith({LiveCondition.class, KeptLogs.class})
 public @interface Live {
 
   /** Programs that the test starts, by name, beside {@code ip}. */

@@ -1,5 +1,6 @@
 package io.quorate.ovs.live;
 
+import io.quorate.ovs.KeptLogs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -155,6 +156,7 @@ final class RunningMininet implements AutoCloseable {
 
   @Override
   public void close() {
+    KeptLogs.save(root);
     List<ProcessHandle> all = new ArrayList<>();
     mn.forEach(each -> each.descendants().forEach(all::add));
     mn.forEach(each -> all.add(each.toHandle()));

@@ -8,6 +8,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.node.log.LogOptions;
+import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.LinkMode;
@@ -130,6 +131,7 @@ final class TestFabric implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    KeptLogs.save(root);
     live.down();
     FileTrees.delete(root);
   }

@@ -2,6 +2,7 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.ovs.KeptLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -91,6 +92,7 @@ public final class Scratch implements AutoCloseable {
 
   @Override
   public void close() {
+    KeptLogs.save(root);
     try (var directories = Files.list(root)) {
       directories.forEach(LiveFabric::down);
     } catch (IOException e) {
