@@ -109,6 +109,7 @@
 
     <!-- Error Prone and NullAway, which take more time than the rest of the compiler. -->
     <linter>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR</linter>
+    <format.skip>false</format.skip>
 
     <!-- Kinds of tests that are left out, see the script "test". -->
     <excludedGroups>long,planted</excludedGroups>
@@ -555,6 +556,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${format.skip}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
