@@ -99,6 +99,39 @@ final class PlainNetworkVerbsTest {
     assertThat(path.out()).contains(shown);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      udp,nw_dst=dns,tp_dst=53      | 0
+      udp,nw_dst=dns,tp_dst=54      | 1
+      tcp,nw_dst=10.0.9.9,tp_dst=80 | 0
+      tcp,nw_dst=web,tp_dst=22      | 1
+      icmp,nw_dst=web               | 0
+      """)
+  void theSendersPortIsOpenForTheAnswer(String packet, int closedPorts) {
+    String path = Invocation.of("path", CAMPUS, "--from", "h1", packet, "--back").out();
+
+    assertThat(path).endsWith("  => received\nreaches h1\n");
+    assertThat(path.lines().filter(line -> line.contains("closed"))).hasSize(closedPorts);
+  }
+
+  @Test
+  void anAnswerToAnotherPortFindsItClosed() throws IOException {
+    Path file =
+        edited(
+            "links:",
+            """
+        flows: |
+          add-flow east priority=60000,udp,tp_src=53,actions=set_field:9->udp_dst,goto_table:10
+        links:""");
+
+    assertThat(
+            Invocation.of("path", file, "--from", "h1", "udp,nw_dst=dns,tp_dst=53", "--back").out())
+        .endsWith("  => received, but the port is closed\nreaches h1\n");
+  }
+
   @Test
   void pathShowsTheEntryThatNearlyMatched() throws IOException {
     Path file =

@@ -9,6 +9,7 @@ import io.quorate.fabric.sim.HostNode;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows single packets through a network that has settled: hosts have their leases and have
@@ -45,13 +46,13 @@ public final class PathTracer {
    */
   public List<PacketPath> trace(String from, String packet, boolean back) {
     HostNode sender = network.host(from);
-    PathWalk forth = send(sender, new PacketSpec(network, sender, packet).frame());
+    PathWalk forth = send(sender, new PacketSpec(network, sender, packet).frame(), null);
     if (back) {
       for (Map.Entry<String, byte[]> received : forth.received().entrySet()) {
         HostNode receiver = network.host(received.getKey());
         byte[] answer = PathWalk.answer(receiver, received.getValue());
         if (answer != null) {
-          return List.of(forth.path(), send(receiver, answer).path());
+          return List.of(forth.path(), send(receiver, answer, forth).path());
         }
       }
     }
@@ -59,8 +60,8 @@ public final class PathTracer {
   }
 
   /** Routes as the host does. Where DHCP or ARP fails, that request is traced instead. */
-  private PathWalk send(HostNode host, byte[] frame) {
-    PathWalk walk = new PathWalk(network, host, frame);
+  private PathWalk send(HostNode host, byte[] frame, @Nullable PathWalk request) {
+    PathWalk walk = new PathWalk(network, host, frame, request);
     if (Ethernet.destination(frame) != 0 || Ipv4.at(frame) < 0) {
       return walk.send(frame, "sent");
     }

@@ -17,6 +17,7 @@ import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Tcp;
+import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.SwitchNode;
@@ -38,15 +39,22 @@ final class PathWalk {
   private final Network network;
   private final HostNode sender;
   private final byte[] original;
+  private final @Nullable PathWalk request;
   private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
   private final Set<String> seen = new LinkedHashSet<>();
   private final List<Hop> hops = new ArrayList<>();
   private final Map<String, byte[]> received = new LinkedHashMap<>();
 
-  PathWalk(Network network, HostNode sender, byte[] original) {
+  /**
+   * Prepares the walk of {@code original}.
+   *
+   * @param request the walk of the packet that this one answers, if it is an answer
+   */
+  PathWalk(Network network, HostNode sender, byte[] original, @Nullable PathWalk request) {
     this.network = network;
     this.sender = sender;
     this.original = original;
+    this.request = request;
   }
 
   /** The packet does not leave the sender. */
@@ -157,7 +165,22 @@ final class PathWalk {
       return "answered";
     }
     received.putIfAbsent(host.name(), frame);
-    return answer != null && isRefusal(answer) ? "received, but the port is closed" : "received";
+    boolean awaited = request != null && request.awaits(host, frame);
+    return !awaited && answer != null && isRefusal(answer)
+        ? "received, but the port is closed"
+        : "received";
+  }
+
+  /**
+   * The port that a datagram was sent from is open for the answer, though nothing listens on it.
+   */
+  private boolean awaits(HostNode host, byte[] frame) {
+    int sent = Udp.at(original);
+    int got = Udp.at(frame);
+    return host.name().equals(sender.name())
+        && sent >= 0
+        && got >= 0
+        && Udp.destinationPort(frame, got) == Udp.sourcePort(original, sent);
   }
 
   private static boolean isRefusal(byte[] answer) {
