@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class JsonText {
 
   private static final int DEPTH_MAX = 32;
-  private static final int CHARS_MAX = 4 << 20;
+
+  /** The longest document, and the longest string in one. */
+  public static final int CHARS_MAX = 16 << 20;
 
   private static final JsonFactory FACTORY =
       JsonFactory.builder()

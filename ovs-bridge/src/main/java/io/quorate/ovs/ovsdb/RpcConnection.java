@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * server's notifications. Futures complete on the connection's thread, in the order of the answers.
  */
 final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
-  private static final int DOCUMENT_BYTES_MAX = 16 << 20;
   private static final int CALLS_MAX = 10_000;
 
   /** Is given the server's notifications. */
@@ -60,7 +59,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
   ChannelHandler[] handlers(Duration silence) {
     return new ChannelHandler[] {
       new IdleStateHandler(silence.toMillis(), 0, 0, TimeUnit.MILLISECONDS),
-      new JsonObjectDecoder(DOCUMENT_BYTES_MAX),
+      new JsonObjectDecoder(JsonText.CHARS_MAX),
       this
     };
   }

@@ -171,6 +171,25 @@ class DatabaseProtocolTest {
   }
 
   @Test
+  void aDocumentMayHaveSixteenMebibytes() {
+    String frame = "{\"id\":null,\"method\":\"update\",\"params\":[\"%s\"]}";
+    int room = (16 << 20) - frame.formatted("").length();
+    List<Integer> heard = new ArrayList<>();
+    RpcConnection connection =
+        new RpcConnection((_, parameters) -> heard.add(parameters.getFirst().toString().length()));
+    EmbeddedChannel channel = new EmbeddedChannel(connection.handlers(Duration.ofHours(1)));
+
+    say(channel, frame.formatted("x".repeat(room)));
+    assertThat(heard).containsExactly(room);
+
+    say(channel, frame.formatted("x".repeat(room + 1)));
+    channel.runPendingTasks();
+    assertThat(heard).hasSize(1);
+    assertThat(connection.ended()).isCompleted();
+    channel.finishAndReleaseAll();
+  }
+
+  @Test
   void whatIsNoJsonRpcEndsTheConnectionWithOneLine() {
     List<String> bad =
         List.of(
