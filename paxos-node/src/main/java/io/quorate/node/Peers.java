@@ -99,7 +99,7 @@ final class Peers {
         transport.putPeer(node, address);
       }
     } catch (IllegalArgumentException | IllegalStateException e) {
-      LOG.warn("node {} cannot connect to node {}: {}", self, node, e.getMessage());
+      LOG.warn("node {} cannot connect to node {} at {}: {}", self, node, address, e.getMessage());
     }
   }
 

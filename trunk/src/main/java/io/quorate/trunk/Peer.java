@@ -111,7 +111,7 @@ final class Peer implements Connection.Owner {
       try {
         connection = sockets.dial(id(), new InetSocketAddress(host, address.port()), this);
       } catch (ChannelException e) {
-        retry("cannot open a socket: " + e.getCause());
+        retry("cannot open a socket to " + address + ": " + e.getCause());
       }
     }
   }

@@ -153,7 +153,10 @@ public final class ControllerProcess {
       return answer;
     } catch (IOException e) {
       throw new TopologyException(
-          "the controller does not answer; see its log in " + RunFile.LOGS.in(live.runDirectory()),
+          "the controller does not answer at "
+              + socket(live.runDirectory())
+              + "; see its log in "
+              + RunFile.LOGS.in(live.runDirectory()),
           e);
     }
   }

@@ -71,11 +71,15 @@ final class Follower {
         connecting.addListener(
             done -> {
               if (!done.isSuccess()) {
-                lost(next, "cannot reach " + address + ": " + done.cause().getMessage());
+                lost(next, "cannot reach it: " + done.cause().getMessage());
               }
             });
     var _ = next.opened().thenAccept(channel -> monitor(next));
     var _ = next.ended().thenAccept(why -> lost(next, String.valueOf(why.getMessage())));
+  }
+
+  private String notConnected() {
+    return "the database at " + address + " is not connected: " + trouble;
   }
 
   private void lost(RpcConnection which, String why) {
@@ -214,7 +218,7 @@ final class Follower {
     synchronized (lock) {
       while (connection == null) {
         if (closed || !sleepUntil(deadline)) {
-          throw new OvsdbException("the database is not connected: " + trouble);
+          throw new OvsdbException(notConnected());
         }
       }
     }
@@ -242,8 +246,7 @@ final class Follower {
       now = connection;
     }
     if (now == null) {
-      return CompletableFuture.failedFuture(
-          new OvsdbException("the database is not connected: " + trouble));
+      return CompletableFuture.failedFuture(new OvsdbException(notConnected()));
     }
     return now.call(method, parameters);
   }

@@ -47,7 +47,12 @@ public final class ControlSocket implements AutoCloseable {
     Path next = path.resolveSibling(path.getFileName() + ".next");
     Files.deleteIfExists(next);
     ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    server.bind(UnixDomainSocketAddress.of(next));
+    try {
+      server.bind(UnixDomainSocketAddress.of(next));
+    } catch (IOException e) {
+      server.close();
+      throw new IOException("cannot listen on " + path + ": " + e.getMessage(), e);
+    }
     Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-------"));
     Files.deleteIfExists(path);
     Files.move(next, path);

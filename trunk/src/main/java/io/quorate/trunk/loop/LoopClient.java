@@ -42,6 +42,7 @@ public final class LoopClient implements AutoCloseable {
 
   private final Trunk trunk;
   private final int peer;
+  private final @Nullable Address address;
   private final @Nullable Trunk server;
   private final CompletableFuture<Boolean> up = new CompletableFuture<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
@@ -49,6 +50,7 @@ public final class LoopClient implements AutoCloseable {
 
   private LoopClient(TrunkConfig config, PeerConfig peer, @Nullable Trunk server) {
     this.peer = peer.id();
+    this.address = peer.address();
     this.server = server;
     Events events = new Events();
     trunk =
@@ -77,8 +79,16 @@ public final class LoopClient implements AutoCloseable {
   /** Waits for the connection; throws {@link LoopException} with the reason if there is none. */
   public void awaitConnection(Duration limit) {
     if (!up.completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS).join()) {
-      throw new LoopException("no connection to peer " + peer + ": " + stats().downReason());
+      throw new LoopException(describe("no connection to", stats().downReason()));
     }
+  }
+
+  /** Names the peer, and its address unless the reason does. */
+  private String describe(String problem, String reason) {
+    String place =
+        address == null ? " (expected to connect to " + trunk.address() + ")" : " at " + address;
+    boolean named = address != null && reason.contains(address.toString());
+    return problem + " peer " + peer + (named ? "" : place) + ": " + reason;
   }
 
   /** Sends one payload at a time, and checks that it comes back unchanged. */
@@ -125,9 +135,7 @@ public final class LoopClient implements AutoCloseable {
         trunk
             .executor()
             .schedule(
-                () ->
-                    failure.complete(
-                        "peer " + peer + " does not answer; does it run 'quorate trunk'?"),
+                () -> failure.complete(describe("no answer from", "does it run 'quorate trunk'?")),
                 duration.plus(PATIENCE).toMillis(),
                 TimeUnit.MILLISECONDS);
     CompletableFuture.anyOf(next.done, failure).join();
@@ -164,7 +172,7 @@ public final class LoopClient implements AutoCloseable {
 
     @Override
     public void down(int id, String reason) {
-      failure.complete("peer " + id + " went down: " + reason);
+      failure.complete(describe("lost the connection to", reason));
     }
 
     @Override
