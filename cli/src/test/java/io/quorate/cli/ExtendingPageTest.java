@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -10,16 +11,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The changes that docs/extending.md shows fit the source as it is, and compile. */
+/** The changes that docs/extending.md shows fit the source as it is, and all modules compile. */
+@Tag("slow")
 final class ExtendingPageTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
@@ -37,14 +42,63 @@ final class ExtendingPageTest {
   @MethodSource("changes")
   void theChangeFitsAndCompiles(String change) throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (Map.Entry<String, List<String>> file : files(change).entrySet()) {
+    Map<String, List<String>> files = files(change);
+    for (Map.Entry<String, List<String>> file : files.entrySet()) {
       Path source = directory.resolve(file.getKey());
       Files.createDirectories(source.getParent());
       Files.writeString(source, changed(file.getKey(), file.getValue()));
       sources.add(source);
     }
 
+    sources.addAll(dependants(files.keySet()));
+
     assertThat(complaints(sources)).isEmpty();
+  }
+
+  /**
+   * The other sources that the change can break: those that name a changed type. Tests and
+   * benchmarks, whose libraries are not all here, count if they switch over it.
+   */
+  private static List<Path> dependants(Set<String> changed) throws IOException {
+    String types =
+        changed.stream()
+            .map(file -> file.replaceAll(".*/|\\.java", ""))
+            .collect(Collectors.joining("|", "(", ")"));
+    Pattern inMain = Pattern.compile("\\b" + types + "\\b");
+    Pattern inTests = Pattern.compile("(case |import [\\w.]+\\.)" + types + "\\.[A-Z]");
+    List<Path> dependants = new ArrayList<>();
+    for (Path folder : sourceFolders()) {
+      boolean shipped =
+          folder.endsWith("src/main/java") && !folder.startsWith(ROOT.resolve("benchmarks"));
+      Pattern use = shipped ? inMain : inTests;
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+          if (!changed.contains(ROOT.relativize(file).toString())
+              && use.matcher(Files.readString(file)).find()) {
+            dependants.add(file);
+          }
+        }
+      }
+    }
+    return dependants;
+  }
+
+  private static List<Path> sourceFolders() throws IOException {
+    try (Stream<Path> modules = Files.list(ROOT)) {
+      return modules
+          .flatMap(each -> Stream.of(each.resolve("src/main/java"), each.resolve("src/test/java")))
+          .filter(Files::isDirectory)
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** The sources whose classes are not on this module's class path. */
+  private static String sourcePath() throws IOException {
+    return sourceFolders().stream()
+        .filter(each -> each.endsWith("src/test/java") || each.startsWith(ROOT.resolve("testkit")))
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   private static Map<String, List<String>> files(String change) {
@@ -94,7 +148,16 @@ final class ExtendingPageTest {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter told = new StringWriter();
     Path classes = Files.createDirectory(directory.resolve("classes"));
-    List<String> options = List.of("-proc:none", "-nowarn", "-d", classes.toString());
+    List<String> options =
+        List.of(
+            "-proc:none",
+            "-nowarn",
+            "-implicit:none",
+            "--should-stop=ifError=FLOW",
+            "-sourcepath",
+            sourcePath(),
+            "-d",
+            classes.toString());
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       boolean isFine =
           compiler
