@@ -38,7 +38,7 @@
       snakeyaml-engine     YAML 1.2 with line and column of every node, for fabric and fault files.
       jackson-core         streaming JSON for histories and the command's JSON output.
       Clojure              by which checkers speaks to Knossos; optional, so nobody gets it from us. Knossos itself
-                           comes only by -Pknossos: Maven Central does not carry it.
+                           comes by -Pknossos, or by the launcher (tools/knossos): Maven Central does not carry it.
       picocli              the command line.
       JUnit Jupiter, AssertJ   tests.
       jqwik                property-based tests. PINNED at 1.9.3: versions from 1.10 on carry a clause of

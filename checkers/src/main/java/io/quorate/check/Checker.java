@@ -43,7 +43,8 @@ public final class Checker {
    * Exhaustion#UNSUITED} if the requested engine does not apply, or if the verdict depends on an
    * ambiguous reply; the remark gives the reason.
    *
-   * @throws KnossosAbsent if Knossos was requested but is not on the class path
+   * @throws KnossosAbsent if Knossos was requested but is not on the class path, or cannot be
+   *     loaded
    */
   public static <S> Answer judge(History history, Model<S> model, Engine engine, Budget budget) {
     if (Interpretations.isUnambiguous(history)) {

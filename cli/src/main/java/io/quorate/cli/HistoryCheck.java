@@ -110,7 +110,7 @@ final class HistoryCheck {
                 "NAME",
                 String.class,
                 "Who judges: search, monitor, witness, knossos, or auto, the cheapest that can."
-                    + " Default: auto.",
+                    + " Knossos is fetched at its first use. Default: auto.",
                 given -> engineName = given))
         .addOption(
             DeclaredOptions.time(

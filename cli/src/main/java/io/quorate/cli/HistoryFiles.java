@@ -79,7 +79,7 @@ final class HistoryFiles {
     if (home == null || given.equals(STANDARD_INPUT) || Files.exists(given)) {
       return given;
     }
-    Path shipped = home.resolve(SHIPPED);
+    Path shipped = home.resolve(SHIPPED).normalize();
     return Stream.of(home.resolve(given), shipped.resolve(given), shipped.resolve(given + ".edn"))
         .map(Path::normalize)
         .filter(each -> each.startsWith(shipped) && Files.exists(each))

@@ -90,6 +90,12 @@ public final class Main {
     }
   }
 
+  /** The launcher names the folder if Knossos comes from its cache. */
+  private static String knossosAdvice() {
+    String cache = System.getProperty("quorate.knossos.cache");
+    return cache == null ? "" : "; delete " + cache + " to fetch it again";
+  }
+
   private static int failed(Console console, Exception e) {
     switch (e) {
       case BadFile bad -> complain(console, bad);
@@ -98,7 +104,7 @@ public final class Main {
         return ExitCode.UNKNOWN;
       }
       case MalformedHistory bad -> console.complain(String.valueOf(bad.getMessage()));
-      case KnossosAbsent absent -> console.complain(String.valueOf(absent.getMessage()));
+      case KnossosAbsent absent -> console.complain(absent.getMessage() + knossosAdvice());
       case ModelMismatch bad -> console.complain(String.valueOf(bad.getMessage()));
       case UncheckedIOException unwritable -> {
         if (console.out().hasFailed()) {

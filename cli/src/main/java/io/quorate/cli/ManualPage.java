@@ -61,10 +61,10 @@ final class ManualPage {
     page.append(".SH ENVIRONMENT\n");
     item(page, "JAVA_HOME", "A Java 25 or newer, if it is not where such are installed.");
     item(page, "QUORATE_JAVA_OPTIONS", "Options for Java, like -Xmx8g.");
-    item(page, "QUORATE_CLASSPATH", "Further jars, like Knossos.");
+    item(page, "QUORATE_CLASSPATH", "Further jars and folders for the class path.");
     page.append(".SH FILES\n");
     item(page, "runs/", "What runs leave, in the current directory.");
-    item(page, "~/.cache/quorate", "What makes starts quick; may be deleted.");
+    item(page, "~/.cache/quorate", "What makes starts quick, and Knossos; may be deleted.");
     page.append(".SH EXAMPLES\n").append(examples(root.usageMessage()));
     return page.toString();
   }

@@ -24,7 +24,8 @@ enum Verb {
   SOAK("Runs many seeds of fabrics, each with faults of its own, until one fails."),
   LIVE("Builds a fabric on real Open vSwitch, runs it, breaks it, takes it away."),
   DOCTOR("Says what this machine lacks for live fabrics, or has wrong, and how to mend it."),
-  ATTACH("Orders packets beside a running Mininet, and leaves nothing behind.");
+  ATTACH("Orders packets beside a running Mininet, and leaves nothing behind."),
+  PACKAGE("Packs the program as an archive and a Debian package, to install it elsewhere.");
 
   private final String header;
 
@@ -61,6 +62,7 @@ enum Verb {
           case LIVE -> LiveVerb.commandLine(console);
           case DOCTOR -> new CommandLine(new DoctorVerb(console));
           case ATTACH -> new CommandLine(new AttachVerb(console));
+          case PACKAGE -> new CommandLine(new PackageVerb(console));
         };
     line.getCommandSpec().usageMessage().header(header);
     return line;

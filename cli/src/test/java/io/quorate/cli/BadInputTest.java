@@ -146,7 +146,7 @@ final class BadInputTest {
           check @noise.bin                                    | noise.bin
           check @queue.edn --model queue                      | --model queue: no such model
           check @queue.edn --engine serch                     | --engine serch: no such engine; did you mean
-          check @queue.edn --engine knossos                   | Knossos is not on the class path; build with
+          check @queue.edn --engine knossos                   | Knossos is not on the class path; add its jars
           check @queue.edn --initial [1                       | --initial [1
           check @queue.edn --reading aloud                    | --reading aloud: no such reading
           check @queue.edn --budget soon                      | is not understood; write a number and

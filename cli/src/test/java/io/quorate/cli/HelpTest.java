@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,17 @@ final class HelpTest {
         .filter(line -> line.startsWith("--"))
         .map(line -> line.replaceFirst("[ =].*", ""))
         .forEach(option -> assertThat(page).contains("`" + option));
+  }
+
+  @Test
+  void everyDocumentedVerbIsListed() throws IOException {
+    String page = Files.readString(Invocation.ROOT.resolve("docs/commands.md"));
+    String help = Invocation.of("--help").out();
+
+    assertThat(Pattern.compile("(?m)^## `([a-z]+)").matcher(page).results())
+        .map(heading -> heading.group(1))
+        .contains("run", "package")
+        .allSatisfy(verb -> assertThat(help).containsPattern("(?m)^  " + verb + " +[A-Z]"));
   }
 
   @Test

@@ -7,7 +7,9 @@ import io.quorate.fabric.Fabric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +60,46 @@ final class LauncherIT {
     assertThat(flows.exitCode()).as(flows.err()).isZero();
     assertThat(flows.out()).startsWith("# S1: Paxos node 1, leads").contains("run_code:1");
     assertThat(flows.err()).isEmpty();
+  }
+
+  @Test
+  void everySpellingOfItsPathIsTheSame() throws IOException, InterruptedException {
+    Path root = Invocation.ROOT.toRealPath();
+    Path here = temp.toRealPath();
+    Files.createSymbolicLink(here.resolve("checkout"), root);
+    Files.createSymbolicLink(here.resolve("link"), Path.of("checkout/quorate"));
+    Files.createSymbolicLink(here.resolve("jdk"), Path.of(System.getProperty("java.home")));
+    String java = "JAVA_HOME=" + System.getProperty("java.home");
+    Invocation.of(here, List.of("env", java, LAUNCHER.toString(), "--version"));
+    Path cache = root.resolve("cli/target/short.aot");
+    FileTime trained = Files.getLastModifiedTime(cache);
+
+    for (List<String> spelling :
+        List.of(
+            List.of(here.relativize(root) + "/quorate"),
+            List.of(root + "/docs/.././/quorate"),
+            List.of("checkout/quorate"),
+            List.of("checkout/../" + root.getFileName() + "/quorate"),
+            List.of("./link"),
+            List.of("bash", "link"),
+            List.of("PATH=checkout:" + System.getenv("PATH"), "quorate"),
+            List.of("JAVA_HOME=" + here + "/jdk/", "./link"))) {
+      List<String> command = new ArrayList<>(List.of("env", java));
+      command.addAll(spelling);
+      command.addAll(List.of("check", "histories/register-stale.edn"));
+      Invocation check = Invocation.of(here, command);
+
+      assertThat(check.exitCode()).as(spelling + check.err()).isEqualTo(ExitCode.VIOLATION);
+      assertThat(Files.getLastModifiedTime(cache)).as("%s trains", spelling).isEqualTo(trained);
+    }
+  }
+
+  @Test
+  void packageHasTheSameHelpAsOtherVerbs() throws IOException, InterruptedException {
+    Invocation help = launch("package", "--help");
+
+    assertThat(help.out()).contains("--out=DIR", "Exit codes:");
+    assertThat(launch("help", "package")).isEqualTo(help);
   }
 
   @Test

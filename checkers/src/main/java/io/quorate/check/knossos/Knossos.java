@@ -42,7 +42,7 @@ public final class Knossos {
    * Checks a history. The first call loads Knossos, which takes a few seconds outside the budget.
    * The memory budget applies to the growth of the live heap.
    *
-   * @throws KnossosAbsent if Knossos is not on the class path
+   * @throws KnossosAbsent if Knossos is not on the class path, or cannot be loaded
    * @throws ModelMismatch if the model does not support one of the calls
    */
   public static Opinion check(History history, Model<?> model, Budget budget) {
@@ -75,16 +75,17 @@ public final class Knossos {
         });
     Budget unlimited = new Budget(Long.MAX_VALUE, Long.MAX_VALUE, () -> 0, budget.cancelled());
     Exhaustion why = await(loaded, new Limits(unlimited));
-    if (why == null && !loaded.isCompletedExceptionally()) {
+    if (loaded.isCompletedExceptionally()) {
+      throw new KnossosAbsent(loaded.exceptionNow());
+    }
+    if (why == null) {
       why = await(held, new Limits(budget));
     }
     if (why != null) {
       run.stop();
       return run.unfinished(why);
     }
-    Throwable failure = loaded.isCompletedExceptionally() ? loaded.exceptionNow() : null;
-    failure = held.isCompletedExceptionally() ? held.exceptionNow() : failure;
-    return failure == null ? held.resultNow() : run.failed(failure);
+    return held.isCompletedExceptionally() ? run.failed(held.exceptionNow()) : held.resultNow();
   }
 
   /** Reports anything thrown, including errors, as a failure of Knossos. */
