@@ -19,11 +19,14 @@ import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +39,12 @@ public final class CollectorRate {
   /** Needs net.core.rmem_max of 2 MiB. */
   private static final int BURST_DATAGRAMS = 1_000;
 
+  // Places in the header of an sFlow datagram.
+  private static final int AGENT_AT = 8;
+  private static final int SEQUENCE_AT = 16;
+
   private final List<byte[]> capture = new ArrayList<>();
+  private final Map<Integer, Integer> sequences = new HashMap<>();
   private final long samplesPerRound;
 
   private CollectorRate() {
@@ -57,11 +65,18 @@ public final class CollectorRate {
         Budget.unlimitedTime());
     Collector counter = new Collector(Collector.Grouping.FLOW);
     for (int i = 0; i < BURSTS * BURST_DATAGRAMS; i++) {
-      counter.accept(0, Receiver.IPFIX_EXPORTER, capture.get(i % capture.size()));
+      counter.accept(0, Receiver.IPFIX_EXPORTER, datagram(i));
     }
     samplesPerRound = counter.decoder().statistics().get(Statistic.FLOW_SAMPLES);
     System.err.println(
         samplesPerRound + " samples of " + counter.totals().size() + " flows a round");
+  }
+
+  /** The run's datagrams again and again, numbered anew so that none is a duplicate. */
+  private byte[] datagram(int index) {
+    ByteBuffer datagram = ByteBuffer.wrap(capture.get(index % capture.size()));
+    int sequence = sequences.merge(datagram.getInt(AGENT_AT), 1, Integer::sum);
+    return datagram.putInt(SEQUENCE_AT, sequence).array();
   }
 
   /** The receiving loop of {@code quorate collect}. */
@@ -155,7 +170,7 @@ public final class CollectorRate {
               throw new IllegalStateException(error);
             })) {
       for (int i = 0; i < BURSTS * BURST_DATAGRAMS; i++) {
-        socket.accept(0, daemon.at, capture.get(i % capture.size()));
+        socket.accept(0, daemon.at, datagram(i));
         if ((i + 1) % BURST_DATAGRAMS == 0) {
           Wait.sleep(10);
           daemon.awaitIdle();

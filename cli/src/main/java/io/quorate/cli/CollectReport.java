@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.collector.Collector;
+import io.quorate.fabric.collector.Estimate;
 import io.quorate.fabric.export.Decoder;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.export.Statistic;
@@ -15,14 +16,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One table of {@code collect}. If it covers no time, it has counts in place of rates. */
-record CollectReport(boolean total, double seconds, List<Collector.Row> rows, Decoder decoder) {
+record CollectReport(boolean total, Estimate seconds, List<Collector.Row> rows, Decoder decoder) {
 
   String text(int top) {
+    String time =
+        seconds.low() < seconds.high()
+            ? seconds.text(1)
+            : String.format(Locale.ROOT, "%.1f", seconds.value());
     StringJoiner heading =
-        new StringJoiner(
-            ", ",
-            String.format(Locale.ROOT, "%s %.1f s; so far ", total ? "total of" : "last", seconds),
-            "\n");
+        new StringJoiner(", ", (total ? "total of " : "last ") + time + " s; so far ", "\n");
     for (Statistic each : Statistic.values()) {
       long count = decoder.statistics().get(each);
       if (count > 0 || each == Statistic.DATAGRAMS) {
@@ -32,7 +34,7 @@ record CollectReport(boolean total, double seconds, List<Collector.Row> rows, De
     if (rows.isEmpty()) {
       return heading.toString();
     }
-    String unit = (seconds > 0 ? "/s" : "") + " (95 %)";
+    String unit = (seconds.value() > 0 ? "/s" : "") + " (95 %)";
     List<List<String>> lines = new ArrayList<>();
     lines.add(
         List.of("agent", "sampler", "samples", "packets" + unit, "bytes" + unit, "of", "flow"));
@@ -45,7 +47,7 @@ record CollectReport(boolean total, double seconds, List<Collector.Row> rows, De
 
   private List<String> cells(Collector.Row row) {
     Sample.Key key = row.key();
-    double divisor = seconds > 0 ? seconds : 1;
+    Estimate divisor = seconds.value() > 0 ? seconds : Estimate.exactly(1);
     return List.of(
         key.agent(),
         key.sampler().replaceAll("\\s", " "),
@@ -76,7 +78,9 @@ record CollectReport(boolean total, double seconds, List<Collector.Row> rows, De
   String json(int top) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("total", total);
-    document.put("seconds", seconds);
+    document.put("seconds", seconds.value());
+    document.put("seconds-low", seconds.low());
+    document.put("seconds-high", seconds.high());
     for (Statistic each : Statistic.values()) {
       document.put(each.word(), decoder.statistics().get(each));
     }
@@ -95,7 +99,8 @@ record CollectReport(boolean total, double seconds, List<Collector.Row> rows, De
     flow.put("packets", row.traffic().packets());
     flow.put("bytes", row.traffic().bytes());
     flow.put("bytes-of", layer(row.key()));
-    if (seconds > 0) {
+    flow.put("unknown", row.traffic().unknown());
+    if (seconds.value() > 0) {
       flow.put("packets-per-second", row.traffic().packets().per(seconds));
       flow.put("bytes-per-second", row.traffic().bytes().per(seconds));
     }

@@ -1,19 +1,24 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.collector.Collector;
+import io.quorate.fabric.collector.Estimate;
 import io.quorate.fabric.export.CaptureReader;
 import io.quorate.fabric.export.Endpoint;
+import io.quorate.fabric.export.Statistic;
+import io.quorate.fabric.export.Statistics;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.sampling.SampleCapture;
 import io.quorate.ovs.sampling.CollectorSocket;
 import java.nio.file.Path;
-import java.util.LongSummaryStatistics;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code quorate collect}: an sFlow and IPFIX collector. */
+/** {@code quorate collect}: a collector of sFlow, NetFlow and IPFIX. */
 @Command(
     name = "collect",
     description = {
@@ -32,17 +37,18 @@ final class CollectVerb implements Callable<Integer> {
   private static final int TOP_DEFAULT = 20;
 
   private final Console console;
+  private final Set<Statistic> warned = EnumSet.noneOf(Statistic.class);
 
   @Option(
       names = "--listen",
       paramLabel = "ADDRESS:PORT",
-      description = "Where to receive both formats. Default: 127.0.0.1:6343.")
+      description = "Where to receive all formats. Default: 127.0.0.1:6343.")
   private @Nullable String listen;
 
   @Option(
       names = "--read",
       paramLabel = "FILE",
-      description = "Read a pcap or pcapng capture instead.")
+      description = "Read a pcap or pcapng capture instead, also with gzip.")
   private @Nullable Path capture;
 
   @Option(
@@ -93,11 +99,27 @@ final class CollectVerb implements Callable<Integer> {
           "prints one table for the whole file",
           "leave out --listen, --interval and --duration");
     } else {
-      LongSummaryStatistics times = new LongSummaryStatistics();
-      CaptureReader.read(capture, collector.andThen((timeNs, _, _) -> times.accept(timeNs)));
-      print(collector, true, times.getCount() == 0 ? 0 : times.getMax() - times.getMin());
+      read(capture, collector);
     }
     return ExitCode.FINE;
+  }
+
+  private void read(Path file, Collector collector) {
+    Statistics statistics = collector.decoder().statistics();
+    CaptureReader.read(file, collector, statistics);
+    boolean unreadLinks = statistics.get(Statistic.UNKNOWN_LINK_TYPE) > 0;
+    boolean otherTraffic = statistics.get(Statistic.OTHER_PACKETS) > 0;
+    boolean empty = statistics.get(Statistic.DATAGRAMS) == 0;
+    if (empty && unreadLinks && !otherTraffic) {
+      throw BadFile.whole(
+          file.toString(), "has an unsupported link type", "capture with tcpdump -i any");
+    }
+    print(collector, true, collector.seconds());
+    if (empty && otherTraffic) {
+      console.complain(
+          "%s: has no sFlow, NetFlow or IPFIX datagrams; a run with sampling writes them to %s"
+              .formatted(file, SampleCapture.NAME));
+    }
   }
 
   private void listen(Collector collector) {
@@ -109,7 +131,7 @@ final class CollectVerb implements Callable<Integer> {
     long endNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
     try (CollectorSocket socket = CollectorSocket.bind(at)) {
       long originNs = System.nanoTime();
-      Runnable printTotal = () -> print(collector, true, System.nanoTime() - originNs);
+      Runnable printTotal = () -> print(collector, true, seconds(System.nanoTime() - originNs));
       try (ShutdownWork interruption = new ShutdownWork(printTotal)) {
         console.complain("listening on " + socket.local());
         long printedNs = 0;
@@ -119,9 +141,10 @@ final class CollectVerb implements Callable<Integer> {
               Math.min(POLL_MS_MAX, (Math.min(endNs, printedNs + everyNs) - nowNs) / 1_000_000);
           var _ = interruption.notDuring(() -> socket.poll(collector.decoder(), waitMs));
           nowNs = System.nanoTime() - originNs;
+          collector.decoder().tick(nowNs);
           long spanNs = nowNs - printedNs;
           if (spanNs >= everyNs) {
-            interruption.notDuring(() -> print(collector, false, spanNs));
+            interruption.notDuring(() -> print(collector, false, seconds(spanNs)));
             printedNs = nowNs;
           }
         }
@@ -131,17 +154,32 @@ final class CollectVerb implements Callable<Integer> {
     }
   }
 
-  private void print(Collector collector, boolean total, long spanNs) {
+  private static Estimate seconds(long spanNs) {
+    return Estimate.exactly(spanNs / 1e9);
+  }
+
+  private void print(Collector collector, boolean total, Estimate seconds) {
     CollectReport report =
         new CollectReport(
             total,
-            spanNs / 1e9,
+            seconds,
             total ? collector.totals() : collector.endInterval(),
             collector.decoder());
     if (json) {
       console.out().printJson(report.json(Objects.requireNonNullElse(top, Integer.MAX_VALUE)));
     } else {
       console.out().print(report.text(Objects.requireNonNullElse(top, TOP_DEFAULT)));
+    }
+    warn(collector.decoder().statistics(), total);
+  }
+
+  /** Explains each count that affects the totals: when it first appears, and at the end. */
+  private void warn(Statistics statistics, boolean total) {
+    for (Statistic each : Statistic.values()) {
+      long count = statistics.get(each);
+      if (count > 0 && !each.warning().isEmpty() && (warned.add(each) || total)) {
+        console.complain(each.word() + " " + count + ": " + each.warning());
+      }
     }
   }
 }

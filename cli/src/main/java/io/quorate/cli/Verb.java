@@ -19,7 +19,7 @@ enum Verb {
   PING("Shows which hosts of a plain network reach which, and what a change would break."),
   PATH("Follows one packet through the tables and switches of a plain network."),
   COMPARE("Compares what flow entries counted and slots hold in two runs of one scenario."),
-  COLLECT("Receives sFlow and IPFIX, and prints the rates of flows with their error."),
+  COLLECT("Receives sFlow, NetFlow and IPFIX; prints the rates of flows and their error."),
   TRUNK("Joins the UDP endpoints of several machines over TCP, or measures such a trunk."),
   SOAK("Runs many seeds of fabrics, each with faults of its own, until one fails."),
   LIVE("Builds a fabric on real Open vSwitch, runs it, breaks it, takes it away."),

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.export.Endpoint;
+import io.quorate.fabric.export.Statistic;
+import io.quorate.fabric.sampling.SampleCapture;
 import io.quorate.fabric.sampling.SamplerResult;
 import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.json.JsonText;
@@ -12,6 +14,7 @@ import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +103,77 @@ final class CollectVerbTest {
     assertThat(log)
         .content()
         .containsPattern("(?s)total of .*packets/s \\(95 %\\).* service .* frame +udp ");
+  }
+
+  private Path plainRun(String sampling) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("plain.yaml"),
+            """
+            fabric: plain
+            switches: [S1]
+            hosts:
+              - {host: h1, on: S1, ip: 192.0.2.11/24}
+              - {host: h2, on: S1, ip: 192.0.2.12/24}
+              - {host: dns, on: S1, ip: 192.0.2.53/24, listen: udp/53}
+            expect: [{from: all, to: all}]
+            """
+                + sampling);
+    Path run = directory.resolve("run");
+    Invocation invocation = Invocation.of("run", file, "--duration", "2s", "--out", run);
+    assertThat(invocation.exitCode()).as(invocation.out() + invocation.err()).isZero();
+    return run;
+  }
+
+  @Test
+  void ratesAreOverTheWholeRunAndTheWrongCaptureIsTold() throws IOException {
+    Path run =
+        plainRun(
+            "sampling: {counters: never, flows: [{name: dns, match: 'udp,tp_dst=53', one-in: 1}]}");
+
+    Invocation read =
+        Invocation.of("collect", "--read", run.resolve("samples.pcapng"), "--by-sampler");
+    assertThat(read.out()).startsWith("total of 2.0 s").containsPattern("dns +16 +(7\\.9|8\\.0) ");
+    assertThat(read.err()).isEmpty();
+    assertThat(Invocation.of("collect", "--read", run.resolve("trace.pcapng")).err())
+        .contains("has no sFlow", "samples.pcapng");
+  }
+
+  @Test
+  void theManualsSampleActionLeavesPingsAnswered() throws IOException {
+    String example =
+        Files.readString(Invocation.ROOT.resolve("docs/sampling.md"))
+            .replaceFirst("(?s).*?## The sample action.*?```yaml\n(.*?)```.*", "$1");
+    Path run =
+        plainRun(example.replace("collector: 127.0.0.1:6343", "").replace("=655,", "=65535,"));
+
+    assertThat(Invocation.of("collect", "--read", run.resolve("samples.pcapng")).out())
+        .containsPattern("point 1:7 .* icmp .* type 8 code 0");
+  }
+
+  @Test
+  void aLowerBoundIsMarkedAndExplained() throws IOException {
+    Path file = directory.resolve("capture");
+    try (SampleCapture capture = new SampleCapture(file)) {
+      // Five packets and 700 bytes of selector 1, whose rate never comes.
+      String message =
+          "000a0034000000000000000000000001 0002001401000003 00020004 00010004 012e0004"
+              + " 01000010 00000005 000002bc 00000001";
+      capture.accept(
+          0, new Endpoint("192.0.2.1", 4739), HexFormat.of().parseHex(message.replace(" ", "")));
+    }
+
+    Invocation read = Invocation.of("collect", "--read", file);
+    assertThat(read.out()).contains("records-without-rate 1", "5.0 (5.0..?)", "700 (700..?)");
+    assertThat(read.err()).hasLineCount(1).contains("records-without-rate 1: ", "options interval");
+    assertThat(Invocation.of("collect", "--read", file, "--json").out())
+        .contains("\"unknown\":[\"rate\"]", "\"high\":" + Double.MAX_VALUE);
+  }
+
+  @Test
+  void theManualExplainsEveryCount() throws IOException {
+    String manual = Files.readString(Invocation.ROOT.resolve("docs/sampling.md"));
+    assertThat(Statistic.values()).allMatch(each -> manual.contains("`" + each.word() + "`"));
   }
 
   @Test

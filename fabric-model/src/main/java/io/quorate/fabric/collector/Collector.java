@@ -3,24 +3,16 @@ package io.quorate.fabric.collector;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.export.Decoder;
 import io.quorate.fabric.export.Endpoint;
-import io.quorate.fabric.export.FlowId;
+import io.quorate.fabric.export.Observation;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.export.Statistic;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Sums the samples of sFlow and IPFIX datagrams, for the current interval and in total. Not
- * thread-safe.
+ * Sums the samples of sFlow, NetFlow and IPFIX datagrams, for the current interval and in total.
+ * Not thread-safe.
  */
 public final class Collector implements DatagramSink {
-  /** Further flows are summed under {@link #OTHERS}. */
-  static final int FLOWS_MAX = 100_000;
-
-  private static final Sample.Key OTHERS =
-      new Sample.Key("*", "*", FlowId.ANY, "", Sample.Layer.FRAME);
 
   /** What a row stands for. */
   public enum Grouping {
@@ -32,8 +24,8 @@ public final class Collector implements DatagramSink {
 
   private final Grouping grouping;
   private final Decoder decoder = new Decoder(this::add);
-  private final Map<Sample.Key, Estimator> interval = new LinkedHashMap<>();
-  private final Map<Sample.Key, Estimator> total = new LinkedHashMap<>();
+  private final FlowTable interval = new FlowTable(decoder.statistics());
+  private final FlowTable total = new FlowTable(decoder.statistics());
 
   public Collector(Grouping grouping) {
     this.grouping = grouping;
@@ -45,44 +37,37 @@ public final class Collector implements DatagramSink {
 
   @Override
   public void accept(long timeNs, Endpoint sender, byte[] datagram) {
-    decoder.decode(sender, datagram, datagram.length);
+    decoder.accept(timeNs, sender, datagram);
+  }
+
+  @Override
+  public void observed(long startNs, long endNs) {
+    decoder.observed(startNs, endNs);
   }
 
   private void add(Sample sample) {
-    Sample.Key key = grouping == Grouping.FLOW ? sample.key() : sample.key().anyFlow();
-    estimator(interval, key).add(sample.packets(), sample.bytes(), sample.oneIn());
-  }
-
-  private Estimator estimator(Map<Sample.Key, Estimator> flows, Sample.Key key) {
-    Estimator known = flows.get(key);
-    if (known != null) {
-      return known;
+    if (sample.counts() != Sample.Counts.BOTH) {
+      decoder.statistics().add(Statistic.RECORDS_WITH_ONE_COUNT, 1);
     }
-    boolean full = flows.size() >= FLOWS_MAX;
-    if (full) {
-      decoder.statistics().add(Statistic.OVER_LIMIT, 1);
-    }
-    return flows.computeIfAbsent(full ? OTHERS : key, _ -> new Estimator());
+    interval.add(grouping == Grouping.FLOW ? sample.key() : sample.key().anyFlow(), sample);
   }
 
   /** Ends the current interval and returns its rows, most packets first. */
   public List<Row> endInterval() {
-    List<Row> rows = rows(interval);
-    interval.clear();
-    rows.forEach(row -> estimator(total, row.key).add(row.traffic));
+    List<Row> rows = interval.rows();
+    total.takeAll(interval);
     return rows;
   }
 
   /** Ends the current interval and returns the rows of all intervals together. */
   public List<Row> totals() {
-    endInterval();
-    return rows(total);
+    total.takeAll(interval);
+    return total.rows();
   }
 
-  private static List<Row> rows(Map<Sample.Key, Estimator> flows) {
-    return flows.entrySet().stream()
-        .map(each -> new Row(each.getKey(), each.getValue()))
-        .sorted(Comparator.comparingDouble(row -> -row.traffic.packets().value()))
-        .toList();
+  /** The time that the datagrams given to {@link #accept} cover; zero if it cannot be told. */
+  public Estimate seconds() {
+    Observation.Seconds seconds = decoder.observation().seconds();
+    return new Estimate(seconds.value(), seconds.low(), seconds.high());
   }
 }

@@ -4,6 +4,9 @@ import java.util.Locale;
 
 /** An estimated quantity with its 95 % confidence interval. */
 public record Estimate(double value, double low, double high) {
+  /** The upper end of an estimate that has none. It is finite because JSON has no infinity. */
+  public static final double UNBOUNDED = Double.MAX_VALUE;
+
   private static final double Z_SQUARED = 1.959964 * 1.959964;
 
   /**
@@ -22,13 +25,24 @@ public record Estimate(double value, double low, double high) {
     return low <= truth && truth <= high;
   }
 
-  public Estimate per(double seconds) {
-    return new Estimate(value / seconds, low / seconds, high / seconds);
+  public static Estimate exactly(double value) {
+    return new Estimate(value, value, value);
   }
 
-  /** For example {@code 640 (349..1173)}. */
+  /** This estimate as a lower bound. */
+  Estimate orMore() {
+    return new Estimate(value, low, UNBOUNDED);
+  }
+
+  /** The rate over a time, whose own bounds widen the interval. */
+  public Estimate per(Estimate seconds) {
+    return new Estimate(
+        value / seconds.value, low / seconds.high, high == UNBOUNDED ? high : high / seconds.low);
+  }
+
+  /** For example {@code 640 (349..1173)}, or {@code 5 (5..?)} without an upper end. */
   public String text(int decimals) {
-    return String.format(
-        Locale.ROOT, "# (#..#)".replace("#", "%." + decimals + "f"), value, low, high);
+    String layout = high == UNBOUNDED ? "# (#..?)" : "# (#..#)";
+    return String.format(Locale.ROOT, layout.replace("#", "%." + decimals + "f"), value, low, high);
   }
 }

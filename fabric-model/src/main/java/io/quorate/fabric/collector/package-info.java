@@ -1,6 +1,6 @@
 /**
- * The collector's state: it sums the samples of sFlow and IPFIX datagrams by flow, and estimates
- * the traffic with a confidence interval. The caller supplies datagrams and time.
+ * The collector's state: it sums the samples of sFlow, NetFlow and IPFIX datagrams by flow, and
+ * estimates the traffic with a confidence interval. The caller supplies datagrams and time.
  *
  * <p>Internal: may change in any version.
  */

@@ -86,9 +86,37 @@ final class Cursor {
     return content;
   }
 
+  /** A cursor on the bytes that {@link #skip} passed from this position on. */
+  Cursor passed(int from, int count) {
+    return new Cursor(bytes, from, from + count);
+  }
+
+  /** A second cursor on the rest. */
+  Cursor rest() {
+    return new Cursor(bytes, at, end);
+  }
+
+  /** The byte this far ahead, or -1 past the end. */
+  int peek(int ahead) {
+    return ahead < remaining() ? BigEndian.u8(bytes, at + ahead) : -1;
+  }
+
+  /** How many zero bytes the rest ends with. */
+  int trailingZeros() {
+    int last = end;
+    while (last > at && bytes[last - 1] == 0) {
+      last--;
+    }
+    return end - last;
+  }
+
   /** The rest, in an array of its own. */
   Cursor copy() {
-    return new Cursor(Arrays.copyOfRange(bytes, at, end), 0, remaining());
+    return new Cursor(toArray(), 0, remaining());
+  }
+
+  byte[] toArray() {
+    return Arrays.copyOfRange(bytes, at, end);
   }
 
   /** As {@link #name()}, but returns the given string if it is that name. */

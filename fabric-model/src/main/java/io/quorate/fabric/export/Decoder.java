@@ -5,19 +5,22 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Decodes the sFlow and IPFIX datagrams of any number of agents. A malformed datagram is counted
- * and has no other effect. Not thread-safe.
+ * Decodes the sFlow, NetFlow and IPFIX datagrams of any number of agents. A malformed datagram is
+ * counted and gives no samples. Not thread-safe.
  */
-public final class Decoder {
+public final class Decoder implements DatagramSink {
   static final int AGENTS_MAX = 4_096;
   private static final int SOURCES_MAX = 16_384;
+
+  /** An agent that sends its first datagram this soon has sampled since it started. */
+  private static final long JUST_STARTED_MS = 60_000;
 
   private record SubAgent(String address, int id) {}
 
   /**
    * What is kept of a sub-agent. Its last source and drop count save most lookups of the source.
    */
-  private static final class Session {
+  private static final class SflowSession {
     final LossDetector sequence = new LossDetector();
     long source = -1;
     int drops;
@@ -27,36 +30,78 @@ public final class Decoder {
 
   private final Statistics statistics = new Statistics();
   private final Consumer<Sample> samples;
+  private final Observation observation = new Observation();
+  private final Duplicates duplicates = new Duplicates();
   private final IpfixDecoder ipfix;
-  private final Map<SubAgent, Session> sessions = new BoundedMap<>(AGENTS_MAX);
+  private final Netflow5Decoder netflow5;
+  private final Map<SubAgent, SflowSession> sessions = new BoundedMap<>(AGENTS_MAX);
   private final Map<Source, Integer> drops = new BoundedMap<>(SOURCES_MAX);
   private final Map<Source, Map<String, Object>> counters = new BoundedMap<>(SOURCES_MAX);
 
   public Decoder(Consumer<Sample> samples) {
     this.samples = samples;
-    this.ipfix = new IpfixDecoder(samples, statistics);
+    this.ipfix = new IpfixDecoder(samples, statistics, observation);
+    this.netflow5 = new Netflow5Decoder(samples, statistics, observation);
+  }
+
+  /** Decodes a datagram, and notes its time in the {@link #observation}. */
+  @Override
+  public void accept(long timeNs, Endpoint sender, byte[] datagram) {
+    if (decodes(sender, datagram, datagram.length)) {
+      observation.received(timeNs, sender.address());
+    }
+  }
+
+  @Override
+  public void observed(long startNs, long endNs) {
+    observation.stated(startNs, endNs);
   }
 
   /** Decodes the first {@code length} bytes, which the caller may then overwrite. */
   public void decode(Endpoint sender, byte[] datagram, int length) {
+    decodes(sender, datagram, length);
+  }
+
+  /**
+   * Tells the time of a listening collector. It then takes a datagram for a duplicate only within a
+   * second or two, so that a repeated run with the same seed counts again.
+   */
+  public void tick(long nowNs) {
+    duplicates.tick(nowNs);
+  }
+
+  private boolean decodes(Endpoint sender, byte[] datagram, int length) {
     statistics.add(Statistic.DATAGRAMS, 1);
+    Cursor in = new Cursor(datagram, 0, length);
+    Format format = Format.of(in);
+    // An sFlow datagram names its agent, so a relayed copy is a duplicate too.
+    if (format.isRead()
+        && duplicates.contains(format == Format.SFLOW ? 0 : sender.hashCode(), datagram, length)) {
+      statistics.add(Statistic.DUPLICATES, 1);
+      return false;
+    }
     try {
-      Cursor in = new Cursor(datagram, 0, length);
-      int start = in.i32();
-      if (start == Sflow.VERSION) {
-        accept(new SflowDatagram(sender.address(), in));
-      } else {
-        Cursor.require(start >>> 16 == Ipfix.VERSION && (start & 0xffff) == length);
-        ipfix.decode(sender, in);
+      switch (format) {
+        case SFLOW -> count(new SflowDatagram(sender.address(), in));
+        case NETFLOW_5 -> netflow5.decode(sender, in);
+        case NETFLOW_9 -> ipfix.decodeNetflow9(sender, in);
+        case IPFIX -> ipfix.decode(sender, in);
+        case OBSOLETE -> statistics.add(Statistic.UNSUPPORTED_VERSIONS, 1);
+        case OTHER -> statistics.add(Statistic.MALFORMED, 1);
       }
+      return format.isRead();
     } catch (MalformedDatagram e) {
       statistics.add(Statistic.MALFORMED, 1);
+      return false;
     }
   }
 
-  private void accept(SflowDatagram datagram) {
+  private void count(SflowDatagram datagram) {
+    if (datagram.sequence == 1 && datagram.uptimeMs <= JUST_STARTED_MS) {
+      observation.agentStarted(datagram.uptimeMs);
+    }
     SubAgent agent = new SubAgent(datagram.agent, datagram.subAgent);
-    Session session = sessions.computeIfAbsent(agent, _ -> new Session());
+    SflowSession session = sessions.computeIfAbsent(agent, _ -> new SflowSession());
     long lost = session.sequence.received(datagram.sequence, 1, false);
     statistics.add(Statistic.LOST_DATAGRAMS, lost);
     statistics.add(Statistic.FLOW_SAMPLES, datagram.flows.size());
@@ -72,6 +117,9 @@ public final class Decoder {
         session.drops = each.drops();
         countDrops(new Source(agent, each.source()), each.drops());
       }
+      if (each.sample().rate() != null) {
+        statistics.add(Statistic.RECORDS_WITHOUT_RATE, 1);
+      }
       samples.accept(each.sample());
     }
     for (SflowDatagram.CounterSample each : datagram.counters) {
@@ -84,6 +132,10 @@ public final class Decoder {
     if (before != null && now - before > 0) {
       statistics.add(Statistic.AGENT_DROPS, now - before);
     }
+  }
+
+  public Observation observation() {
+    return observation;
   }
 
   public Statistics statistics() {

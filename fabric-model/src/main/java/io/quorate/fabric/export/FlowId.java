@@ -12,6 +12,7 @@ import io.quorate.fabric.packet.MacAddress;
  *
  * @param source an IPv6 address, or an IPv4 or MAC address in the low bits
  * @param sourcePort 0 unless the protocol has ports
+ * @param destinationPort for ICMP, 256 times the type plus the code
  */
 public record FlowId(
     int etherType,
@@ -24,76 +25,49 @@ public record FlowId(
   /** Stands for samples without addresses, and for sums over flows. */
   public static final FlowId ANY = new FlowId(0, Bits128.ZERO, Bits128.ZERO, 0, 0, 0);
 
+  /** The destination port of an ICMP flow whose type is not known. */
+  static final int NO_ICMP_TYPE = 0xffff;
+
+  static final int ICMPV6 = 58;
+
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
   private static final int SCTP = 132;
-  private static final int HOP_BY_HOP = 0;
-  private static final int ROUTING = 43;
-  private static final int FRAGMENT = 44;
-  private static final int DESTINATION_OPTIONS = 60;
 
   /** Reads as much as the frame has; it may be cut anywhere. */
   public static FlowId of(byte[] frame) {
-    return ofEthernet(new Cursor(frame, 0, frame.length));
+    return Headers.ethernet(new Cursor(frame, 0, frame.length));
   }
 
-  static FlowId ofEthernet(Cursor in) {
-    if (in.remaining() < Ethernet.HEADER_BYTES) {
-      return ANY;
+  /**
+   * The flow that an agent describes by its fields. Agents write ICMP's type and code into the
+   * destination port, or one into each port; other protocols without ports get none.
+   */
+  static FlowId ofIp(
+      boolean ipv6, Bits128 from, Bits128 to, int protocol, int fromPort, int toPort) {
+    int type = ipv6 ? Ethernet.TYPE_IPV6 : Ethernet.TYPE_IPV4;
+    if (hasPorts(protocol)) {
+      return new FlowId(type, from, to, protocol, fromPort, toPort);
     }
-    long to = (long) in.u16() << 32 | in.u32();
-    long from = (long) in.u16() << 32 | in.u32();
-    int type = in.u16();
-    while (Ethernet.isTagType(type) && in.remaining() >= Ethernet.TAG_BYTES) {
-      type = in.i32() & 0xffff;
-    }
-    return switch (type) {
-      case Ethernet.TYPE_IPV4 -> ofIpv4(in);
-      case Ethernet.TYPE_IPV6 -> ofIpv6(in);
-      default -> new FlowId(type, Bits128.of(from), Bits128.of(to), 0, 0, 0);
-    };
+    int typeAndCode = (fromPort | toPort) >>> 8 == 0 ? fromPort << 8 | toPort : toPort;
+    return new FlowId(type, from, to, protocol, 0, isIcmp(protocol) ? typeAndCode : 0);
   }
 
-  static FlowId ofIpv4(Cursor in) {
-    if (in.remaining() < Ipv4.HEADER_BYTES) {
-      return ANY;
-    }
-    int optionBytes = (in.i32() >>> 24 & 0xf) * 4 - Ipv4.HEADER_BYTES;
-    boolean laterFragment = (in.i32() & 0x1fff) != 0;
-    int protocol = in.i32() >>> 16 & 0xff;
-    Bits128 from = in.address(false);
-    Bits128 to = in.address(false);
-    in.skip(laterFragment ? in.remaining() : Math.clamp(optionBytes, 0, in.remaining()));
-    return withPorts(Ethernet.TYPE_IPV4, from, to, protocol, in);
+  boolean isIp() {
+    return etherType == Ethernet.TYPE_IPV4 || etherType == Ethernet.TYPE_IPV6;
   }
 
-  static FlowId ofIpv6(Cursor in) {
-    if (in.remaining() < 40) {
-      return ANY;
-    }
-    in.skip(6);
-    int next = in.u16() >>> 8;
-    Bits128 from = in.address(true);
-    Bits128 to = in.address(true);
-    while (in.remaining() >= 8
-        && (next == HOP_BY_HOP
-            || next == ROUTING
-            || next == FRAGMENT
-            || next == DESTINATION_OPTIONS)) {
-      int word = in.i32();
-      boolean laterFragment = next == FRAGMENT && (word & 0xfff8) != 0;
-      in.skip(
-          laterFragment ? in.remaining() : Math.min(4 + 8 * (word >>> 16 & 0xff), in.remaining()));
-      next = word >>> 24;
-    }
-    return withPorts(Ethernet.TYPE_IPV6, from, to, next, in);
+  /** The opposite direction; its ICMP type does not follow from this one's. */
+  FlowId reversed(int icmpTypeAndCode) {
+    return isIcmp(protocol)
+        ? new FlowId(etherType, destination, source, protocol, 0, icmpTypeAndCode)
+        : new FlowId(etherType, destination, source, protocol, destinationPort, sourcePort);
   }
 
-  private static FlowId withPorts(int type, Bits128 from, Bits128 to, int protocol, Cursor in) {
-    int ports = hasPorts(protocol) && in.remaining() >= 4 ? in.i32() : 0;
-    return new FlowId(type, from, to, protocol, ports >>> 16, ports & 0xffff);
+  static boolean isIcmp(int protocol) {
+    return protocol == Ipv4.PROTOCOL_ICMP || protocol == ICMPV6;
   }
 
-  private static boolean hasPorts(int protocol) {
+  static boolean hasPorts(int protocol) {
     return protocol == Ipv4.PROTOCOL_UDP || protocol == Ipv4.PROTOCOL_TCP || protocol == SCTP;
   }
 
@@ -133,7 +107,7 @@ public record FlowId(
     if (equals(ANY)) {
       return "*";
     }
-    if (etherType != Ethernet.TYPE_IPV4 && etherType != Ethernet.TYPE_IPV6) {
+    if (!isIp()) {
       return "0x%04x %s > %s"
           .formatted(
               etherType, MacAddress.format(source.low()), MacAddress.format(destination.low()));
@@ -143,6 +117,7 @@ public record FlowId(
           case Ipv4.PROTOCOL_ICMP -> "icmp";
           case Ipv4.PROTOCOL_TCP -> "tcp";
           case Ipv4.PROTOCOL_UDP -> "udp";
+          case ICMPV6 -> "icmp6";
           case SCTP -> "sctp";
           default -> "ip/" + protocol;
         };
@@ -150,7 +125,10 @@ public record FlowId(
         + " "
         + endpoint(source, sourcePort)
         + " > "
-        + endpoint(destination, destinationPort);
+        + endpoint(destination, destinationPort)
+        + (isIcmp(protocol) && destinationPort != NO_ICMP_TYPE
+            ? " type " + (destinationPort >>> 8) + " code " + (destinationPort & 0xff)
+            : "");
   }
 
   private String endpoint(Bits128 address, int port) {

@@ -1,168 +1,164 @@
 package io.quorate.fabric.export;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.List;
+import io.quorate.fabric.export.Templates.WaitingSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Decodes IPFIX over UDP (RFC 7011). Data sets wait in a bounded queue until their template
- * arrives.
- */
+/** Decodes IPFIX over UDP (RFC 7011), and NetFlow version 9 (RFC 3954), from which it stems. */
 final class IpfixDecoder {
-  private static final int TEMPLATES_MAX = 32_768;
-  private static final int WAITING_SETS_MAX = 1_024;
-  private static final long ALL_DOMAINS = -1;
+  private static final int HEADER_BYTES = 16;
 
-  private record Domain(Endpoint sender, long id) {}
-
-  /** A template id or selector id, which holds within one observation domain of one sender. */
-  private record Scoped(Domain domain, long id) {
-    Scoped inAllDomains() {
-      return new Scoped(new Domain(domain.sender, ALL_DOMAINS), id);
-    }
-  }
-
-  private record WaitingSet(Scoped template, int sequence, Cursor content) {}
-
-  private final Consumer<Sample> samples;
   private final Statistics statistics;
-  private final Map<Scoped, IpfixTemplate> templates = new BoundedMap<>(TEMPLATES_MAX);
-  private final Map<Scoped, Double> rates = new BoundedMap<>(TEMPLATES_MAX);
-  private final Map<Domain, LossDetector> sequences = new BoundedMap<>(Decoder.AGENTS_MAX);
-  private final Deque<WaitingSet> waiting = new ArrayDeque<>();
+  private final Templates templates;
+  private final Rates rates;
+  private final IpfixRecord record = new IpfixRecord();
+  private final TrafficReader traffic;
+  private final Map<Session, LossDetector> sequences = new BoundedMap<>(Decoder.AGENTS_MAX);
 
-  IpfixDecoder(Consumer<Sample> samples, Statistics statistics) {
-    this.samples = samples;
+  IpfixDecoder(Consumer<Sample> samples, Statistics statistics, Observation observation) {
     this.statistics = statistics;
+    this.templates = new Templates(statistics);
+    this.rates = new Rates(statistics);
+    this.traffic = new TrafficReader(record, rates, samples, statistics, observation);
   }
 
-  /** Decodes all that follows version and length, and only then changes any state. */
+  /** Decodes a datagram's message, and any further ones. What follows them is padding. */
   void decode(Endpoint sender, Cursor in) {
-    in.skip(4); // Export time.
+    do {
+      in.skip(2); // Version.
+      int bytes = in.u16() - HEADER_BYTES;
+      in.skip(4); // Export time.
+      int sequence = in.i32();
+      IpfixMessage message =
+          new IpfixMessage(new Session(sender, in.u32(), false), sequence, templates);
+      boolean whole = bytes <= in.remaining();
+      read(message, in.slice(Math.min(bytes, in.remaining())), 0, whole);
+      apply(message);
+      countLosses(message.session, sequence, message.records, false);
+    } while (Format.of(in) == Format.IPFIX && in.remaining() >= HEADER_BYTES);
+    statistics.add(Statistic.UNKNOWN_RECORDS, in.trailingZeros() == in.remaining() ? 0 : 1);
+  }
+
+  void decodeNetflow9(Endpoint sender, Cursor in) {
+    in.skip(2); // Version.
+    int announced = in.u16();
+    in.skip(8); // Uptime and export time.
     int sequence = in.i32();
-    Domain domain = new Domain(sender, in.u32());
-    Map<Scoped, IpfixTemplate> defined = new LinkedHashMap<>();
-    List<IpfixRecord> records = new ArrayList<>();
-    List<WaitingSet> early = new ArrayList<>();
-    int unknown = 0;
-    while (in.remaining() > 0) {
-      Scoped set = new Scoped(domain, in.u16());
-      Cursor content = in.slice(in.u16() - 4);
-      IpfixTemplate template = defined.containsKey(set) ? defined.get(set) : find(templates, set);
-      if (set.id == Ipfix.TEMPLATE_SET || set.id == Ipfix.OPTIONS_TEMPLATE_SET) {
-        readTemplates(set, content, defined);
-      } else if (set.id < Ipfix.FIRST_DATA_SET) {
-        unknown++;
-      } else if (template == null) {
-        early.add(new WaitingSet(set, sequence, content.copy()));
-      } else {
-        records.addAll(template.records(content));
+    IpfixMessage message =
+        new IpfixMessage(new Session(sender, in.u32(), true), sequence, templates);
+    read(message, in, announced, true);
+    apply(message);
+    statistics.add(Statistic.LOST_DATAGRAMS, losses(message.session).received(sequence, 1, false));
+  }
+
+  /** A malformed message withdraws the templates that it would have changed. */
+  private void read(IpfixMessage message, Cursor sets, int announced, boolean whole) {
+    try {
+      message.read(sets, announced);
+      Cursor.require(whole);
+    } catch (MalformedDatagram e) {
+      message.defined.forEach(
+          (id, template) -> {
+            IpfixTemplate old = templates.find(message.session, id);
+            if (old != null && !old.equals(template)) {
+              define(message.session, id, IpfixTemplate.REFUSED);
+            }
+          });
+      throw e;
+    }
+  }
+
+  private void apply(IpfixMessage message) {
+    Session session = message.session;
+    statistics.add(Statistic.UNKNOWN_RECORDS, message.unknownSets);
+    for (IpfixMessage.DataSet set : message.data) {
+      statistics.add(
+          Statistic.SETS_WITHOUT_TEMPLATE,
+          set.template() == null || set.template().isRefused() ? 1 : 0);
+      if (set.template() == null) {
+        templates.hold(
+            new WaitingSet(
+                session, set.id(), message.sequence + message.records, set.content().copy()));
       }
     }
-    statistics.add(Statistic.UNKNOWN_RECORDS, unknown);
-    early.forEach(
-        each -> hold(new WaitingSet(each.template, sequence + records.size(), each.content)));
-    if (!defined.isEmpty()) {
-      define(sender, defined);
+    boolean changed = false;
+    for (Map.Entry<Integer, IpfixTemplate> each : message.defined.entrySet()) {
+      changed |= define(session, each.getKey(), each.getValue());
     }
-    accept(domain, sequence, records, false);
-  }
-
-  private static void readTemplates(Scoped set, Cursor in, Map<Scoped, IpfixTemplate> defined) {
-    while (in.remaining() >= 4) {
-      int id = in.u16();
-      int count = in.u16();
-      // No fields: padding, or a withdrawal, which is ignored over UDP (section 8.4).
-      if (count > 0) {
-        Cursor.require(id >= Ipfix.FIRST_DATA_SET);
-        defined.put(
-            new Scoped(set.domain, id),
-            IpfixTemplate.read(in, count, set.id == Ipfix.OPTIONS_TEMPLATE_SET));
+    if (changed) {
+      release(session.exporter());
+    }
+    for (IpfixMessage.DataSet set : message.data) {
+      if (set.template() != null) {
+        readRecords(session, set.id(), set.template(), set.content(), set.records());
       }
     }
   }
 
-  private static @Nullable IpfixTemplate find(Map<Scoped, IpfixTemplate> known, Scoped id) {
-    IpfixTemplate own = known.get(id);
-    return own == null ? known.get(id.inAllDomains()) : own;
+  private boolean define(Session session, int id, IpfixTemplate template) {
+    statistics.add(template.isRefused() ? Statistic.REFUSED_TEMPLATES : Statistic.TEMPLATES, 1);
+    if (template.kind() == IpfixTemplate.Kind.OPEN_VSWITCH_FLOWS) {
+      // Open vSwitch 3.1 has one sequence for all domains.
+      sequences.putIfAbsent(session.inAllDomains(), new LossDetector());
+    }
+    rates.announce(session, template);
+    return templates.define(session, id, template);
   }
 
-  private void hold(WaitingSet set) {
-    statistics.add(Statistic.SETS_WITHOUT_TEMPLATE, 1);
-    if (waiting.size() == WAITING_SETS_MAX) {
-      waiting.remove();
-    }
-    waiting.add(set);
-  }
-
-  private void define(Endpoint sender, Map<Scoped, IpfixTemplate> defined) {
-
-    statistics.add(Statistic.TEMPLATES, defined.size());
-    if (defined.values().stream().anyMatch(IpfixTemplate::isOpenVSwitch)) {
-      // Open vSwitch 3.1 has one sequence for all domains, and sends templates for only one.
-      new LinkedHashMap<>(defined)
-          .forEach((id, template) -> defined.put(id.inAllDomains(), template));
-      sequences.putIfAbsent(new Domain(sender, ALL_DOMAINS), new LossDetector());
-    }
-    templates.putAll(defined);
+  private void release(String exporter) {
     WaitingSet previous = null;
     int next = 0;
-    for (int left = waiting.size(); left > 0; left--) {
-      WaitingSet set = waiting.remove();
-      IpfixTemplate template = find(defined, set.template);
-      if (template == null) {
-        waiting.add(set);
-      } else {
-        boolean sameMessage = previous != null && previous.sequence == set.sequence;
-        next = release(set, template, sameMessage ? next : set.sequence);
-        previous = set;
-      }
+    for (WaitingSet set : templates.release(exporter)) {
+      boolean sameMessage =
+          previous != null
+              && previous.sequence() == set.sequence()
+              && previous.session().equals(set.session());
+      next = release(set, sameMessage ? next : set.sequence());
+      previous = set;
     }
   }
 
   /** Returns the sequence number that follows the set's records. */
-  private int release(WaitingSet set, IpfixTemplate template, int sequence) {
+  private int release(WaitingSet set, int sequence) {
+    IpfixTemplate template = Objects.requireNonNull(templates.find(set.session(), set.id()));
+    if (template.isRefused()) {
+      return sequence;
+    }
     statistics.add(Statistic.SETS_WITHOUT_TEMPLATE, -1);
     try {
-      List<IpfixRecord> records = template.records(set.content);
-      accept(set.template.domain, sequence, records, true);
-      return sequence + records.size();
+      int count = template.count(set.content());
+      readRecords(set.session(), set.id(), template, set.content().rest(), count);
+      countLosses(set.session(), sequence, count, true);
+      return sequence + count;
     } catch (MalformedDatagram e) {
       statistics.add(Statistic.MALFORMED, 1);
       return sequence;
     }
   }
 
-  private void accept(Domain domain, int sequence, List<IpfixRecord> records, boolean heldBack) {
-    if (records.isEmpty()) {
-      return;
-    }
-    Domain all = new Domain(domain.sender, ALL_DOMAINS);
-    LossDetector losses =
-        sequences.computeIfAbsent(
-            sequences.containsKey(all) ? all : domain, _ -> new LossDetector());
-    statistics.add(Statistic.LOST_RECORDS, losses.received(sequence, records.size(), heldBack));
-    statistics.add(Statistic.RECORDS, records.size());
-    for (IpfixRecord record : records) {
-      Scoped selector = new Scoped(domain, record.selector);
-      if (record.template.options()) {
-        record
-            .oneIn()
-            .ifPresent(
-                oneIn -> {
-                  rates.put(selector, oneIn);
-                  rates.put(new Scoped(domain, 0), oneIn); // For records that name no selector.
-                });
+  private void readRecords(Session session, int id, IpfixTemplate template, Cursor in, int count) {
+    statistics.add(Statistic.RECORDS, count);
+    for (int i = 0; i < count; i++) {
+      statistics.add(Statistic.UNREADABLE_FIELDS, record.read(template, in));
+      if (template.isOptions()) {
+        rates.readOptions(session, template, record);
       } else {
-        statistics.add(Statistic.FLOW_SAMPLES, 1);
-        samples.accept(
-            record.sample(domain.sender.address(), domain.id, rates.getOrDefault(selector, 1.0)));
+        traffic.read(session, id, template.kind());
       }
     }
+  }
+
+  /** IPFIX numbers its records, NetFlow version 9 its datagrams. */
+  private void countLosses(Session session, int sequence, int records, boolean heldBack) {
+    if (records > 0 && !session.netflow9()) {
+      statistics.add(Statistic.LOST_RECORDS, losses(session).received(sequence, records, heldBack));
+    }
+  }
+
+  private LossDetector losses(Session session) {
+    Session all = session.inAllDomains();
+    return sequences.computeIfAbsent(
+        sequences.containsKey(all) ? all : session, _ -> new LossDetector());
   }
 }

@@ -25,15 +25,15 @@ public final class IpfixEncoder {
     record.clear();
     Sample.Key key = sample.key();
     short id = (short) (Ipfix.FIRST_DATA_SET + flow(key.flow()));
-    field(Ipfix.EXPORTER_IPV4, 4).putInt(Ipv4Address.parse(key.agent()));
-    field(Ipfix.OBSERVATION_POINT, 4).putInt((int) point);
-    field(Ipfix.PACKETS, 8).putLong(sample.packets());
-    field(Ipfix.LAYER2_OCTETS, 8).putLong(sample.bytes());
-    field(Ipfix.SAMPLING_PROBABILITY, 8).putDouble(1 / sample.oneIn());
-    field(Ipfix.FORWARDING_STATUS, 1)
+    field(Element.EXPORTER_IPV4, 4).putInt(Ipv4Address.parse(key.agent()));
+    field(Element.OBSERVATION_POINT, 4).putInt((int) point);
+    field(Element.PACKETS, 8).putLong(sample.packets());
+    field(Element.LAYER2_OCTETS, 8).putLong(sample.bytes());
+    field(Element.SAMPLING_PROBABILITY, 8).putDouble(1 / sample.oneIn());
+    field(Element.FORWARDING_STATUS, 1)
         .put((byte) (key.dropped().isEmpty() ? 0 : Ipfix.DROPPED_BY_ACL));
     byte[] name = key.sampler().getBytes(StandardCharsets.UTF_8);
-    field(Ipfix.SELECTOR_NAME, Ipfix.VARIABLE_LENGTH).put((byte) name.length).put(name);
+    field(Element.SELECTOR_NAME, Ipfix.VARIABLE_LENGTH).put((byte) name.length).put(name);
 
     ByteBuffer out = ByteBuffer.allocate(HEADERS_BYTES + template.position() + record.position());
     out.putShort((short) Ipfix.VERSION).putShort((short) out.capacity());
@@ -49,30 +49,32 @@ public final class IpfixEncoder {
   private int flow(FlowId flow) {
     Bits128 from = flow.source();
     Bits128 to = flow.destination();
-    field(Ipfix.ETHERNET_TYPE, 2).putShort((short) flow.etherType());
+    field(Element.ETHERNET_TYPE, 2).putShort((short) flow.etherType());
     switch (flow.etherType()) {
       case Ethernet.TYPE_IPV4 -> {
-        field(Ipfix.SOURCE_IPV4, 4).putInt((int) from.low());
-        field(Ipfix.DESTINATION_IPV4, 4).putInt((int) to.low());
+        field(Element.SOURCE_IPV4, 4).putInt((int) from.low());
+        field(Element.DESTINATION_IPV4, 4).putInt((int) to.low());
       }
       case Ethernet.TYPE_IPV6 -> {
-        field(Ipfix.SOURCE_IPV6, 16).putLong(from.high()).putLong(from.low());
-        field(Ipfix.DESTINATION_IPV6, 16).putLong(to.high()).putLong(to.low());
+        field(Element.SOURCE_IPV6, 16).putLong(from.high()).putLong(from.low());
+        field(Element.DESTINATION_IPV6, 16).putLong(to.high()).putLong(to.low());
       }
       default -> {
-        field(Ipfix.SOURCE_MAC, 6).putShort((short) (from.low() >>> 32)).putInt((int) from.low());
-        field(Ipfix.DESTINATION_MAC, 6).putShort((short) (to.low() >>> 32)).putInt((int) to.low());
+        field(Element.SOURCE_MAC, 6).putShort((short) (from.low() >>> 32)).putInt((int) from.low());
+        field(Element.DESTINATION_MAC, 6)
+            .putShort((short) (to.low() >>> 32))
+            .putInt((int) to.low());
         return 0;
       }
     }
-    field(Ipfix.PROTOCOL, 1).put((byte) flow.protocol());
-    field(Ipfix.SOURCE_PORT, 2).putShort((short) flow.sourcePort());
-    field(Ipfix.DESTINATION_PORT, 2).putShort((short) flow.destinationPort());
+    field(Element.PROTOCOL, 1).put((byte) flow.protocol());
+    field(Element.SOURCE_PORT, 2).putShort((short) flow.sourcePort());
+    field(Element.DESTINATION_PORT, 2).putShort((short) flow.destinationPort());
     return flow.etherType() == Ethernet.TYPE_IPV4 ? 4 : 6;
   }
 
-  private ByteBuffer field(int element, int bytes) {
-    template.putShort((short) element).putShort((short) bytes);
+  private ByteBuffer field(Element element, int bytes) {
+    template.putShort((short) element.id()).putShort((short) bytes);
     return record;
   }
 }

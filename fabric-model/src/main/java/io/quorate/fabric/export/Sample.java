@@ -1,19 +1,38 @@
 package io.quorate.fabric.export;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * Sampled packets of one flow: an sFlow sample, or an IPFIX data record.
+ * Sampled packets of one flow: an sFlow sample, or one direction of a NetFlow or IPFIX record.
  *
  * @param bytes of all the sampled packets together
  * @param oneIn the inverse of the sampling probability
+ * @param counts which counts the agent gave; a missing one is 0
+ * @param rate null if {@code oneIn} is final; otherwise {@code oneIn} is its present value
  */
-public record Sample(Key key, long packets, long bytes, double oneIn) {
+public record Sample(
+    Key key, long packets, long bytes, double oneIn, Counts counts, @Nullable Rate rate) {
+
+  /** A sample with both counts and its own rate. */
+  public Sample(Key key, long packets, long bytes, double oneIn) {
+    this(key, packets, bytes, oneIn, Counts.BOTH, null);
+  }
+
+  /** Which of its two counts a sample has. */
+  public enum Counts {
+    BOTH,
+    ONLY_PACKETS,
+    ONLY_BYTES
+  }
 
   /** Which bytes of a packet are counted. */
   public enum Layer {
     /** From the Ethernet header on, without the frame check sequence. */
     FRAME,
     /** From the IP header on. */
-    IP
+    IP,
+    /** After the TCP or UDP header. */
+    PAYLOAD
   }
 
   /**

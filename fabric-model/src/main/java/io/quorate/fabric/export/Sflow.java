@@ -29,6 +29,7 @@ public final class Sflow {
   static final int HEADER_ETHERNET = 1;
   static final int HEADER_IPV4 = 11;
   static final int HEADER_IPV6 = 12;
+  static final int HEADER_MPLS = 13;
   static final int FCS_BYTES = 4;
 
   /** The two highest bits of an output interface give its format. */

@@ -21,6 +21,7 @@ final class SflowDatagram {
   final String agent;
   final int subAgent;
   final int sequence;
+  final long uptimeMs;
   final List<FlowSample> flows = new ArrayList<>();
   final List<CounterSample> counters = new ArrayList<>();
   int records;
@@ -38,18 +39,19 @@ final class SflowDatagram {
   private final Cursor recordBody;
   private final Cursor field;
 
-  /** Decodes all that follows the version; the sender stands in for an unknown agent address. */
+  /** Decodes a whole datagram; the sender stands in for an unknown agent address. */
   SflowDatagram(String sender, Cursor in) {
     sampleBody = in.slice(0);
     recordBody = in.slice(0);
     field = in.slice(0);
+    in.skip(4); // Version.
     long family = in.u32();
     Cursor.require(family <= Sflow.ADDRESS_IPV6);
     boolean ipv6 = family == Sflow.ADDRESS_IPV6;
     agent = family == 0 ? sender : FlowId.addressText(in.address(ipv6), ipv6);
     subAgent = in.i32();
     sequence = in.i32();
-    in.skip(4); // Uptime.
+    uptimeMs = in.u32();
     for (long left = in.u32(); left > 0; left--) {
       int format = in.i32();
       Cursor body = in.opaque(sampleBody);
@@ -77,7 +79,7 @@ final class SflowDatagram {
 
   private void flowSample(Cursor in, boolean expanded) {
     long source = source(in, expanded);
-    long oneIn = Math.max(1, in.u32());
+    long oneIn = in.u32();
     in.skip(4); // Pool.
     int drops = in.i32();
     in.skip(expanded ? 8 : 4); // Input.
@@ -118,7 +120,11 @@ final class SflowDatagram {
     }
     Sample.Key key =
         new Sample.Key(agent, name.isEmpty() ? sourceName(source) : name, flow, dropped, layer);
-    flows.add(new FlowSample(source, drops, new Sample(key, 1, bytes, (double) oneIn)));
+    Sample.Counts counts = bytes == 0 ? Sample.Counts.ONLY_PACKETS : Sample.Counts.BOTH;
+    Sample sample =
+        new Sample(
+            key, 1, bytes, (double) Math.max(1, oneIn), counts, oneIn == 0 ? Rate.UNKNOWN : null);
+    flows.add(new FlowSample(source, drops, sample));
   }
 
   private void rawHeader(Cursor in) {
@@ -131,9 +137,10 @@ final class SflowDatagram {
     bytes = Math.max(0, length - (ip ? stripped : Math.min(stripped, Sflow.FCS_BYTES)));
     flow =
         switch (protocol) {
-          case Sflow.HEADER_ETHERNET -> FlowId.ofEthernet(header);
-          case Sflow.HEADER_IPV4 -> FlowId.ofIpv4(header);
-          case Sflow.HEADER_IPV6 -> FlowId.ofIpv6(header);
+          case Sflow.HEADER_ETHERNET -> Headers.ethernet(header);
+          case Sflow.HEADER_IPV4 -> Headers.ipv4(header);
+          case Sflow.HEADER_IPV6 -> Headers.ipv6(header);
+          case Sflow.HEADER_MPLS -> Headers.payload(Headers.TYPE_MPLS, header);
           default -> flow;
         };
   }
@@ -152,14 +159,10 @@ final class SflowDatagram {
   private void sampledIp(Cursor in, boolean ipv6) {
     long length = in.u32();
     int protocol = in.i32();
-    flow =
-        new FlowId(
-            ipv6 ? Ethernet.TYPE_IPV6 : Ethernet.TYPE_IPV4,
-            in.address(ipv6),
-            in.address(ipv6),
-            protocol,
-            in.i32(),
-            in.i32());
+    FlowId described =
+        FlowId.ofIp(ipv6, in.address(ipv6), in.address(ipv6), protocol, in.i32(), in.i32());
+    // A raw header has ICMP's type, which this record lacks.
+    flow = flow.isIp() && FlowId.isIcmp(protocol) ? flow : described;
     if (layer == Sample.Layer.IP) {
       bytes = length;
     }

@@ -1,6 +1,6 @@
 /**
- * The export formats sFlow version 5 and IPFIX: encoders, decoders, and the samples that both
- * carry. Nothing here opens a socket or reads a clock.
+ * The export formats sFlow version 5, NetFlow versions 5 and 9, and IPFIX: encoders, decoders, the
+ * samples that they carry, and a reader of captures. Nothing here opens a socket or reads a clock.
  *
  * <p>Internal: may change in any version.
  */

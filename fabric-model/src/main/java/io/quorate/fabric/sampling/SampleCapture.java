@@ -37,6 +37,11 @@ public final class SampleCapture implements DatagramSink, AutoCloseable {
   }
 
   @Override
+  public void observed(long startNs, long endNs) {
+    writer.observed(port, startNs, endNs);
+  }
+
+  @Override
   public void close() {
     writer.close();
   }

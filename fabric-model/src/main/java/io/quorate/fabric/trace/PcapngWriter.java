@@ -33,6 +33,7 @@ public final class PcapngWriter implements AutoCloseable {
   private static final int SECTION_HEADER = 0x0a0d0d0a;
   private static final int BYTE_ORDER_MAGIC = 0x1a2b3c4d;
   private static final int INTERFACE_DESCRIPTION = 1;
+  private static final int INTERFACE_STATISTICS = 5;
   private static final int ENHANCED_PACKET = 6;
 
   private static final int LINKTYPE_ETHERNET = 1;
@@ -46,6 +47,8 @@ public final class PcapngWriter implements AutoCloseable {
   private static final int IF_NAME = 2;
   private static final int IF_DESCRIPTION = 3;
   private static final int IF_TSRESOL = 9;
+  private static final int ISB_STARTTIME = 2;
+  private static final int ISB_ENDTIME = 3;
   private static final int EPB_FLAGS = 2;
 
   private static final byte NANOSECONDS = 9;
@@ -181,6 +184,21 @@ public final class PcapngWriter implements AutoCloseable {
     option(OPTION_COMMENT, text);
     endOptions();
     end();
+  }
+
+  /** Records when the capture on a port began and ended. */
+  public void observed(int port, long startNs, long endNs) {
+    begin(INTERFACE_STATISTICS);
+    buffer.putInt(port).putInt((int) (endNs >>> 32)).putInt((int) endNs);
+    timeOption(ISB_STARTTIME, startNs);
+    timeOption(ISB_ENDTIME, endNs);
+    endOptions();
+    end();
+  }
+
+  private void timeOption(int code, long timeNs) {
+    buffer.putShort((short) code).putShort((short) Long.BYTES);
+    buffer.putInt((int) (timeNs >>> 32)).putInt((int) timeNs);
   }
 
   private void beginPacket(int interfaceNumber, long timeNs, int packetBytes) {

@@ -1,25 +1,21 @@
 package io.quorate.fabric.export;
 
+import static io.quorate.fabric.export.Messages.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Bits128;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sampling.SampleCapture;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,13 +42,8 @@ final class DecoderTest {
   private final List<Sample> samples = new ArrayList<>();
   private final Decoder decoder = new Decoder(samples::add);
 
-  private static byte[] hex(String text) {
-    return HexFormat.of().parseHex(text.replaceAll("\\s", ""));
-  }
-
   private static byte[] ipfix(int sequence, String sets) {
-    return hex(
-        "000a %04x 00000000 %08x 00000007 %s".formatted(16 + hex(sets).length, sequence, sets));
+    return Messages.ipfix(7, sequence, sets);
   }
 
   private static byte[] sflow(int sequence, int drops) {
@@ -143,7 +134,7 @@ final class DecoderTest {
 
     assertThat(samples)
         .hasSize(3)
-        .allMatch(each -> each.equals(new Sample(each.key(), 3, 300, 100)));
+        .allMatch(each -> each.packets() == 3 && each.bytes() == 300 && each.oneIn() == 100);
     assertThat(count(Statistic.SETS_WITHOUT_TEMPLATE)).isZero();
     assertThat(count(Statistic.LOST_RECORDS)).isEqualTo(1);
   }
@@ -198,56 +189,7 @@ final class DecoderTest {
                 each.oneIn() >= 1 && each.bytes() >= 0 && !each.key().flow().toString().isEmpty());
   }
 
-  /** What tcpdump writes for lo0 of a Mac, for a tunnel, and for {@code -i any}, old and new. */
-  @ParameterizedTest
-  @CsvSource({
-    "0, 02000000",
-    "101, ''",
-    "113, 0000 0304 0006 0000000000000000 0800",
-    "276, 0800 0000 00000001 0304 00 06 0000000000000000"
-  })
-  void capturesWithoutEthernetHeadersAreRead(int linkType, String header, @TempDir Path directory)
-      throws IOException {
-    String packet =
-        header
-            + HexFormat.of()
-                .formatHex(
-                    Udp.frame(0, 0, 1, 2, 5000, 6343, sflow(1, 0)), 14, 42 + sflow(1, 0).length);
-    int bytes = hex(packet).length;
-    String capture =
-        "a1b2c3d4 00020004 00000000 00000000 00040000 %08x 00000001 00000000 %08x %08x %s"
-            .formatted(linkType, bytes, bytes, packet);
-    CaptureReader.read(
-        Files.write(directory.resolve("capture"), hex(capture)),
-        (_, _, datagram) -> decode(datagram));
-    assertThat(samples)
-        .singleElement()
-        .extracting(each -> each.key().flow())
-        .hasToString("udp 10.0.0.1:5 > 10.0.0.2:7");
-  }
-
-  @Test
-  void damagedCapturesAreReadOrRefused(@TempDir Path directory) throws IOException {
-    Path file = directory.resolve("whole");
-    try (SampleCapture capture = new SampleCapture(file)) {
-      capture.accept(0, SENDER, ipfix(0, TEMPLATE + DATA));
-    }
-    SeededRandom random = new SeededRandom(1);
-    int refused = 0;
-    for (int i = 0; i < 300; i++) {
-      Path damaged =
-          Files.write(directory.resolve("damaged" + i), damaged(Files.readAllBytes(file), random));
-      try {
-        CaptureReader.read(damaged, (_, _, datagram) -> decode(datagram));
-      } catch (BadFile e) {
-        refused++;
-      }
-    }
-    assertThat(refused).isPositive();
-    assertThat(samples).isNotEmpty();
-  }
-
-  private static byte[] damaged(byte[] original, SeededRandom random) {
+  static byte[] damaged(byte[] original, SeededRandom random) {
     byte[] bytes = original.clone();
     for (int left = random.nextInt(4); left >= 0; left--) {
       bytes[random.nextInt(bytes.length)] =

@@ -29,6 +29,8 @@ public final class SimulatedSampling {
 
   private final Simulator simulator;
   private final Sampling settings;
+  private final DatagramSink output;
+  private final long startNs;
   private final Collector collector = new Collector(Collector.Grouping.SAMPLER);
   private final List<Agent> agents = new ArrayList<>();
 
@@ -40,6 +42,8 @@ public final class SimulatedSampling {
       DatagramSink output) {
     this.simulator = simulator;
     this.settings = settings;
+    this.output = output;
+    this.startNs = simulator.nowNs();
     FlowBook book = new FlowBook(fabric.description());
     IpfixEncoder ipfix = new IpfixEncoder();
     for (SwitchNode node : fabric.switches().values()) {
@@ -96,6 +100,7 @@ public final class SimulatedSampling {
   /** Sends the last samples and counters, and compares the estimates with the true counts. */
   public List<SamplerResult> finish() {
     agents.forEach(Agent::poll);
+    output.observed(startNs, simulator.nowNs());
     List<SamplerResult> results = new ArrayList<>();
     for (Sampling.Rule rule : settings.flows()) {
       int id = results.size() + 1;

@@ -48,6 +48,7 @@ public final class LiveSampling implements AutoCloseable {
   private final List<CopiedFrames> copies = new ArrayList<>();
   private final Set<Integer> copiedIds = new HashSet<>();
   private final CompletableFuture<Void> receiving;
+  private long startNs;
   private volatile boolean started;
   private volatile boolean stopped;
 
@@ -105,6 +106,7 @@ public final class LiveSampling implements AutoCloseable {
 
   /** Samples count from now on, as the run's flow counters do. */
   public void start() {
+    startNs = System.currentTimeMillis() * 1_000_000;
     started = true;
     copies.forEach(CopiedFrames::start);
   }
@@ -119,6 +121,9 @@ public final class LiveSampling implements AutoCloseable {
   /** Stops receiving, and returns the summary's lines by their labels. */
   public Map<String, String> finish(List<SwitchTally> counted) {
     stop();
+    if (started) {
+      capture.observed(startNs, System.currentTimeMillis() * 1_000_000);
+    }
     if (counted.isEmpty()) {
       return Map.of("samplers", "not compared: the flow counters could not be read");
     }

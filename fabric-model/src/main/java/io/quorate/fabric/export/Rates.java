@@ -1,0 +1,188 @@
+package io.quorate.fabric.export;
+
+import java.util.List;
+
+/** The sampling rates that options records have stated, and which of them holds for a record. */
+final class Rates {
+  static final int EACH_MAX = 4_096;
+  private static final int TOTAL_MAX = 65_536;
+
+  /**
+   * What an options record says.
+   *
+   * @param oneIn NaN if it cannot be known
+   * @param selectors those of a selection sequence, whose rates multiply; or none
+   * @param version of the table when this was stated
+   */
+  private record Rule(Scope scope, double oneIn, List<Long> selectors, long version) {}
+
+  /** The best rule's rate, or NaN; {@code ambiguous} if equally good ones disagree. */
+  private record Match(int fit, boolean ambiguous, double oneIn) {
+    boolean outranks(Match other) {
+      return fit > other.fit || (fit == other.fit && ambiguous && !other.ambiguous);
+    }
+  }
+
+  private static final Match NO_MATCH = new Match(Scope.NO_FIT, false, Double.NaN);
+
+  private final Statistics statistics;
+  private final ExporterMap<Scope, Rule> rules;
+  private final ExporterMap<Scope, OpenRate> open =
+      new ExporterMap<>(EACH_MAX, TOTAL_MAX, _ -> 1, _ -> {});
+  private long version;
+
+  Rates(Statistics statistics) {
+    this.statistics = statistics;
+    this.rules =
+        new ExporterMap<>(EACH_MAX, TOTAL_MAX, _ -> 1, _ -> statistics.add(Statistic.FORGOTTEN, 1));
+  }
+
+  /** An options template with a rate shows that its domain samples, before any record says how. */
+  void announce(Session session, IpfixTemplate template) {
+    if (template.isOptions()
+        && template.fields().stream()
+            .anyMatch(
+                each -> each.element() != null && StatedRate.ELEMENTS.contains(each.element()))) {
+      put(session, Scope.ofAnnouncement(session), Double.NaN, List.of());
+    }
+  }
+
+  void readOptions(Session session, IpfixTemplate template, IpfixRecord record) {
+    double oneIn = StatedRate.of(record);
+    List<Long> selectors = List.of();
+    if (oneIn == StatedRate.NONE) {
+      if (record.has(Element.SELECTION_SEQUENCE) && record.has(Element.SELECTOR)) {
+        selectors = record.selectors();
+      } else if (record.choose(StatedRate.ELEMENTS, false) == null) {
+        return;
+      }
+      oneIn = 1;
+    }
+    put(session, Scope.ofOptions(session, template, record), oneIn, selectors);
+  }
+
+  private void put(Session session, Scope scope, double oneIn, List<Long> selectors) {
+    Rule old = rules.get(session.exporter(), scope);
+    if (old == null || Double.compare(old.oneIn, oneIn) != 0 || !old.selectors.equals(selectors)) {
+      rules.put(session.exporter(), scope, new Rule(scope, oneIn, selectors, ++version));
+    }
+  }
+
+  /**
+   * The rate of one more data record.
+   *
+   * @param sampled the record itself shows that it was sampled
+   */
+  Rate of(String exporter, Scope scope, boolean sampled) {
+    OpenRate rate = open.get(exporter, scope);
+    if (rate == null || rate.isOutdated()) {
+      rate = new OpenRate(exporter, scope, sampled || scope.namesSelection());
+      open.put(exporter, scope, rate);
+    }
+    rate.addRecord();
+    return rate;
+  }
+
+  private Match match(String exporter, Scope data, boolean bySelector) {
+    Rule best = null;
+    int bestFit = Scope.NO_FIT;
+    boolean ambiguous = false;
+    for (Rule each : rules.values(exporter)) {
+      int fit = each.scope.fit(data);
+      if (fit == Scope.NO_FIT || fit < bestFit || (bySelector && !Scope.isBySelector(fit))) {
+        continue;
+      }
+      if (best == null || fit > bestFit) {
+        best = each;
+        bestFit = fit;
+        ambiguous = false;
+      } else if (each.scope.differsOnlyInPort(best.scope)) {
+        best = each.version > best.version ? each : best;
+      } else {
+        ambiguous |= each.oneIn != best.oneIn || !each.selectors.equals(best.selectors);
+      }
+    }
+    if (best == null) {
+      return NO_MATCH;
+    }
+    double oneIn = best.oneIn;
+    for (long selector : best.selectors) {
+      oneIn *= match(exporter, data.atSelector(selector), true).oneIn;
+    }
+    return new Match(
+        bestFit, ambiguous, ambiguous || !StatedRate.isPossible(oneIn) ? Double.NaN : oneIn);
+  }
+
+  /**
+   * The rate of the records of one scope. Options that fit better correct it. Options that change
+   * it make it outdated: it keeps its value, and later records get a new one.
+   */
+  private final class OpenRate implements Rate {
+    private final String exporter;
+    private final Scope scope;
+    private boolean sampled;
+    private Match match = NO_MATCH;
+    private long checked = -1;
+    private boolean outdated;
+    private long records;
+
+    OpenRate(String exporter, Scope scope, boolean sampled) {
+      this.exporter = exporter;
+      this.scope = scope;
+      this.sampled = sampled;
+    }
+
+    @Override
+    public double oneIn() {
+      return basis() == Basis.STATED ? match.oneIn : 1;
+    }
+
+    @Override
+    public Basis basis() {
+      refresh();
+      return lastBasis();
+    }
+
+    private Basis lastBasis() {
+      return !Double.isNaN(match.oneIn) ? Basis.STATED : sampled ? Basis.UNKNOWN : Basis.ASSUMED;
+    }
+
+    boolean isOutdated() {
+      refresh();
+      return outdated;
+    }
+
+    void addRecord() {
+      refresh();
+      records++;
+      count(1);
+    }
+
+    private void count(long change) {
+      switch (lastBasis()) {
+        case ASSUMED -> statistics.add(Statistic.ASSUMED_UNSAMPLED, change);
+        case UNKNOWN -> statistics.add(Statistic.RECORDS_WITHOUT_RATE, change);
+        case STATED -> {}
+      }
+    }
+
+    private void refresh() {
+      if (outdated || checked == version) {
+        return;
+      }
+      checked = version;
+      count(-records);
+      Match now = match(exporter, scope, false);
+      if (lastBasis() != Basis.STATED || now.outranks(match)) {
+        match = now;
+      } else {
+        outdated = now.oneIn != match.oneIn;
+      }
+      sampled |=
+          rules.values(exporter).stream()
+              .anyMatch(each -> each.oneIn != 1 && each.scope.coversDomainOf(scope));
+      sampled |= match.fit != Scope.NO_FIT;
+      count(records);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.quorate.fabric.export;
+
+import static io.quorate.fabric.export.IpfixRecord.ABSENT;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Where within an exporter a data record comes from, or to what an options record applies (RFC
+ * 7011, section 3.4.2.1). Immutable.
+ */
+final class Scope {
+  /** The most specific first. */
+  private static final List<Element> PARTS =
+      List.of(
+          Element.SELECTION_SEQUENCE,
+          Element.SELECTOR,
+          Element.INGRESS_INTERFACE,
+          Element.TEMPLATE,
+          Element.OBSERVATION_POINT,
+          Element.METERING_PROCESS,
+          Element.LINE_CARD,
+          Element.EXPORTING_PROCESS,
+          Element.EXPORTER_IPV4,
+          Element.OTHER_SCOPE);
+
+  private static final int SEQUENCE = PARTS.indexOf(Element.SELECTION_SEQUENCE);
+  private static final int SELECTOR = PARTS.indexOf(Element.SELECTOR);
+  private static final int TEMPLATE = PARTS.indexOf(Element.TEMPLATE);
+  private static final int OTHER = PARTS.indexOf(Element.OTHER_SCOPE);
+
+  // The bits of a fit below those of the parts.
+  private static final int WHOLE = 4;
+  private static final int SAME_DOMAIN = 2;
+  private static final int SAME_PORT = 1;
+  private static final int FIRST_PART = 8 << (PARTS.size() - 1);
+
+  static final int NO_FIT = -1;
+
+  private final int port;
+  private final long domain;
+  private final boolean allDomains;
+  private final long[] parts;
+
+  private Scope(int port, long domain, boolean allDomains, long[] parts) {
+    this.port = port;
+    this.domain = domain;
+    this.allDomains = allDomains;
+    this.parts = parts;
+  }
+
+  static Scope ofData(Session session, int template, IpfixRecord record) {
+    long[] parts = parts(record);
+    parts[TEMPLATE] = template;
+    return new Scope(session.sender().port(), session.domain(), false, parts);
+  }
+
+  /**
+   * A message's domain is the scope of its options, unless it is 0 or they name another. The other
+   * fields of a selection sequence describe it, and do not narrow it.
+   */
+  static Scope ofOptions(Session session, IpfixTemplate template, IpfixRecord record) {
+    long[] parts = parts(record);
+    if (parts[SEQUENCE] != ABSENT) {
+      Arrays.fill(parts, SEQUENCE + 1, parts.length, ABSENT);
+    }
+    Cursor other = record.value(Element.OTHER_SCOPE);
+    if (other != null) {
+      parts[OTHER] = Integer.toUnsignedLong(Arrays.hashCode(other.toArray()));
+    }
+    long named = record.number(Element.DOMAIN);
+    long domain = named > 0 ? named : session.domain();
+    boolean all =
+        template.kind() == IpfixTemplate.Kind.SYSTEM_OPTIONS
+            || (domain == 0 && named == ABSENT && !session.netflow9());
+    return new Scope(session.sender().port(), domain, all, parts);
+  }
+
+  /** A whole domain, which fits no record. */
+  static Scope ofAnnouncement(Session session) {
+    return new Scope(0, session.domain(), false, new long[0]);
+  }
+
+  private static long[] parts(IpfixRecord record) {
+    long[] parts = new long[PARTS.size()];
+    for (int i = 0; i < parts.length; i++) {
+      parts[i] = i == OTHER ? ABSENT : record.number(PARTS.get(i));
+    }
+    return parts;
+  }
+
+  boolean namesSelection() {
+    return parts[SEQUENCE] != ABSENT || parts[SELECTOR] != ABSENT;
+  }
+
+  /** This data's scope at one selector of its sequence. */
+  Scope atSelector(long selector) {
+    long[] changed = parts.clone();
+    changed[SEQUENCE] = ABSENT;
+    changed[SELECTOR] = selector;
+    return new Scope(port, domain, false, changed);
+  }
+
+  boolean coversDomainOf(Scope data) {
+    return allDomains || domain == data.domain;
+  }
+
+  /**
+   * How well these options fit the data; more is better. A part that the data does not name is no
+   * obstacle, because most exporters have one selector and one process, and leave them out.
+   */
+  int fit(Scope data) {
+    if (parts.length == 0 || !coversDomainOf(data)) {
+      return NO_FIT;
+    }
+    int fit =
+        WHOLE | (domain == data.domain ? SAME_DOMAIN : 0) | (port == data.port ? SAME_PORT : 0);
+    for (int i = 0; i < parts.length; i++) {
+      if (parts[i] == ABSENT) {
+        continue;
+      }
+      if (parts[i] == data.parts[i]) {
+        fit |= FIRST_PART >> i;
+      } else if (data.parts[i] != ABSENT || (i <= SELECTOR && data.namesSelection())) {
+        return NO_FIT;
+      } else {
+        fit &= ~WHOLE;
+      }
+    }
+    return fit;
+  }
+
+  static boolean isBySelector(int fit) {
+    return fit != NO_FIT && (fit & FIRST_PART >> SELECTOR) != 0;
+  }
+
+  boolean differsOnlyInPort(Scope other) {
+    return domain == other.domain && Arrays.equals(parts, other.parts);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Scope that
+        && port == that.port
+        && allDomains == that.allDomains
+        && differsOnlyInPort(that);
+  }
+
+  @Override
+  public int hashCode() {
+    return (Arrays.hashCode(parts) * 31 + Long.hashCode(domain)) * 31 + port;
+  }
+}
