@@ -55,13 +55,13 @@ final class LibrariesTest {
   }
 
   @Test
-  void theReadmeSaysHowToGetThem() throws IOException {
-    String readme = read(ROOT.resolve("README.md"));
+  void aPageSaysHowToGetThem() throws IOException {
+    String page = read(ROOT.resolve("docs/libraries.md"));
 
-    assertThat(found(VERSION, "README.md"))
+    assertThat(found(VERSION, "docs/libraries.md"))
         .isNotEmpty()
         .isSubsetOf(found(VERSION, "pom.xml").toList());
-    assertThat(libraries()).allSatisfy(each -> assertThat(readme).contains("| `" + each + "` |"));
+    assertThat(libraries()).allSatisfy(each -> assertThat(page).contains("| `" + each + "` |"));
   }
 
   @Test
