@@ -66,6 +66,11 @@ public final class Frame {
     own(longer);
   }
 
+  /** Removes {@code count} bytes, 0..length, from the front. */
+  public void removeFront(int count) {
+    own(Arrays.copyOfRange(bytes, count, bytes.length));
+  }
+
   /** Sets the length; a longer frame is filled up with zeros. */
   public void setLength(int length) {
     own(Arrays.copyOf(bytes, length));

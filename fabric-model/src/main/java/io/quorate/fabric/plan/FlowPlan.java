@@ -156,6 +156,16 @@ public final class FlowPlan {
     return texts(snapshot.table(ordering, of.name()), true);
   }
 
+  /** As above, for a group that has just been started. */
+  public List<String> towardsLeader(Switch of, int leader) {
+    return towardsLeader(of, leader, initial());
+  }
+
+  /** The entries and groups of forwarding, for a group that has just been started. */
+  public SwitchPlan forwarding(Switch of, Routes routes) {
+    return forwarding(of, routes, initial());
+  }
+
   /** The entries and groups of forwarding, for the links that are up. */
   public SwitchPlan forwarding(Switch of, Routes routes, Participants now) {
     Snapshot snapshot =

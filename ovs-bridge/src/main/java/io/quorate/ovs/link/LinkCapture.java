@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * port an interface ({@code S1:2}), frames out of its node and into it. A thread of its own writes;
  * when the disk is slower than the links, frames are left out and counted.
  */
-final class LinkCapture implements AutoCloseable {
+public final class LinkCapture implements LinkTap, AutoCloseable {
 
   private static final int WAITING_MAX = 1 << 16;
   private static final Seen END = new Seen(-1, 0, PcapngWriter.Direction.INBOUND, new byte[0], "");
@@ -66,15 +66,18 @@ final class LinkCapture implements AutoCloseable {
     return writer.addPort(node + ":" + number, node + " port " + number + ", to " + peer);
   }
 
-  void sent(int lane, long timeNs, byte[] frame) {
+  @Override
+  public void sent(int lane, long timeNs, byte[] frame) {
     see(senders.get(lane), timeNs, PcapngWriter.Direction.OUTBOUND, frame, "");
   }
 
-  void delivered(int lane, long timeNs, byte[] frame, int alterations) {
+  @Override
+  public void delivered(int lane, long timeNs, byte[] frame, int alterations) {
     see(receivers.get(lane), timeNs, PcapngWriter.Direction.INBOUND, frame, words(alterations));
   }
 
-  void dropped(int lane, long timeNs, byte[] frame, DropReason reason) {
+  @Override
+  public void dropped(int lane, long timeNs, byte[] frame, DropReason reason) {
     see(
         senders.get(lane),
         timeNs,

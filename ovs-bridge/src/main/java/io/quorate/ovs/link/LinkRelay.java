@@ -37,6 +37,11 @@ public final class LinkRelay implements Runnable, AutoCloseable {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private volatile boolean stopped;
 
+  /** A relay whose tap is a capture, or null for none. */
+  public LinkRelay(List<Link> links, int mtuBytes, SeededRandom random, @Nullable LinkCapture tap) {
+    this(links, mtuBytes, random, (LinkTap) tap);
+  }
+
   /**
    * Opens the links' ends, which must be in the calling thread's network namespace and up.
    *
@@ -45,7 +50,7 @@ public final class LinkRelay implements Runnable, AutoCloseable {
    * @param random from which each lane splits its own
    * @param tap of all frames; null for none
    */
-  public LinkRelay(List<Link> links, int mtuBytes, SeededRandom random, @Nullable LinkCapture tap) {
+  public LinkRelay(List<Link> links, int mtuBytes, SeededRandom random, @Nullable LinkTap tap) {
     PortOptions options =
         PortOptions.defaults()
             .withBufferBytes(BUFFER_BYTES)

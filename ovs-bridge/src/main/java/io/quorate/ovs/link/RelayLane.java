@@ -25,7 +25,7 @@ final class RelayLane implements Medium.Arrivals {
   private final RawPort out;
   private final Medium medium;
   private final FramesInFlight due;
-  private final @Nullable LinkCapture tap;
+  private final @Nullable LinkTap tap;
   private final long[] dropped = new long[DropReason.CODES];
 
   private boolean carrier = true;
@@ -45,7 +45,7 @@ final class RelayLane implements Medium.Arrivals {
       RawPort out,
       SeededRandom random,
       FramesInFlight due,
-      @Nullable LinkCapture tap) {
+      @Nullable LinkTap tap) {
     this.number = number;
     this.link = link;
     this.from = forth ? link.a() : link.b();
