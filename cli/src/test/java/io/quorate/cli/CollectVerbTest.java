@@ -6,7 +6,7 @@ import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.sampling.SampleCapture;
-import io.quorate.fabric.sampling.SamplerResult;
+import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.json.JsonText;
 import io.quorate.ovs.sampling.CollectorSocket;
@@ -42,7 +42,7 @@ final class CollectVerbTest {
       Invocation run = run(socket.local());
       Collector collector = new Collector(Collector.Grouping.SAMPLER);
       int datagrams = socket.poll(collector.decoder(), 30_000);
-      long samples = SamplerResult.of(collector, "service", 64, 0).samples();
+      long samples = SamplerResults.of(collector, "service", 64, 0).samples();
       assertThat(samples).isPositive();
       assertThat(run.field("sampler"))
           .startsWith("service: " + samples + " samples of 1 in 64; " + 64 * samples);

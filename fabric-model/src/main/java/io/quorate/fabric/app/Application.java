@@ -1,7 +1,6 @@
 package io.quorate.fabric.app;
 
 import io.quorate.check.model.Model;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.spi.OrderingProtocol;
 import java.util.function.Supplier;
@@ -18,22 +17,6 @@ public sealed interface Application permits Protocol, OwnService {
 
   /** Creates an empty instance of the service as a replica's state machine. */
   StateMachine machine();
-
-  /**
-   * Creates the channel from one client process to the service hosts.
-   *
-   * @param port the process's UDP port
-   * @param process the process's name
-   */
-  RequestChannel channel(
-      ClientHost host, int port, ClientProcesses.ServiceAddress service, String process);
-
-  /**
-   * Creates the request generator of one client process.
-   *
-   * @param onlyReads generate only reads, if the application distinguishes them from writes
-   */
-  RequestSource requests(String process, Workload workload, boolean onlyReads, SeededRandom random);
 
   /** True if commands that begin with {@code get} are read-only and may bypass the log. */
   boolean hasQuestions();

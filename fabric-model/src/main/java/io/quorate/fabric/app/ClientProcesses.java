@@ -38,6 +38,12 @@ public final class ClientProcesses {
       int number = firstNumber + i;
       String name = processName(host, number);
       SeededRandom own = random.split("client/" + name);
+      RequestSource requests =
+          switch (application) {
+            case Protocol _ ->
+                new KeyValueRequests(name, workload, onlyReads, own.split("requests"));
+            case OwnService service -> service.requests(own.split("requests"));
+          };
       processes.add(
           new ClosedLoopClient(
               agenda,
@@ -46,7 +52,7 @@ public final class ClientProcesses {
               name,
               host.name(),
               workload,
-              application.requests(name, workload, onlyReads, own.split("requests")),
+              requests,
               records,
               firstProcess + i,
               active));
@@ -81,7 +87,10 @@ public final class ClientProcesses {
         agenda,
         random,
         host,
-        i -> application.channel(host, FIRST_PORT + i, service, processName(host, i)),
+        i ->
+            application == Protocol.MEMCACHED
+                ? new MemcachedChannel(host, FIRST_PORT + i, service)
+                : new UdpChannel(host, FIRST_PORT + i, service, processName(host, i)),
         application,
         workload,
         records,

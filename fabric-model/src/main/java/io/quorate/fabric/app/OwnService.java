@@ -62,15 +62,8 @@ public record OwnService(
     return new TextStateMachine(copies);
   }
 
-  @Override
-  public RequestChannel channel(
-      ClientHost host, int port, ClientProcesses.ServiceAddress service, String process) {
-    return new UdpChannel(host, port, service, process);
-  }
-
-  @Override
-  public RequestSource requests(
-      String process, Workload workload, boolean onlyReads, SeededRandom random) {
+  /** Creates the request generator of one client process. */
+  RequestSource requests(SeededRandom random) {
     return new RequestSource() {
       @Override
       public Request next() {

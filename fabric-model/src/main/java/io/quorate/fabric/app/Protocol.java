@@ -3,7 +3,6 @@ package io.quorate.fabric.app;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.StateMachine;
 import java.util.Arrays;
@@ -58,21 +57,6 @@ public enum Protocol implements Application {
   @Override
   public StateMachine machine() {
     return new KeyValueMachine();
-  }
-
-  @Override
-  public RequestChannel channel(
-      ClientHost host, int port, ClientProcesses.ServiceAddress service, String process) {
-    return switch (this) {
-      case KEY_VALUE -> new UdpChannel(host, port, service, process);
-      case MEMCACHED -> new MemcachedChannel(host, port, service);
-    };
-  }
-
-  @Override
-  public RequestSource requests(
-      String process, Workload workload, boolean onlyReads, SeededRandom random) {
-    return new KeyValueRequests(process, workload, onlyReads, random);
   }
 
   @Override

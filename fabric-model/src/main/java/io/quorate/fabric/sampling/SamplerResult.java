@@ -1,8 +1,6 @@
 package io.quorate.fabric.sampling;
 
-import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.collector.Estimate;
-import io.quorate.fabric.collector.Estimator;
 import java.util.Locale;
 
 /**
@@ -12,19 +10,6 @@ import java.util.Locale;
  */
 public record SamplerResult(
     String name, double oneIn, long samples, Estimate packets, long counted) {
-
-  public static SamplerResult of(Collector collector, String name, double oneIn, long counted) {
-    Estimator sum = new Estimator();
-    collector.totals().stream()
-        .filter(row -> (row.key().sampler() + "/").startsWith(name + "/"))
-        .forEach(row -> sum.add(row.traffic()));
-    return new SamplerResult(
-        name,
-        oneIn,
-        sum.samples(),
-        sum.samples() == 0 ? Estimate.of(0, oneIn - 1) : sum.packets(),
-        counted);
-  }
 
   public String text() {
     String rate = String.format(Locale.ROOT, "%.2f", oneIn).replace(".00", "");

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Internal: the apps of a pipeline, loaded and configured, and the registers given to them. */
+/** The apps of a pipeline, loaded and configured, and the registers given to them. */
 public final class AppPipeline {
 
   /** Registers are given from reg15 down; reg0 belongs to Paxos ordering. */

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Internal: an app's table on one switch, parsed and checked against the pipeline's graph.
+ * An app's table on one switch, parsed and checked against the pipeline's graph.
  *
  * @param flows by the text from which they were parsed
  * @param learnedCookies the cookies of the learned entries that are still valid

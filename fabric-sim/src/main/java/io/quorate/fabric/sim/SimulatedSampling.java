@@ -12,6 +12,7 @@ import io.quorate.fabric.sampling.Agent;
 import io.quorate.fabric.sampling.Poller;
 import io.quorate.fabric.sampling.Receiver;
 import io.quorate.fabric.sampling.SamplerResult;
+import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.sampling.SamplerTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,7 @@ public final class SimulatedSampling {
     for (Sampling.Rule rule : settings.flows()) {
       int id = results.size() + 1;
       results.add(
-          SamplerResult.of(
+          SamplerResults.of(
               collector,
               rule.name(),
               rule.oneIn(),

@@ -10,7 +10,7 @@ import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.sampling.SampleCapture;
-import io.quorate.fabric.sampling.SamplerResult;
+import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.sampling.Selection;
 import io.quorate.fabric.tally.SwitchTally;
@@ -148,10 +148,11 @@ public final class LiveSampling implements AutoCloseable {
     if (copiedIds.contains(id)) {
       long received = copies.stream().mapToLong(each -> each.received(id)).sum();
       return "%s, %s copies received"
-          .formatted(SamplerResult.of(collector, rule.name(), rule.oneIn(), pool).text(), received);
+          .formatted(
+              SamplerResults.of(collector, rule.name(), rule.oneIn(), pool).text(), received);
     }
     double oneIn = (double) Action.Sample.CERTAIN / SamplerTables.probability(rule);
-    return SamplerResult.of(collector, rule.name(), oneIn, pool).text();
+    return SamplerResults.of(collector, rule.name(), oneIn, pool).text();
   }
 
   private void stop() {

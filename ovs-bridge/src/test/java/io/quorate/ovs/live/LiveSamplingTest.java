@@ -10,7 +10,7 @@ import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.sampling.SamplerResult;
+import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.sampling.CollectorSocket;
@@ -62,12 +62,12 @@ final class LiveSamplingTest {
         LiveRunTest.assertFine(result);
         Collector collector = new Collector(Collector.Grouping.SAMPLER);
         socket.poll(collector.decoder(), 30_000);
-        long received = SamplerResult.of(collector, "service", 1, 0).samples();
+        long received = SamplerResults.of(collector, "service", 1, 0).samples();
         assertThat(received).isGreaterThanOrEqualTo(10);
         assertThat(result.figures().get("sampler service"))
             .startsWith(received + " samples of 1 in 1;")
             .endsWith(" " + received + " counted");
-        long votes = SamplerResult.of(collector, "votes", 1, 0).samples();
+        long votes = SamplerResults.of(collector, "votes", 1, 0).samples();
         assertThat(votes).isGreaterThanOrEqualTo(10);
         assertThat(result.figures().get("sampler votes"))
             .startsWith(votes + " samples of 1 in 1;")
