@@ -1,0 +1,83 @@
+package io.quorate.fabric.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Programs that use the simulator as a library, started as their authors would start them. */
+@Tag("slow")
+final class UsersProgramsTest {
+
+  private static final Path ROOT =
+      Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath();
+  private static final Path FIRST_RELEASE =
+      Path.of("src/test/resources/first-release").toAbsolutePath();
+
+  private final Path folder;
+
+  UsersProgramsTest(@TempDir Path folder) {
+    this.folder = folder;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FirstRelease.java", "FirstRelease.class"})
+  void aProgramOfTheFirstReleaseRunsFromItsSourceAndAsCompiledThen(String file) throws Exception {
+    Files.copy(FIRST_RELEASE.resolve(file), folder.resolve(file));
+
+    assertThat(java(file.replace(".class", "")))
+        .containsExactly(
+            "outcome FINE",
+            "answered true",
+            "same digest true",
+            "summary true",
+            "agrees true",
+            "seeds 2");
+  }
+
+  @Test
+  void theProgramOfTheManualRuns() throws Exception {
+    String page = Files.readString(ROOT.resolve("docs/simulator.md"));
+    Files.writeString(
+        folder.resolve("Crash.java"), page.split("```java\n", 2)[1].split("```", 2)[0]);
+
+    List<String> printed = java("Crash.java");
+
+    assertThat(printed.getFirst())
+        .matches(
+            "FINE, [1-9]\\d+ answered, digest "
+                + RunDirectory.read(folder.resolve("runs/mine")).digest());
+    assertThat(printed.getLast()).isEqualTo("10 seeds passed");
+  }
+
+  private List<String> java(String program) throws IOException, InterruptedException {
+    Path errors = folder.resolve("errors.txt");
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-ea",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                folder + File.pathSeparator + System.getProperty("java.class.path"),
+                program,
+                ROOT.resolve("fabrics/wan-three-kv.yaml").toString(),
+                "runs/mine")
+            .directory(folder.toFile())
+            .redirectError(errors.toFile())
+            .start();
+    List<String> printed = process.inputReader(UTF_8).lines().toList();
+    int exitCode = process.waitFor();
+    assertThat(exitCode).as(Files.readString(errors)).isZero();
+    return printed;
+  }
+}
