@@ -120,8 +120,8 @@
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
 
-    <!-- Packages that Javadoc leaves out: those that call themselves internal. -->
-    <internal.packages/>
+    <!-- The files that Javadoc documents; build/install narrows them to those that are offered to programs. -->
+    <offered.sources>**/*.java</offered.sources>
   </properties>
 
   <dependencyManagement>
@@ -619,7 +619,7 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
-              <excludePackageNames>${internal.packages}</excludePackageNames>
+              <sourceFileIncludes>${offered.sources}</sourceFileIncludes>
               <!-- Some dependencies are modules that hide what we use; as in our builds, there are none here. -->
               <legacyMode>true</legacyMode>
               <detectJavaApiLink>false</detectJavaApiLink>

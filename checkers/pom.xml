@@ -13,14 +13,6 @@
   <description>Histories, models and linearizability checkers; knows nothing of Paxos.</description>
 
   <properties>
-    <internal.packages>
-      io.quorate.check.collect,
-      io.quorate.check.engine,
-      io.quorate.check.knossos,
-      io.quorate.check.monitor,
-      io.quorate.check.search,
-      io.quorate.check.text
-    </internal.packages>
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 

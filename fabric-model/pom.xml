@@ -12,27 +12,6 @@
   <name>Quorate: fabric-model</name>
   <description>What a fabric is and does: description, flow tables, packets, programs, faults, observers, traces.</description>
 
-  <properties>
-    <internal.packages>
-      io.quorate.fabric.app,
-      io.quorate.fabric.collector,
-      io.quorate.fabric.export,
-      io.quorate.fabric.fault,
-      io.quorate.fabric.index,
-      io.quorate.fabric.link,
-      io.quorate.fabric.observe,
-      io.quorate.fabric.operate,
-      io.quorate.fabric.plan,
-      io.quorate.fabric.program,
-      io.quorate.fabric.random,
-      io.quorate.fabric.reach,
-      io.quorate.fabric.sampling,
-      io.quorate.fabric.scenario,
-      io.quorate.fabric.tally,
-      io.quorate.fabric.time
-    </internal.packages>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

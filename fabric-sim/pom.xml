@@ -12,11 +12,6 @@
   <name>Quorate: fabric-sim</name>
   <description>The simulator of a fabric, deterministic in virtual time: runs and campaigns.</description>
 
-  <properties>
-    <!-- Nothing in it is offered to programs. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -12,22 +12,6 @@
   <name>Quorate: ovs-bridge</name>
   <description>The same fabric on real Open vSwitch: raw ports, OpenFlow, OVSDB, live runs.</description>
 
-  <properties>
-    <internal.packages>
-      io.quorate.ovs.controller,
-      io.quorate.ovs.doctor,
-      io.quorate.ovs.host,
-      io.quorate.ovs.json,
-      io.quorate.ovs.live,
-      io.quorate.ovs,
-      io.quorate.ovs.peer,
-      io.quorate.ovs.process,
-      io.quorate.ovs.record,
-      io.quorate.ovs.sampling,
-      io.quorate.ovs.topology
-    </internal.packages>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -12,13 +12,6 @@
   <name>Quorate: paxos-core</name>
   <description>The pure Paxos core: roles, messages, wire format, sessions, the key-value machine.</description>
 
-  <properties>
-    <internal.packages>
-      io.quorate.paxos.log,
-      io.quorate.paxos.role
-    </internal.packages>
-  </properties>
-
   <build>
     <plugins>
       <plugin>

@@ -12,10 +12,6 @@
   <name>Quorate: paxos-node</name>
   <description>Replicas in ordinary programs: nodes, groups and the write-ahead log.</description>
 
-  <properties>
-    <internal.packages>io.quorate.node.sim,io.quorate.node.spi</internal.packages>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

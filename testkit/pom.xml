@@ -12,10 +12,6 @@
   <name>Quorate: testkit</name>
   <description>Tests of a service, state machine or protocol of one's own under faults, in any test framework.</description>
 
-  <properties>
-    <internal.packages>io.quorate.testkit.nodes</internal.packages>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -12,16 +12,6 @@
   <name>Quorate: trunk</name>
   <description>Messages between processes over TCP: one connection for each peer, batches, LZ4, mutual TLS.</description>
 
-  <properties>
-    <internal.packages>
-      io.quorate.trunk.loop,
-      io.quorate.trunk.text,
-      io.quorate.trunk.tls,
-      io.quorate.trunk.udp,
-      io.quorate.trunk.wire
-    </internal.packages>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.netty</groupId>

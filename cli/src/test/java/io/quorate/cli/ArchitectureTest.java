@@ -475,7 +475,7 @@ final class ArchitectureTest {
             .allSatisfy(
                 each ->
                     assertThat(Files.readString(each))
-                        .containsAnyOf("<p>Offered to programs;", "<p>Internal:"));
+                        .containsAnyOf("<p>Offered to programs", "<p>Internal:"));
       }
     }
   }

@@ -2,19 +2,21 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.api.Sources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a program finds that uses the libraries: their versions, and their Javadoc. */
@@ -33,16 +35,16 @@ final class LibrariesTest {
   private static final Pattern PUBLIC_TYPE =
       Pattern.compile("^public [^(;]*\\b(class|interface|record|enum) ", Pattern.MULTILINE);
   private static final Pattern TYPE_IN_CODE = Pattern.compile("(?:[`.(]|= |new )([A-Z]\\w+)");
-  private static final Pattern INTERNAL =
-      Pattern.compile("<internal.packages>(.*?)</internal.packages>", Pattern.DOTALL);
 
   /**
    * Offered types that share their simple name with another, and that programs may be written
    * against already: {@code HistoryEvent} is another name for the checkers' {@code Event}; {@code
    * Verdict} is also what a switch's program says of a frame, and {@code Step} one of a cycle of
-   * transactions. {@code Group} is the term of both OpenFlow and replication.
+   * transactions. {@code Group} is the term of both OpenFlow and replication. The simulator's
+   * {@code Workload} and {@code Change} were released under these names.
    */
-  private static final Set<String> SHARED_NAMES = Set.of("Event", "Verdict", "Step", "Group");
+  private static final Set<String> SHARED_NAMES =
+      Set.of("Event", "Verdict", "Step", "Group", "Workload", "Change");
 
   static Stream<String> libraries() throws IOException {
     return found(MODULE, "pom.xml").filter(each -> !NO_LIBRARIES.contains(each));
@@ -78,70 +80,48 @@ final class LibrariesTest {
 
   @ParameterizedTest
   @MethodSource("libraries")
-  void javadocLeavesOutWhatIsInternal(String library) throws IOException {
-    Path sources = ROOT.resolve(library).resolve("src/main/java");
-    List<Path> packages = packages(library);
-    List<String> internal =
-        packages.stream()
-            .filter(each -> read(each).contains("<p>Internal:"))
-            .map(each -> sources.relativize(each.getParent()).toString().replace('/', '.'))
-            .toList();
-
-    if (internal.size() == packages.size()) {
-      assertThat(read(ROOT.resolve(library).resolve("pom.xml")))
-          .contains("<maven.javadoc.skip>true</maven.javadoc.skip>");
-    } else {
-      assertThat(found(INTERNAL, library + "/pom.xml").flatMap(each -> Stream.of(each.split(","))))
-          .map(String::strip)
-          .containsExactlyInAnyOrderElementsOf(internal);
-    }
+  void everyLibraryHasJavadoc(String library) throws IOException {
+    assertThat(Sources.of(ROOT).offered()).anyMatch(each -> each.startsWith(ROOT.resolve(library)));
+    assertThat(read(ROOT.resolve(library).resolve("pom.xml"))).doesNotContain("maven.javadoc.skip");
   }
 
   /** Whoever uses two libraries in one class imports from both. */
   @Test
   void noTwoOfferedTypesShareAName() throws IOException {
-    Map<String, List<String>> byName = new TreeMap<>();
-    for (String library : libraries().toList()) {
-      for (Path info : packages(library)) {
-        if (read(info).contains("<p>Offered to programs;")) {
-          publicTypes(info.resolveSibling(".")).stream()
-              .filter(each -> !read(info.resolveSibling(each + ".java")).contains("\n@Deprecated"))
-              .forEach(each -> byName.computeIfAbsent(each, _ -> new ArrayList<>()).add(library));
-        }
-      }
-    }
+    Map<String, List<Path>> byName =
+        publicTypes(Sources.of(ROOT).offered().stream())
+            .filter(each -> !read(each).contains("\n@Deprecated"))
+            .collect(Collectors.groupingBy(LibrariesTest::typeName));
 
     assertThat(byName).hasSizeGreaterThan(200);
     byName.values().removeIf(each -> each.size() == 1);
     assertThat(byName.keySet()).isEqualTo(SHARED_NAMES);
   }
 
-  @Test
-  void thePageOnSwitchAppsNamesNoInternalType() throws IOException {
-    List<String> named = found(TYPE_IN_CODE, "docs/switch-apps.md").toList();
+  @ParameterizedTest
+  @CsvSource({"switch-apps.md, SwitchApps", "simulator.md, Scenario"})
+  void aPageForProgramsNamesNoInternalType(String page, String example) throws IOException {
+    Sources sources = Sources.of(ROOT);
+    Set<String> named = new TreeSet<>(found(TYPE_IN_CODE, "docs/" + page).toList());
+    assertThat(named).contains(example);
+    sources.offered().stream().map(LibrariesTest::typeName).forEach(named::remove);
 
-    assertThat(named).contains("SwitchApps", "PipelineDesign");
-    for (Path info : packages("fabric-model")) {
-      if (read(info).contains("<p>Internal:")) {
-        assertThat(publicTypes(info.resolveSibling("."))).doesNotContainAnyElementsOf(named);
+    for (Path root : sources.roots()) {
+      try (Stream<Path> files = Files.walk(root)) {
+        assertThat(publicTypes(files.filter(each -> each.toString().contains("/quorate/fabric/"))))
+            .noneMatch(each -> named.contains(typeName(each)));
       }
     }
   }
 
-  private static List<String> publicTypes(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(each -> each.toString().endsWith(".java"))
-          .filter(each -> PUBLIC_TYPE.matcher(read(each)).find())
-          .map(each -> each.getFileName().toString().replace(".java", ""))
-          .toList();
-    }
+  private static Stream<Path> publicTypes(Stream<Path> files) {
+    return files
+        .filter(each -> each.toString().endsWith(".java"))
+        .filter(each -> PUBLIC_TYPE.matcher(read(each)).find());
   }
 
-  private static List<Path> packages(String library) throws IOException {
-    try (Stream<Path> files = Files.walk(ROOT.resolve(library).resolve("src/main/java"))) {
-      return files.filter(each -> each.endsWith("package-info.java")).toList();
-    }
+  private static String typeName(Path file) {
+    return file.getFileName().toString().replace(".java", "");
   }
 
   private static Stream<String> found(Pattern pattern, String file) {

@@ -78,8 +78,9 @@ public final class SwitchApps {
   }
 
   /**
-   * Internal: throws {@link BadFile} at the first app that is unknown or whose configuration is
-   * wrong.
+   * Loads and configures a pipeline's apps.
+   *
+   * @throws BadFile at the first app that is unknown or whose configuration is wrong
    */
   public AppPipeline load(PipelineSource source) {
     // Apps of one jar share a class loader, so that they can read each other's facts.

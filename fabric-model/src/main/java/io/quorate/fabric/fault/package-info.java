@@ -3,7 +3,9 @@
  * drawn from a seed. Nothing here injects anything; the simulator (and the live bridge) carry a
  * schedule out.
  *
- * <p>Internal: may change in any version.
+ * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code
+ * FaultFile}, {@code FaultSchedule}, {@code Moment}, {@code TimedFault} and {@code TimedMoment},
+ * which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.fault;

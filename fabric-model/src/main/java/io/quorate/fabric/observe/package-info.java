@@ -3,7 +3,8 @@
  * in the core or in the switches helps them. Each watches one thing and reports the first time that
  * it does not hold.
  *
- * <p>Internal: may change in any version.
+ * <p>Internal: may change in any version, except for {@code Violation}, which is offered to
+ * programs.
  */
 @NullMarked
 package io.quorate.fabric.observe;

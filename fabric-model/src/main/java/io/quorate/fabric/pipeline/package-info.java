@@ -4,7 +4,8 @@
  * io.quorate.fabric.pipeline.PipelineSource}) and checked as a graph. Nothing here knows fabrics,
  * flow entries or the apps' code. {@code docs/pipeline.md} describes the file.
  *
- * <p>Offered to programs; {@code PipelinePicture} and {@code TablesFile} are internal.
+ * <p>Offered to programs, except for {@code PipelinePicture} and {@code TablesFile}, which are
+ * internal.
  */
 @NullMarked
 package io.quorate.fabric.pipeline;

@@ -6,7 +6,7 @@
  * <p>A program sees a frame and its switch's state. It may rewrite the frame, emit others and stop
  * the flow's remaining actions. It does no I/O, so the simulator and the bridge run the same code.
  *
- * <p>Internal: may change in any version.
+ * <p>Internal: may change in any version, except for {@code LogDisk}, which is offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.program;

@@ -1,7 +1,8 @@
 /**
  * Seeded random numbers that are identical on every machine.
  *
- * <p>Internal: may change in any version.
+ * <p>Internal: may change in any version, except for {@code SeededRandom}, which is offered to
+ * programs.
  */
 @NullMarked
 package io.quorate.fabric.random;

@@ -3,7 +3,8 @@
  * flow entries that make Open vSwitch select the same frames. The caller supplies time and
  * randomness.
  *
- * <p>Internal: may change in any version.
+ * <p>Internal: may change in any version, except for {@code SamplerResult}, {@code SamplerTables}
+ * and {@code Selection}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.sampling;

@@ -3,8 +3,7 @@
  * and what it may answer. {@code docs/switch-apps.md} shows how to write one. This package knows no
  * particular app and does no I/O.
  *
- * <p>Offered to programs; {@code AppPipeline} and {@code Snapshot}, which call the apps, are
- * internal.
+ * <p>Offered to programs, except for {@code Snapshot}, which calls the apps and is internal.
  */
 @NullMarked
 package io.quorate.fabric.switchapp;
