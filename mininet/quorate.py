@@ -1,13 +1,30 @@
-"""Mininet with the switches and hosts that Quorate is tried on, for `mn --custom`.
+"""Quorate for Mininet's Python API and for `mn --custom`; see docs/attach.md.
+
+    with quorate.attach(net, switches=["s1", "s2", "s3"]) as run:
+        run.ask("h1", "me 1 put x 5")
+    assert run.verdict.ok, run.verdict
+
+`attach` works with any topology. This module also has the one of fabrics/wan-three.yaml:
 
     sudo mn --custom mininet/quorate.py --topo wanthree --switch quorate --host quorate --controller none
     sudo ./quorate attach --mininet --switches S1,S2,S3 --ingress WAN0 --leader S1
 
-The topology is that of fabrics/wan-three.yaml. Any other topology, switch or host of Mininet does, too:
-`quorate attach` needs nothing of what is here. Works with Mininet 2.3 under /usr/bin/python3.
+Works with Mininet 2.3 under /usr/bin/python3.
 """
 
-from mininet.node import Host, OVSSwitch
+import contextlib
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import IO, Any, NamedTuple, Optional, Union
+
+from mininet.net import Mininet
+from mininet.node import Host, Node, OVSSwitch
 from mininet.topo import Topo
 
 
@@ -69,6 +86,166 @@ class WanThree(Topo):
             self.addLink(name, switch)
         for one, other in [("WAN0", "S1"), ("S1", "S2"), ("S2", "S3"), ("S1", "S3")]:
             self.addLink(one, other)
+
+
+class AttachError(Exception):
+    """Quorate could not attach, or ended without a verdict."""
+
+
+class Verdict(NamedTuple):
+    """The result of a run. It is true if everything was checked and nothing is wrong."""
+
+    outcome: str
+    """`fine`, `violation`, or `unknown` if nothing is wrong but something was not checked."""
+    linearizable: Optional[bool]
+    """None if the history was not checked, or the checker's budget ran out."""
+    violations: list[str]
+    not_checked: list[str]
+    directory: Path
+    summary: str
+
+    @property
+    def ok(self) -> bool:
+        return self.outcome == "fine"
+
+    def __bool__(self) -> bool:
+        return self.ok
+
+    def __repr__(self) -> str:
+        return f"{self.summary}run directory  {self.directory}"
+
+
+def _read_verdict(directory: Path) -> Verdict:
+    document = json.loads((directory / "live.json").read_text(encoding="utf-8"))
+    summary = (directory / "summary.txt").read_text(encoding="utf-8")
+    history = document["services"][0]["history"]
+    violations = [line.split(None, 1)[1] for line in summary.splitlines() if line.startswith("VIOLATION ")]
+    linearizable = True if history == "linearizable" else None
+    if history.startswith("NOT linearizable"):
+        linearizable = False
+        violations.append("the history is not linearizable")
+    return Verdict(document["outcome"], linearizable, violations, document["not-checked"], directory, summary)
+
+
+_CLIENT = """
+import socket, sys
+request = sys.stdin.buffer.read()
+client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+client.settimeout(float(sys.argv[3]))
+for attempt in range(int(sys.argv[4])):
+    client.sendto(request, (sys.argv[1], int(sys.argv[2])))
+    try:
+        sys.stdout.buffer.write(client.recv(65535))
+        sys.exit()
+    except socket.timeout:
+        pass
+sys.exit("no reply")
+"""
+
+
+class Run:
+    """An attached Quorate. Its `verdict` is there once the `with` block has ended."""
+
+    def __init__(self, net: Mininet, service: str) -> None:
+        self._net = net
+        address, _, port = service.rpartition(":")
+        self.address = (address, int(port))
+        self._verdict: Optional[Verdict] = None
+
+    @property
+    def verdict(self) -> Verdict:
+        if self._verdict is None:
+            raise AttachError("there is no verdict until the `with` block has ended")
+        return self._verdict
+
+    def ask(self, host: Union[str, Node], request: str, timeout: float = 1.0, attempts: int = 20) -> str:
+        """Sends a datagram from a client host and returns the reply, or raises TimeoutError.
+
+        Each attempt waits `timeout` seconds. Pass `attempts=1` if a request must not be repeated.
+        """
+        command = [sys.executable, "-I", "-c", _CLIENT, *map(str, (*self.address, timeout, attempts))]
+        client = self._net[str(host)].popen(command, stdin=subprocess.PIPE)
+        reply, error = client.communicate(request.encode(errors="surrogateescape"))
+        if client.returncode != 0:
+            reason = error.decode(errors="replace").strip().rpartition("\n")[2]
+            raise TimeoutError(f"{host} sent {request!r}: {reason}")
+        return str(reply.decode(errors="surrogateescape"))
+
+
+def _launcher() -> str:
+    """`$QUORATE`, the launcher of the checkout or package that holds this file, or the one in PATH."""
+    named = os.environ.get("QUORATE")
+    if named:
+        return named
+    home = Path(globals().get("__file__", "mininet/quorate.py")).resolve().parent.parent  # `mn --custom` sets none.
+    for each in (home / "quorate", home.parent.parent / "bin/quorate"):
+        if each.is_file():
+            return str(each)
+    return shutil.which("quorate") or "quorate"
+
+
+def _arguments(options: dict[str, Any]) -> Iterator[str]:
+    for name, value in options.items():
+        flag = "--" + name.replace("_", "-")
+        if value is True:
+            yield flag
+        elif isinstance(value, (list, tuple)):
+            yield flag + "=" + ",".join(map(str, value))
+        elif value is not None and value is not False:
+            seconds = name in ("duration", "budget") and isinstance(value, (int, float))
+            yield f"{flag}={round(value * 1000)}ms" if seconds else f"{flag}={value}"
+
+
+def _failure(process: "subprocess.Popen[bytes]", errors: IO[bytes]) -> AttachError:
+    code = process.wait()
+    errors.seek(0)
+    return AttachError(f"quorate attach exited with {code}: {errors.read().decode(errors='replace').strip()}")
+
+
+@contextlib.contextmanager
+def attach(
+    net: Mininet,
+    switches: Optional[Sequence[Union[str, Node]]] = None,
+    service: str = "10.0.0.100:7000",
+    **options: Any,
+) -> Iterator[Run]:
+    """Runs `quorate attach` beside a started network for the length of a `with` block.
+
+    `switches` run the replicas; by default, all. The other options are the command's, such as
+    `clients=["h1"]`, `own_servers=True`, `faults="linear-three"` or `out="runs/mine"`. With
+    `duration` (seconds, or a text like "10s") the end of the block waits for the built-in clients.
+    A violation raises nothing: look at `verdict`.
+    """
+    if "json" in options or "clean" in options:
+        raise TypeError("attach() takes neither json nor clean")
+    options.update(switches=list(net.switches if switches is None else switches), service=service)
+    command = [_launcher(), "attach", "--mininet", *_arguments(options)]
+    with tempfile.TemporaryFile() as errors:
+        try:
+            # In a session of its own, because Ctrl-C at Mininet's prompt only interrupts a command.
+            process = subprocess.Popen(
+                command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors, start_new_session=True
+            )
+        except OSError as error:
+            raise AttachError(f"cannot start {command[0]}: {error.strerror}; set QUORATE to its path") from error
+        assert process.stdout is not None
+        run = None
+        try:
+            if not any(line.startswith(b"Ctrl-C") for line in process.stdout):
+                raise _failure(process, errors)
+            run = Run(net, service)
+            yield run
+            if options.get("duration") is not None:
+                process.wait()
+        finally:
+            process.terminate()
+            with process.stdout:
+                places = [line[len(b"run directory"):] for line in process.stdout if line.startswith(b"run directory ")]
+            process.wait()
+            if run is not None and places:
+                run._verdict = _read_verdict(Path(os.fsdecode(places[-1].strip())))
+        if not places:
+            raise _failure(process, errors)
 
 
 # What `mn --custom` looks for.

@@ -1,36 +1,37 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.Host;
-import io.quorate.fabric.Service;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.ovs.live.AttachPlan;
 import io.quorate.ovs.live.Attachment;
 import io.quorate.ovs.live.LaunchOptions;
+import io.quorate.ovs.live.LiveRunDirectory;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.AttachedFabric;
-import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate attach}: replicas beside switches that somebody else runs. */
 @Command(
     name = "attach",
     description = {
-      "Adds a port and flows to each named switch, and runs a replica behind it. What is not for"
-          + " the service goes its way as before. Ctrl-C takes everything away (docs/attach.md)."
+      "Adds a port and flows to each named switch, and runs a replica behind it; other traffic is not affected.",
+      "Records your clients until Ctrl-C, or runs its own for --duration. Then checks the run, leaves a run directory and restores the network (docs/attach.md)."
     },
     footer = {
-      "  sudo ./quorate attach --mininet --switches s1,s2,s3 --leader s1",
-      "  sudo ./quorate attach --mininet --switches s1,s2,s3 --hosts h2,h3 --durable",
+      "  sudo ./quorate attach --mininet --switches s1,s2,s3",
+      "  sudo ./quorate attach --mininet --switches s1,s2,s3 --duration 10s --out runs/mine",
+      "  sudo ./quorate attach --mininet --switches s1,s2,s3 --duration 10s --faults linear-three",
       "  sudo ./quorate attach --clean"
     })
 final class AttachVerb implements Callable<Integer> {
@@ -110,6 +111,8 @@ final class AttachVerb implements Callable<Integer> {
   @Option(names = "--clean", description = "Take away what a killed one has left, and do no more.")
   private boolean clean;
 
+  @Mixin private AttachRunOptions run = new AttachRunOptions();
+
   AttachVerb(Console console) {
     this.console = console;
   }
@@ -122,7 +125,8 @@ final class AttachVerb implements Callable<Integer> {
       return ExitCode.FINE;
     }
     AttachOptions options = options();
-    return LiveVerb.told(console, () -> attach(options));
+    Function<Fabric, AttachPlan> plan = run.plan(console, ownServers);
+    return LiveVerb.told(console, () -> attach(options, plan));
   }
 
   private Path directory() {
@@ -170,88 +174,18 @@ final class AttachVerb implements Callable<Integer> {
     }
   }
 
-  private Integer attach(AttachOptions options) {
-    Attachment[] begun = new Attachment[1];
-    LaunchOptions processes = new LaunchOptions(PortKind.FFM, 1, false);
-    try (ShutdownWork last = new ShutdownWork(() -> leaveAtLast(begun[0]))) {
-      Attachment attachment =
-          last.notDuring(
-              () -> {
-                begun[0] = Attachment.begin(options, processes);
-                return begun[0];
-              });
-      try {
-        attachment.start(!ownServers);
-        console.out().print(announced(attachment));
-        watch(attachment, last);
-      } finally {
-        last.notDuring(() -> leave(attachment));
+  private Integer attach(AttachOptions options, Function<Fabric, AttachPlan> plan) {
+    LaunchOptions processes = new LaunchOptions(PortKind.FFM, run.seed(), true);
+    try (AttachSession session = new AttachSession(console, run.json())) {
+      try (Attachment attachment = Attachment.begin(options, processes)) {
+        AttachPlan planned = plan.apply(attachment.fabric());
+        try (LiveRunDirectory directory = run.directory(name)) {
+          return session.run(attachment, planned, directory);
+        }
+      } catch (RuntimeException e) {
+        session.failed(e);
+        throw e;
       }
     }
-    return ExitCode.FINE;
-  }
-
-  /** Runs in a shutdown hook, where an exception would be lost. */
-  private void leaveAtLast(@Nullable Attachment attachment) {
-    try {
-      leave(attachment);
-    } catch (TopologyException e) {
-      console.complain(
-          e.getMessage()
-              + ShellText.asCalled(console, "; quorate attach --clean takes away what is left"));
-    }
-  }
-
-  private static void leave(@Nullable Attachment attachment) {
-    if (attachment != null) {
-      attachment.close();
-    }
-  }
-
-  private void watch(Attachment attachment, ShutdownWork last) {
-    String shown = "";
-    try (StatusLine line = new StatusLine(console)) {
-      while (last.notDuring(attachment::isPresent)) {
-        TimeUnit.SECONDS.sleep(1);
-        for (String each : last.notDuring(attachment::revive)) {
-          console.complain("the process of " + each + " had died and is started again");
-        }
-        if (line.isDue()) {
-          String status = attachment.status();
-          if (!status.equals(shown)) {
-            line.show(status);
-            shown = status;
-          }
-        }
-      }
-      console.complain("the switches are gone");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private static String announced(Attachment attachment) {
-    Service service = attachment.fabric().service();
-    StringBuilder text = new StringBuilder();
-    text.append(
-        "attached: clients %s; udp %s:%d is run by %s%n"
-            .formatted(
-                hosts(attachment, Host.Role.CLIENT),
-                Ipv4Address.format(service.ipv4()),
-                service.udpPort(),
-                hosts(attachment, Host.Role.SERVICE)));
-    if (!attachment.hostsWithOffloadDisabled().isEmpty()) {
-      text.append(
-          "checksums are made by the hosts themselves for now (ethtool tx off): %s%n"
-              .formatted(String.join(", ", attachment.hostsWithOffloadDisabled())));
-    }
-    return text.append("Ctrl-C takes everything away%n".formatted()).toString();
-  }
-
-  private static String hosts(Attachment attachment, Host.Role role) {
-    return attachment.fabric().hosts().stream()
-        .filter(each -> each.role() == role)
-        .map(Host::name)
-        .collect(Collectors.joining(", "));
   }
 }

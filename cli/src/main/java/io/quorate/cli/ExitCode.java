@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.run.RunResult;
+import io.quorate.ovs.live.LiveResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,14 @@ final class ExitCode {
   private ExitCode() {}
 
   static int of(RunResult.Outcome outcome) {
+    return switch (outcome) {
+      case FINE -> FINE;
+      case VIOLATION -> VIOLATION;
+      case UNKNOWN -> UNKNOWN;
+    };
+  }
+
+  static int of(LiveResult.Outcome outcome) {
     return switch (outcome) {
       case FINE -> FINE;
       case VIOLATION -> VIOLATION;

@@ -174,16 +174,11 @@ final class LiveRunVerb implements Callable<Integer> {
     }
     LiveResult result =
         LiveRun.execute(live, processes, scenario, directory.draft(), options.budget(), progress);
-    directory.finish(scenario, result);
+    LiveRunDirectory.Heading heading = LiveRunDirectory.Heading.of(scenario);
+    directory.finish(heading, result);
     print(
-        directory,
-        LiveRunDirectory.text(scenario, result),
-        LiveRunDirectory.json(scenario, result));
-    return switch (result.outcome()) {
-      case FINE -> ExitCode.FINE;
-      case VIOLATION -> ExitCode.VIOLATION;
-      case UNKNOWN -> ExitCode.UNKNOWN;
-    };
+        directory, LiveRunDirectory.text(heading, result), LiveRunDirectory.json(heading, result));
+    return ExitCode.of(result.outcome());
   }
 
   /** The user's service; empty for the built-in one. */

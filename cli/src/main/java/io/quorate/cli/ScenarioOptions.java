@@ -89,12 +89,8 @@ final class ScenarioOptions {
    */
   Scenarios read(Console console, String fabricName, String faultsName, boolean knobs) {
     ProjectFiles files = new ProjectFiles(console.home());
-    if (durationNs < DURATION_NS_MIN) {
-      throw BadFile.whole(
-          "--duration " + Units.time(durationNs),
-          "too short",
-          "write at least " + Units.time(DURATION_NS_MIN));
-    }
+
+    requireLongEnough(durationNs);
     Fabric fabric = KeptTables.fabric(console, fabricName);
     // Checks flows and apps before anything is written.
     var _ = new FlowBook(fabric);
@@ -114,11 +110,20 @@ final class ScenarioOptions {
               : seed -> Scenario.drawn(fabric, asked, seed, durationNs, application);
     } else {
       FaultSchedule faults = faults(files, fabric, faultsName);
-      warnOfLate(console, faults, faultsName);
+      warnOfLate(console, faults, faultsName, durationNs);
       bySeed = seed -> new Scenario(fabric, asked, faults, seed, durationNs, application);
     }
     String knobsOption = drawsKnobs ? " --knobs" : "";
     return new Scenarios(fabric, bySeed, fabricName, faultsName, knobsOption + settings());
+  }
+
+  static void requireLongEnough(long durationNs) {
+    if (durationNs < DURATION_NS_MIN) {
+      throw BadFile.whole(
+          "--duration " + Units.time(durationNs),
+          "too short",
+          "write at least " + Units.time(DURATION_NS_MIN));
+    }
   }
 
   private void checkPaxos(Console console, Fabric fabric, String fabricName, Workload asked) {
@@ -187,7 +192,7 @@ final class ScenarioOptions {
   }
 
   /** Warns of faults scheduled after healing. */
-  private void warnOfLate(Console console, FaultSchedule faults, String name) {
+  static void warnOfLate(Console console, FaultSchedule faults, String name, long durationNs) {
     List<TimedFault> late =
         faults.faults().stream()
             .filter(fault -> fault.isTimed() && fault.atNs() >= durationNs)

@@ -87,6 +87,10 @@ final class BadInputTest {
           live up WAN --capture @none/x.pcapng                | its directory is not there
           live up fabrics/wan-three-kv.yaml --server cat      | has no service hosts
           attach --mininet --switches s1 --service 10.0.0:7   | write 10.0.0.100:7000
+          attach --mininet --switches s1 --model sql          | no such model
+          attach --mininet --switches s1 --workload kv        | add --duration
+          attach --mininet --switches s1 --faults random      | name a fault file
+          attach --mininet --switches s1 --duration 1s --model kv | is for your own clients
           run WAN --workload sql                              | unknown kind "sql"
           run WAN --workload kv:keys=0                        | keys out of range
           run WAN --duration 8                                | lacks its unit

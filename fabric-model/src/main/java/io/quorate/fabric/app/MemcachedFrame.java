@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://github.com/memcached/memcached/blob/master/doc/protocol.txt">protocol.txt,
  *     UDP protocol</a>
  */
-record MemcachedFrame(int id, String text) {
+public record MemcachedFrame(int id, String text) {
 
   private static final int HEADER_BYTES = 8;
   private static final int COUNT_AT = 5;
 
   /** Parses a datagram; returns null if it is too short or part of a longer message. */
-  static @Nullable MemcachedFrame read(byte[] bytes) {
+  public static @Nullable MemcachedFrame read(byte[] bytes) {
     if (bytes.length < HEADER_BYTES || !isWhole(bytes)) {
       return null;
     }
@@ -34,7 +34,7 @@ record MemcachedFrame(int id, String text) {
     return bytes[2] == 0 && bytes[3] == 0 && bytes[4] == 0 && bytes[COUNT_AT] == 1;
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     byte[] body = text.getBytes(StandardCharsets.ISO_8859_1);
     byte[] bytes = new byte[HEADER_BYTES + body.length];
     bytes[0] = (byte) (id >> 8);

@@ -32,7 +32,7 @@ public record OwnService(
     implements Application {
 
   /** The function name of every operation in the history. */
-  static final String REQUEST = "request";
+  public static final String REQUEST = "request";
 
   /** Wraps an instance so that a null reply is reported as a bug of the service. */
   static UnaryOperator<String> answering(TextService copy) {

@@ -1,5 +1,6 @@
 package io.quorate.fabric.app;
 
+import io.quorate.check.model.Model;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.spi.ServiceModel;
@@ -71,15 +72,33 @@ public record ServiceSource(String service, @Nullable String model) {
     return new OwnService(() -> create(copies), first::request, specification, null, this);
   }
 
+  /**
+   * Loads a {@link ServiceModel} without a service, from {@code PATH:CLASS}.
+   *
+   * @throws BadFile as {@link #load} does
+   */
+  public static Model<?> loadModel(String source) {
+    int colon = source.lastIndexOf(File.pathSeparatorChar);
+    String subject = "model \"" + source + "\"";
+    if (colon < 1 || colon == source.length() - 1) {
+      throw BadFile.whole(subject, "is no PATH:CLASS", EXAMPLE);
+    }
+    List<Path> path = path(subject, source.substring(0, colon));
+    ServiceModel<?> specification =
+        create(constructor(loader(path), path, source.substring(colon + 1), ServiceModel.class));
+    return new RequestModel<>(specification);
+  }
+
   private List<Path> path(String text) {
+    return path("service \"" + service + "\"", text);
+  }
+
+  private static List<Path> path(String subject, String text) {
     List<Path> path = new ArrayList<>();
     for (String each : text.split(File.pathSeparator, -1)) {
       Path file = Path.of(each);
       if (each.isEmpty() || !Files.exists(file)) {
-        throw BadFile.whole(
-            "service \"" + service + "\"",
-            "there is no " + (each.isEmpty() ? "\"\"" : each),
-            EXAMPLE);
+        throw BadFile.whole(subject, "there is no " + (each.isEmpty() ? "\"\"" : each), EXAMPLE);
       }
       path.add(file);
     }

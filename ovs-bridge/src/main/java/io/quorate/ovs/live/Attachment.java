@@ -1,6 +1,7 @@
 package io.quorate.ovs.live;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.AttachOptions;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Runs replicas beside existing switches until closed, then restores the switches. Only {@link
@@ -24,7 +26,7 @@ public final class Attachment implements AutoCloseable {
 
   private Attachment(AttachedFabric attached, LaunchOptions options) {
     this.attached = attached;
-    this.processes = new FabricProcesses(attached, options);
+    this.processes = FabricProcesses.separate(attached, options);
   }
 
   /** Finds the switches and adds our ports to them; nothing runs yet. */
@@ -34,13 +36,35 @@ public final class Attachment implements AutoCloseable {
 
   /** Starts the replicas and, if asked, key-value servers; waits for a leader and all flows. */
   public void start(boolean servers) {
-    processes.startNewSwitches();
     if (servers) {
-      processes.serve();
+      serve();
     }
+    processes.startNewSwitches();
     Wait.until("no leader has been elected", this::isLed);
     transferLeadershipTo(attached.fabric().group().leader());
     Wait.until("nobody leads after a leader handed over", this::isLed);
+  }
+
+  /** Servers come first, because what is delivered before they listen is lost. */
+  private void serve() {
+    List<String> taken = serviceHosts(true);
+    if (!taken.isEmpty()) {
+      throw new TopologyException(
+          "%s has a server on UDP port %d already; add --own-servers, or stop it"
+              .formatted(taken.getFirst(), fabric().service().udpPort()));
+    }
+    processes.serve();
+    Wait.until("a server does not start", () -> isRunning() && serviceHosts(false).isEmpty());
+  }
+
+  /** The service hosts on which a server listens, or those on which none does. */
+  List<String> serviceHosts(boolean listening) {
+    int port = fabric().service().udpPort();
+    return fabric().hosts().stream()
+        .filter(fabric()::serves)
+        .map(Host::name)
+        .filter(each -> Servers.listens(attached.hostNamespace(each), port) == listening)
+        .toList();
   }
 
   /** The member that started first may have won the election. */
@@ -58,21 +82,23 @@ public final class Attachment implements AutoCloseable {
   }
 
   private boolean isLed() {
+    return isRunning() && processes.isLed();
+  }
+
+  private boolean isRunning() {
     String said = attached.exitMessage();
     if (!said.isEmpty()) {
       throw new TopologyException("the replicas do not come up: " + said);
     }
-    return processes.isLed() && serversListen();
+    return true;
   }
 
-  /** What is delivered to a host before its server listens is lost. */
-  private boolean serversListen() {
-    int port = attached.fabric().service().udpPort();
-    return attached.processes().stream()
-        .map(RunningProcess::name)
-        .filter(each -> each.startsWith(Servers.SERVER))
-        .map(each -> attached.hostNamespace(each.substring(Servers.SERVER.length())))
-        .allMatch(each -> Servers.listens(each, port));
+  AttachedFabric attached() {
+    return attached;
+  }
+
+  FabricProcesses processes() {
+    return processes;
   }
 
   public Fabric fabric() {
@@ -87,12 +113,16 @@ public final class Attachment implements AutoCloseable {
     return attached.isPresent();
   }
 
-  /** Restarts dead processes and returns the names of their switches. */
-  public List<String> revive() {
+  /**
+   * Restarts dead processes, except those of {@code spared}, and returns the names of their
+   * switches.
+   */
+  List<String> revive(Set<String> spared) {
     List<String> running = attached.processes().stream().map(RunningProcess::name).toList();
     List<String> dead =
         attached.fabric().switches().stream()
             .map(Switch::name)
+            .filter(each -> !spared.contains(each))
             .filter(each -> !running.contains(FabricProcesses.processName(each)))
             .toList();
     dead.forEach(processes::startSwitch);

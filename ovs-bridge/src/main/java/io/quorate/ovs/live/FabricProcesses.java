@@ -68,6 +68,12 @@ public final class FabricProcesses {
     return new FabricProcesses(live, options, true, together);
   }
 
+  /** A process for each switch, whatever the machine, because a user may kill any of them. */
+  static FabricProcesses separate(Deployment live, LaunchOptions options) {
+    boolean crowded = Runtime.getRuntime().availableProcessors() < live.fabric().switches().size();
+    return new FabricProcesses(live, options, crowded, List.of());
+  }
+
   /** Starts all processes and waits until servers listen and every group has a leader. */
   public void start() {
     start(options);
@@ -87,14 +93,18 @@ public final class FabricProcesses {
 
   /** Writes the initial logs, then starts the switch processes. */
   void startNewSwitches() {
+    createHostsDirectory();
+    Privileges.withTheirFiles(live, () -> NewLogs.write(live, options.log()));
+    startAllSwitches();
+  }
+
+  private void createHostsDirectory() {
     try {
       Files.createDirectories(RunFile.HOSTS.in(live.runDirectory()));
     } catch (IOException e) {
       throw new TopologyException(
           "cannot write into " + live.runDirectory() + ": " + e.getMessage(), e);
     }
-    Privileges.withTheirFiles(live, () -> NewLogs.write(live, options.log()));
-    startAllSwitches();
   }
 
   private void startAllSwitches() {
@@ -176,6 +186,7 @@ public final class FabricProcesses {
   }
 
   void serve() {
+    createHostsDirectory();
     new Servers(live, null, "").start();
   }
 

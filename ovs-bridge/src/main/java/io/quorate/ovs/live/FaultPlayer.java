@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -37,6 +38,16 @@ final class FaultPlayer {
    * @param poll called between steps with whether all faults are over; true ends the run early
    */
   void play(FaultSchedule schedule, long originNs, long durationNs, Predicate<Boolean> poll) {
+    play(schedule, originNs, durationNs, poll, () -> false);
+  }
+
+  /** The same, but once {@code cancelled} is true, ends the active faults and skips the rest. */
+  void play(
+      FaultSchedule schedule,
+      long originNs,
+      long durationNs,
+      Predicate<Boolean> poll,
+      BooleanSupplier cancelled) {
     PriorityQueue<Step> steps = new PriorityQueue<>(Comparator.comparingLong(Step::atNs));
     schedule.faults().stream()
         .filter(timed -> timed.atNs() < durationNs)
@@ -44,7 +55,7 @@ final class FaultPlayer {
     List<TimedFault> active = new ArrayList<>();
     boolean done = false;
     for (long at = 0;
-        (at < durationNs && !done) || !steps.isEmpty();
+        ((at < durationNs && !done) || !steps.isEmpty()) && !cancelled.getAsBoolean();
         at = System.nanoTime() - originNs) {
       while (!steps.isEmpty() && steps.peek().atNs() <= at) {
         Step step = steps.remove();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,7 +35,12 @@ public record HostLogs(
     differences = List.copyOf(differences);
   }
 
-  static HostLogs compare(Map<String, Path> logs, List<String> givenUp, List<String> notServed) {
+  /**
+   * Unless the logs are {@code complete}, any host may have a prefix, and only what all have is
+   * counted.
+   */
+  static HostLogs compare(
+      Map<String, Path> logs, List<String> givenUp, List<String> notServed, boolean complete) {
     Map<String, byte[]> bytes = new TreeMap<>();
     logs.forEach((host, file) -> bytes.put(host, read(file)));
     byte[] longest = {};
@@ -50,7 +56,8 @@ public record HostLogs(
       byte[] own = each.getValue();
       int equal = Arrays.mismatch(own, longest);
       boolean isPrefix = equal < 0 || equal == own.length;
-      boolean mayLack = givenUp.contains(each.getKey()) || notServed.contains(each.getKey());
+      boolean mayLack =
+          !complete || givenUp.contains(each.getKey()) || notServed.contains(each.getKey());
       boolean fits = mayLack ? isPrefix : equal < 0;
       if (!fits) {
         differences.add(
@@ -62,8 +69,17 @@ public record HostLogs(
                     : " in packet " + (count(own, equal) + 1)));
       }
     }
+    byte[] common =
+        complete
+            ? longest
+            : bytes.entrySet().stream()
+                .filter(
+                    each -> !givenUp.contains(each.getKey()) && !notServed.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .min(Comparator.comparingInt(each -> each.length))
+                .orElse(longest);
     return new HostLogs(
-        count(longest, longest.length),
+        count(common, common.length),
         List.copyOf(bytes.keySet()),
         givenUp,
         notServed,

@@ -4,7 +4,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
 import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.json.JsonText;
-import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.BufferedReader;
@@ -22,14 +22,14 @@ final class LiveClients implements AutoCloseable {
   private static final String NAME = "clients";
   private static final long END_S = 5;
 
-  private final LiveFabric live;
+  private final Deployment live;
   private final int hosts;
   private final Process process;
   private final BufferedReader answers;
   private final Writer commands;
 
   /** Starts the process idle. For {@code service} see {@link LaunchOptions}. */
-  LiveClients(LiveFabric live, Workload workload, String service, long seed, Path directory) {
+  LiveClients(Deployment live, Workload workload, String service, long seed, Path directory) {
     this.live = live;
     this.hosts =
         (int)
@@ -38,7 +38,7 @@ final class LiveClients implements AutoCloseable {
     // Inside a namespace of the fabric, teardown finds the process even if it is unregistered.
     command.addAll(List.of("nsenter", "--net=" + live.switchNamespace(), "--"));
     command.addAll(
-        ProcessCommands.role(
+        ProcessCommands.daemon(
             1024, LiveMain.CLIENTS, live.runDirectory(), workload, service, seed, directory));
     try {
       this.process =
@@ -54,7 +54,7 @@ final class LiveClients implements AutoCloseable {
     var _ = all("status");
   }
 
-  private static Path log(LiveFabric live) {
+  private static Path log(Deployment live) {
     return RunFile.LOGS.in(live.runDirectory()).resolve(NAME + ".log");
   }
 

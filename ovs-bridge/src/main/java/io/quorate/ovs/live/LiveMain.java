@@ -10,7 +10,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.ovs.host.ClientProcess;
 import io.quorate.ovs.host.ExternalServer;
 import io.quorate.ovs.host.KeyValueServer;
-import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveNames;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class LiveMain {
 
   private static void clients(Path directory, String workload, String service, long seed, Path out)
       throws IOException, InterruptedException {
-    LiveFabric live = LiveFabric.open(directory);
+    Deployment live = Deployment.open(directory);
     List<ClientProcess.Place> places =
         live.fabric().hosts().stream()
             .filter(host -> host.role() == Host.Role.CLIENT)

@@ -8,7 +8,7 @@ import io.quorate.fabric.operate.Operator;
 import io.quorate.fabric.operate.Rollout;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** Drives the membership changes of a live run and publishes the resulting participants. */
 final class LiveOperators {
 
-  private final LiveFabric live;
+  private final Deployment live;
   private final SwitchFaultInjector switches;
   private final Consumer<String> logger;
   private final List<GroupOperator> groups = new ArrayList<>();
   private List<Participants> participants;
 
-  LiveOperators(LiveFabric live, SwitchFaultInjector switches, Consumer<String> logger) {
+  LiveOperators(Deployment live, SwitchFaultInjector switches, Consumer<String> logger) {
     this.live = live;
     this.switches = switches;
     this.logger = logger;

@@ -6,21 +6,28 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a live run.
  *
  * @param problems unanswered requests, lagging replicas, dead processes
+ * @param unchecked what the verdict does not cover, each with the reason
  * @param figures by name, in display order
  */
 public record LiveResult(
     List<ServiceResult> services,
     ReplayedRun replayed,
     List<String> problems,
+    List<String> unchecked,
     Map<String, String> figures) {
 
-  /** The result of one service; {@code hosts} is empty if it runs inside the switches. */
-  public record ServiceResult(int group, Verdict verdict, History history, HostLogs hosts) {
+  /**
+   * The result of one service. {@code verdict} is null if its history was not checked, and {@code
+   * hosts} is empty if it runs inside the switches.
+   */
+  public record ServiceResult(
+      int group, @Nullable Verdict verdict, History history, HostLogs hosts) {
 
     boolean isWrong() {
       return verdict instanceof Verdict.Invalid || !hosts.differences().isEmpty();
@@ -30,13 +37,14 @@ public record LiveResult(
   public enum Outcome {
     FINE,
     VIOLATION,
-    /** Nothing was found wrong, and the checker's budget ended before it knew. */
+    /** Nothing was found wrong, but the checker's budget ran out or something was not checked. */
     UNKNOWN
   }
 
   public LiveResult {
     services = List.copyOf(services);
     problems = List.copyOf(problems);
+    unchecked = List.copyOf(unchecked);
     figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
   }
 
@@ -48,7 +56,8 @@ public record LiveResult(
     if (wrong) {
       return Outcome.VIOLATION;
     }
-    return services.stream().anyMatch(each -> each.verdict() instanceof Verdict.Unknown)
+    return !unchecked.isEmpty()
+            || services.stream().anyMatch(each -> each.verdict() instanceof Verdict.Unknown)
         ? Outcome.UNKNOWN
         : Outcome.FINE;
   }

@@ -2,6 +2,7 @@ package io.quorate.ovs.live;
 
 import io.quorate.check.history.HistoryWriter;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a live run leaves behind:
@@ -52,6 +54,31 @@ public final class LiveRunDirectory implements AutoCloseable {
   private final Path draft;
   private final Path place;
   private boolean finished;
+
+  /**
+   * What was run.
+   *
+   * @param kind {@code live} or {@code attached}
+   * @param workload empty if the clients were the user's
+   */
+  public record Heading(
+      Fabric fabric,
+      String kind,
+      long seed,
+      long durationNs,
+      String workload,
+      FaultSchedule faults) {
+
+    public static Heading of(LiveScenario scenario) {
+      return new Heading(
+          scenario.fabric(),
+          "live",
+          scenario.seed(),
+          scenario.durationNs(),
+          scenario.workload().toString(),
+          scenario.faults());
+    }
+  }
 
   private LiveRunDirectory(Path draft, Path place) {
     this.draft = draft;
@@ -107,7 +134,7 @@ public final class LiveRunDirectory implements AutoCloseable {
   }
 
   public static ReplayedRun replay(Path directory) {
-    if (!FabricFile.read(directory.resolve(FABRIC)).hasPaxos()) {
+    if (!FabricFile.parseFound(TextFile.read(directory.resolve(FABRIC))).hasPaxos()) {
       throw BadFile.whole(
           directory.toString(),
           "a live run without Paxos records nothing to replay",
@@ -117,14 +144,14 @@ public final class LiveRunDirectory implements AutoCloseable {
   }
 
   /** Writes the results and moves the directory to its final name. */
-  public void finish(LiveScenario scenario, LiveResult result) {
+  public void finish(Heading heading, LiveResult result) {
     for (LiveResult.ServiceResult service : result.services()) {
-      boolean first = service.group() == scenario.fabric().group().id();
+      boolean first = service.group() == heading.fabric().group().id();
       String name = first ? "" : "-" + service.group();
       HistoryWriter.writeEdn(service.history(), draft.resolve("history" + name + ".edn"));
       HistoryWriter.writeJsonLines(service.history(), draft.resolve("history" + name + ".jsonl"));
     }
-    finish(scenario.faults(), text(scenario, result), json(scenario, result));
+    finish(heading.faults(), text(heading, result), json(heading, result));
   }
 
   public void finish(FaultSchedule faults, String summary, String json) {
@@ -132,22 +159,27 @@ public final class LiveRunDirectory implements AutoCloseable {
       Files.writeString(draft.resolve("faults.yaml"), FaultFile.write(faults));
       Files.writeString(draft.resolve("summary.txt"), summary);
       Files.writeString(draft.resolve(LIVE), json + "\n");
-      Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
-      finished = true;
     } catch (IOException e) {
-      throw BadFile.whole(
-          place.toString(), "cannot be written: " + e.getMessage(), "is there room on the disk?");
+      throw unwritable(e);
     }
+    keep();
   }
 
-  public static String text(LiveScenario scenario, LiveResult result) {
+  private BadFile unwritable(IOException e) {
+    return BadFile.whole(
+        place.toString(), "cannot be written: " + e.getMessage(), "is there room on the disk?");
+  }
+
+  public static String text(Heading heading, LiveResult result) {
     StringBuilder text = new StringBuilder();
     line(
         text,
         "fabric",
-        scenario.fabric().name()
-            + ", live, "
-            + Units.time(scenario.durationNs())
+        heading.fabric().name()
+            + ", "
+            + heading.kind()
+            + ", "
+            + Units.time(heading.durationNs())
             + " of real time");
     result.figures().forEach((name, value) -> line(text, name, value));
     for (LiveResult.ServiceResult service : result.services()) {
@@ -161,6 +193,7 @@ public final class LiveRunDirectory implements AutoCloseable {
     for (LiveResult.ServiceResult service : result.services()) {
       line(text, "history", history(service.verdict()));
     }
+    result.unchecked().forEach(each -> line(text, "not checked", each));
     return text.toString();
   }
 
@@ -198,8 +231,9 @@ public final class LiveRunDirectory implements AutoCloseable {
     return text.toString();
   }
 
-  private static String history(Verdict verdict) {
+  private static String history(@Nullable Verdict verdict) {
     return switch (verdict) {
+      case null -> "not checked";
       case Verdict.Valid valid -> "linearizable";
       case Verdict.Invalid invalid ->
           "NOT linearizable; `quorate check` explains it from history.edn in the run directory";
@@ -207,17 +241,18 @@ public final class LiveRunDirectory implements AutoCloseable {
     };
   }
 
-  public static String json(LiveScenario scenario, LiveResult result) {
+  public static String json(Heading heading, LiveResult result) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("format", 2L);
     document.put("version", ProgramVersion.current());
-    document.put("fabric", scenario.fabric().name());
-    document.put("seed", scenario.seed());
-    document.put("duration-ns", scenario.durationNs());
-    document.put("workload", scenario.workload().toString());
+    document.put("fabric", heading.fabric().name());
+    document.put("seed", heading.seed());
+    document.put("duration-ns", heading.durationNs());
+    document.put("workload", heading.workload());
     document.put("outcome", result.outcome().name().toLowerCase(Locale.ROOT));
     document.put("figures", new LinkedHashMap<String, Object>(result.figures()));
     document.put("problems", result.problems());
+    document.put("not-checked", result.unchecked());
     document.put("services", result.services().stream().map(LiveRunDirectory::document).toList());
     document.put(
         "replay",
@@ -272,6 +307,16 @@ public final class LiveRunDirectory implements AutoCloseable {
     }
     document.put("state-digest", String.format("%016x", report.stateDigest()));
     return document;
+  }
+
+  /** Moves the draft to its final name as it is. */
+  public void keep() {
+    try {
+      Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
+      finished = true;
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
   }
 
   /** Deletes an unfinished draft. Renaming it first keeps other threads from writing into it. */

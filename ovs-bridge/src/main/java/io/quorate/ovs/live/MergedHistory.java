@@ -22,13 +22,15 @@ final class MergedHistory {
 
   private MergedHistory() {}
 
-  static History of(List<Path> files, List<FaultMark> faults, long originNs) {
+  /** Reads the histories that client hosts have written. */
+  static List<History> read(List<Path> files) {
+    return files.stream().filter(MergedHistory::hasEvents).map(HistoryReader::read).toList();
+  }
+
+  /** {@code faults} must be in order of time. */
+  static History of(List<History> histories, List<FaultMark> faults, long originNs) {
     List<Event> events = new ArrayList<>();
-    for (Path file : files) {
-      if (hasEvents(file)) {
-        HistoryReader.read(file).forEachEvent(events::add, annotation -> {});
-      }
-    }
+    histories.forEach(each -> each.forEachEvent(events::add, _ -> {}));
     events.sort(Comparator.comparingLong(Event::timeNs));
     HistoryRecorder merged = new HistoryRecorder();
     int mark = 0;
@@ -36,7 +38,7 @@ final class MergedHistory {
       while (mark < faults.size() && faults.get(mark).timeNs() <= event.timeNs()) {
         record(merged, faults.get(mark++), originNs);
       }
-      record(merged, event, event.timeNs() - originNs);
+      record(merged, event, Math.max(0, event.timeNs() - originNs));
     }
     while (mark < faults.size()) {
       record(merged, faults.get(mark++), originNs);

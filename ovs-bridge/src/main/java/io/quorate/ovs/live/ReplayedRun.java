@@ -53,7 +53,7 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
       throw BadFile.whole(
           inputs.toString(), "cannot be read: " + e.getMessage(), "name a live run's directory");
     }
-    Fabric fabric = FabricFile.read(fabricFile);
+    Fabric fabric = FabricFile.parseFound(TextFile.read(fabricFile));
     List<String> violations = new ArrayList<>();
     List<GroupObservers> groups =
         fabric.views().stream().map(view -> watch(view, violations, slots)).toList();

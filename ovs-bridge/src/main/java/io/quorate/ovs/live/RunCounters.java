@@ -12,7 +12,7 @@ import io.quorate.ovs.openflow.FlowStatistics;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
-import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -47,13 +47,13 @@ final class RunCounters {
           .thenComparingInt(each -> -each.flow().priority())
           .thenComparing(each -> each.flow().match().toString());
 
-  private final LiveFabric live;
+  private final Deployment live;
   private final Consumer<String> logger;
   private final List<SwitchTally> before;
   private final Map<Integer, Long> firstSlots;
 
   /** Reads the counters before the first request. */
-  RunCounters(LiveFabric live, Map<Integer, Long> firstSlots, Consumer<String> logger) {
+  RunCounters(Deployment live, Map<Integer, Long> firstSlots, Consumer<String> logger) {
     this.live = live;
     this.logger = logger;
     this.before = read(live, logger);
@@ -104,7 +104,7 @@ final class RunCounters {
   }
 
   /** Reads in parallel, because each request waits for a round of the switch's main loop. */
-  private static List<SwitchTally> read(LiveFabric live, Consumer<String> logger) {
+  private static List<SwitchTally> read(Deployment live, Consumer<String> logger) {
     try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
       live.awaitCounters();
       List<CompletableFuture<SwitchTally>> reading =
@@ -124,7 +124,7 @@ final class RunCounters {
     return List.of();
   }
 
-  private static SwitchTally readPatiently(LiveFabric live, String switchName) {
+  private static SwitchTally readPatiently(Deployment live, String switchName) {
     for (int tries = 1; true; tries++) {
       try {
         return read(live, switchName);
@@ -136,7 +136,7 @@ final class RunCounters {
     }
   }
 
-  private static SwitchTally read(LiveFabric live, String switchName) {
+  private static SwitchTally read(Deployment live, String switchName) {
     try (OpenFlowSwitch connection =
         OpenFlowSwitch.connect(
             UnixDomainSocketAddress.of(live.openFlowSocket(switchName)),
@@ -145,17 +145,20 @@ final class RunCounters {
       return new SwitchTally(
           switchName,
           connection.flowStatistics().stream()
-              .flatMap(RunCounters::counted)
+              .flatMap(each -> counted(each, live.isShared()))
               .sorted(AS_TABLES_ARE_READ)
               .toList());
     }
   }
 
-  private static Stream<CountedFlow> counted(FlowStatistics of) {
+  /** On a shared switch flows stay as installed, because their notes name the fabric's tables. */
+  private static Stream<CountedFlow> counted(FlowStatistics of, boolean shared) {
     return of
         .flow()
         .flow()
-        .map(flow -> new CountedFlow(Detours.written(flow), of.packets(), of.bytes()))
+        .map(
+            flow ->
+                new CountedFlow(shared ? flow : Detours.written(flow), of.packets(), of.bytes()))
         .stream();
   }
 }

@@ -5,6 +5,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.ovs.json.Fields;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import java.util.LinkedHashMap;
@@ -23,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SwitchFaultInjector {
 
-  private final LiveFabric live;
+  private final Deployment live;
   private final Map<String, SwitchFaultState> switches = new LinkedHashMap<>();
 
   /** Faults that keep the data plane of all switches down. */
   private int planeFaults;
 
   /** Clears the faults that an earlier run may have left. */
-  SwitchFaultInjector(LiveFabric live, FabricProcesses processes, long seed) {
+  SwitchFaultInjector(Deployment live, FabricProcesses processes, long seed) {
     this.live = live;
     Random random = new Random(seed);
     for (Switch each : live.fabric().switches()) {
@@ -117,11 +118,14 @@ final class SwitchFaultInjector {
   }
 
   private void dropDataPlane(boolean on) {
+    if (!(live instanceof LiveFabric own)) {
+      throw new IllegalArgumentException("a shared data plane cannot be stopped");
+    }
     planeFaults += on ? 1 : -1;
     if (on && planeFaults == 1) {
-      live.stopSwitchDaemon(false);
+      own.stopSwitchDaemon(false);
     } else if (planeFaults == 0) {
-      live.startSwitchDaemon();
+      own.startSwitchDaemon();
     }
   }
 

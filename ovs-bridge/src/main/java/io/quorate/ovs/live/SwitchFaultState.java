@@ -3,6 +3,7 @@ package io.quorate.ovs.live;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.node.log.LogDamage;
 import io.quorate.ovs.json.Fields;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the active faults of one switch, and sets its bridge and process accordingly. */
 final class SwitchFaultState {
 
-  private final LiveFabric live;
+  private final Deployment live;
   private final FabricProcesses processes;
   private final String name;
   private final Random random;
@@ -35,7 +36,7 @@ final class SwitchFaultState {
   /** The process has received SIGSTOP. */
   private boolean still;
 
-  SwitchFaultState(LiveFabric live, FabricProcesses processes, String name, Random random) {
+  SwitchFaultState(Deployment live, FabricProcesses processes, String name, Random random) {
     this.live = live;
     this.processes = processes;
     this.name = name;
@@ -166,11 +167,12 @@ final class SwitchFaultState {
   void settle(boolean dataPlane) {
     boolean crashed = acts(Fault.Crash.class);
     boolean paused = acts(Fault.Pause.class);
-    if (dataPlane && bridge == crashed) {
+    // A bridge that is shared with others stays when its switch crashes.
+    if (live instanceof LiveFabric own && dataPlane && bridge == crashed) {
       if (bridge) {
-        live.deleteBridge(name);
+        own.deleteBridge(name);
       } else {
-        live.createBridge(name);
+        own.createBridge(name);
       }
       bridge = !bridge;
     }

@@ -1,8 +1,6 @@
 package io.quorate.ovs.live;
 
-import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.Deployment;
-import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
@@ -35,10 +33,7 @@ final class SwitchMain {
 
   static void run(Path directory, LaunchOptions options, List<String> names)
       throws InterruptedException {
-    Deployment site =
-        AttachedFabric.isAt(directory)
-            ? AttachedFabric.open(directory)
-            : LiveFabric.open(directory);
+    Deployment site = Deployment.open(directory);
     SwitchMain main = new SwitchMain(site, options, names.size());
     List<PrintStream> logs = names.stream().map(each -> log(directory, each)).toList();
     List<SwitchProcess.Access> accesses =

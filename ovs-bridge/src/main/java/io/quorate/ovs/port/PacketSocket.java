@@ -75,6 +75,17 @@ final class PacketSocket implements AutoCloseable {
     }
   }
 
+  /** Creates a socket for all interfaces of the calling thread's network namespace. */
+  PacketSocket() {
+    interfaceName = "any";
+    index = 0;
+    macAddress = 0;
+    descriptor = Libc.socket(state, AF_PACKET, RAW_NONBLOCK_CLOSE_ON_EXEC, 0);
+    if (descriptor < 0) {
+      throw refusedSocket();
+    }
+  }
+
   private int indexOf(String name) {
     byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
     int found = 0;
@@ -185,6 +196,11 @@ final class PacketSocket implements AutoCloseable {
   void bind(boolean promiscuous) {
     demandSet(
         SOL_PACKET, PACKET_IGNORE_OUTGOING, 1, "leaving out own frames", "; it needs Linux 4.20");
+    bindBothWays(promiscuous);
+  }
+
+  /** Starts receiving, outgoing frames too. */
+  void bindBothWays(boolean promiscuous) {
     try (Arena local = Arena.ofConfined()) {
       MemorySegment address = local.allocate(SOCKADDR_BYTES, 4);
       address.set(SHORT, 0, (short) AF_PACKET);
@@ -202,8 +218,13 @@ final class PacketSocket implements AutoCloseable {
 
   /** The interface as it is now; its name may have changed. */
   PortState state() {
+    return state(index);
+  }
+
+  /** The state of any interface in the socket's network namespace. */
+  PortState state(int interfaceIndex) {
     request.fill((byte) 0);
-    request.set(INT, IFREQ_VALUE_AT, index);
+    request.set(INT, IFREQ_VALUE_AT, interfaceIndex);
     if (Libc.ioctl(state, descriptor, SIOCGIFNAME, request) < 0
         || Libc.ioctl(state, descriptor, SIOCGIFFLAGS, request) < 0) {
       return PortState.GONE;

@@ -30,6 +30,7 @@ public final class AttachedFabric implements Deployment {
   private final AttachedTables tables;
   private final boolean amongSwitches;
   private AttachedState state;
+  private AttachedLinks links = AttachedLinks.NONE;
   private boolean over;
 
   private AttachedFabric(
@@ -64,6 +65,7 @@ public final class AttachedFabric implements Deployment {
       AttachedFabric attached =
           new AttachedFabric(directory, fabric, planned(options, text, shell), false);
       attached.refuseWhatIsInTheWay(found);
+      attached.links = new AttachedLinks(fabric, found);
       try {
         attached.build();
       } catch (TopologyException e) {
@@ -87,7 +89,7 @@ public final class AttachedFabric implements Deployment {
     long self = ProcessHandle.current().pid();
     Path ovsDirectory = options.ovsDirectory().toAbsolutePath().normalize();
     return new AttachedState(
-        RunningProcess.of("attach", self), ovsDirectory, ends, List.of(), false);
+        RunningProcess.of("attach", self), ovsDirectory, ends, List.of(), false, List.of());
   }
 
   private void refuseWhatIsInTheWay(Mininet found) {
@@ -115,8 +117,7 @@ public final class AttachedFabric implements Deployment {
         setOffload(each, "off");
       }
     }
-    state = state.readyNow();
-    state.write(directory);
+    remember(state.readyNow());
   }
 
   /** Undoes {@link #up} and returns whether there was anything. Throws if its owner still runs. */
@@ -158,6 +159,7 @@ public final class AttachedFabric implements Deployment {
           .forEach(this::leaveSwitch);
     }
     ports.removeVeths(portsNamespace());
+    state.interfacesDown().forEach(each -> AttachedLinks.set(shell, portsNamespace(), each, true));
     state.hosts().stream()
         .filter(each -> each.offload() && each.process().isAlive())
         .forEach(each -> setOffload(each, "on"));
@@ -277,8 +279,52 @@ public final class AttachedFabric implements Deployment {
     return state.hosts().stream().filter(HostEnd::offload).map(HostEnd::name).toList();
   }
 
-  public boolean isPresent() {
-    return fabric.switches().stream().allMatch(each -> Files.exists(ovs.socket(each.name())));
+  /** False once Mininet has ended: all its switches or all its hosts are gone. */
+  public synchronized boolean isPresent() {
+    return fabric.switches().stream().map(Switch::name).anyMatch(this::hasBridge)
+        && state.hosts().stream().anyMatch(each -> each.process().isAlive());
+  }
+
+  public boolean hasBridge(String switchName) {
+    return Files.exists(ovs.socket(switchName));
+  }
+
+  /** Gives our port back to a bridge that its owner has deleted and created again. */
+  public void rejoin(String switchName) {
+    ports.plug(switchName);
+  }
+
+  /** Known only to the process that attached. */
+  public AttachedLinks links() {
+    return links;
+  }
+
+  /** Sets a link's ends at switches up or down. A host's end stays up, and so keeps its routes. */
+  public synchronized void setLink(String link, boolean up) {
+    List<String> ends = links.ends(link).stream().map(NetworkInterface::name).toList();
+    List<String> down = new ArrayList<>(state.interfacesDown());
+    down.addAll(ends);
+    remember(state.withDown(down));
+    ends.forEach(each -> AttachedLinks.set(shell, portsNamespace(), each, up));
+    if (up) {
+      down.removeAll(ends);
+      remember(state.withDown(down));
+    }
+  }
+
+  private void remember(AttachedState next) {
+    state = next;
+    state.write(directory);
+  }
+
+  @Override
+  public void wipe(String switchName) {
+    tables.clear(switchName);
+  }
+
+  @Override
+  public void awaitCounters() {
+    ovs.awaitCounters();
   }
 
   @Override
@@ -326,9 +372,12 @@ public final class AttachedFabric implements Deployment {
 
   @Override
   public synchronized void adopt(String name, ProcessHandle process) {
-    state = state.with(RunningProcess.of(name, process.pid()));
-    state.write(directory);
+    remember(state.with(RunningProcess.of(name, process.pid())));
   }
+
+  /** A process that has ended is not listed, so there is nothing to do. */
+  @Override
+  public void release(String name) {}
 
   @Override
   public synchronized List<RunningProcess> processes() {
@@ -344,6 +393,11 @@ public final class AttachedFabric implements Deployment {
       }
     }
     return "";
+  }
+
+  /** True once any process was started. */
+  public boolean hasStarted() {
+    return !startedProcesses().isEmpty();
   }
 
   private synchronized List<RunningProcess> startedProcesses() {

@@ -55,9 +55,23 @@ final class AttachedPorts {
         """
             .formatted(port, processEnd(switchName), mtu),
         Shell.in(ovs.namespace(), "sh -e -s"));
+    plug(switchName);
+  }
+
+  /** Makes the existing veth a port of the switch. */
+  void plug(String switchName) {
+    String port = port(switchName);
     String wanted = Integer.toString(FlowPlan.PAXOS_PORT);
     ovs.vsctl(
-        "add-port", switchName, port, "--", "set", "interface", port, "ofport_request=" + wanted);
+        "--may-exist",
+        "add-port",
+        switchName,
+        port,
+        "--",
+        "set",
+        "interface",
+        port,
+        "ofport_request=" + wanted);
     String number = ovs.vsctl("get", "interface", port, "ofport").strip();
     if (!number.equals(wanted)) {
       throw new TopologyException(

@@ -17,7 +17,8 @@ record AttachedState(
     Path ovsDirectory,
     List<HostEnd> hosts,
     List<RunningProcess> processes,
-    boolean ready) {
+    boolean ready,
+    List<String> interfacesDown) {
 
   static final String FILE = "attached.json";
 
@@ -39,10 +40,19 @@ record AttachedState(
   AttachedState {
     hosts = List.copyOf(hosts);
     processes = List.copyOf(processes);
+    interfacesDown =
+        interfacesDown == null
+            ? List.of()
+            : List.copyOf(interfacesDown); // Older files lack the field.
   }
 
   AttachedState readyNow() {
-    return new AttachedState(owner, ovsDirectory, hosts, processes, true);
+    return new AttachedState(owner, ovsDirectory, hosts, processes, true, interfacesDown);
+  }
+
+  /** Notes the interfaces that faults have taken down. */
+  AttachedState withDown(List<String> interfaces) {
+    return new AttachedState(owner, ovsDirectory, hosts, processes, ready, interfaces);
   }
 
   /** Adds a process or replaces the one of the same name. */
@@ -50,7 +60,7 @@ record AttachedState(
     List<RunningProcess> all = new ArrayList<>(processes);
     all.removeIf(each -> each.name().equals(process.name()));
     all.add(process);
-    return new AttachedState(owner, ovsDirectory, hosts, all, ready);
+    return new AttachedState(owner, ovsDirectory, hosts, all, ready, interfacesDown);
   }
 
   void write(Path directory) {

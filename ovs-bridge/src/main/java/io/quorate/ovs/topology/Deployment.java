@@ -38,6 +38,22 @@ public interface Deployment {
   /** Registers a running process under a further name. */
   void adopt(String name, ProcessHandle process);
 
+  /** Unregisters an adopted process; the fabric may already be gone. */
+  void release(String name);
+
+  /** Waits until flows count all frames that have passed. */
+  void awaitCounters();
+
+  /** Deletes the fabric's flows, groups and meters from a switch, as another controller could. */
+  void wipe(String switchName);
+
+  /** Opens the fabric of a run directory, for a child process in the switches' namespace. */
+  static Deployment open(Path runDirectory) {
+    return AttachedFabric.isAt(runDirectory)
+        ? AttachedFabric.open(runDirectory)
+        : LiveFabric.open(runDirectory);
+  }
+
   /** Starts a process in a host's namespace; its output goes to a log called like it. */
   Process startOn(String host, String name, List<String> command);
 

@@ -310,7 +310,7 @@ public final class LiveFabric implements Deployment {
     note(RunningProcess.of(name, process.pid()));
   }
 
-  /** Unregisters an adopted process; the fabric may already be gone. */
+  @Override
   public synchronized void release(String name) {
     if (RunState.exists(directory)) {
       remember(state.without(name));
@@ -337,7 +337,7 @@ public final class LiveFabric implements Deployment {
     bridges.restartExporters();
   }
 
-  /** Waits until flows count all frames that have passed. */
+  @Override
   public void awaitCounters() {
     daemons.awaitCounters();
   }
@@ -372,7 +372,7 @@ public final class LiveFabric implements Deployment {
         .toList();
   }
 
-  /** Deletes all flows, groups and meters of a switch, as another controller could. */
+  @Override
   public void wipe(String switchName) {
     try (OpenFlowSwitch other = dial(switchName, Duration.ofSeconds(10))) {
       Wait.until(switchName + " cannot be reached to wipe its flows", other::isConnected);

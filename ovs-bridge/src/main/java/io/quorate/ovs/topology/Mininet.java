@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -68,6 +69,15 @@ public final class Mininet {
   /** Interfaces of a bridge that are ports, and their OpenFlow numbers. */
   Map<String, Integer> ports(String switchName) {
     return bridges.getOrDefault(switchName, Map.of());
+  }
+
+  /** The interface behind a bridge's OpenFlow port. */
+  NetworkInterface port(String switchName, int number) {
+    return ports(switchName).entrySet().stream()
+        .filter(each -> each.getValue() == number)
+        .map(each -> Objects.requireNonNull(interfaces.get(each.getKey())))
+        .findFirst()
+        .orElseThrow();
   }
 
   boolean hasInterface(String name) {

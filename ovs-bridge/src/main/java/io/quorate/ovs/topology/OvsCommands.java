@@ -60,6 +60,14 @@ final class OvsCommands {
     return shell.run(command.toArray(String[]::new));
   }
 
+  /** Waits two revalidator rounds, since the current one may predate the last frame. */
+  void awaitCounters() {
+    String control = directory + "/ovs-vswitchd." + namespace().getName(1) + ".ctl";
+    for (int round = 0; round < 2; round++) {
+      shell.run("ovs-appctl", "--timeout=60", "-t", control, "revalidator/wait");
+    }
+  }
+
   Path socket(String bridge) {
     return directory.resolve(bridge + ".mgmt");
   }

@@ -1,0 +1,151 @@
+package io.quorate.cli;
+
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.traffic.Datagram;
+import io.quorate.fabric.traffic.ObservedTraffic;
+import io.quorate.ovs.live.AttachPlan;
+import io.quorate.ovs.live.LiveRunDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code attach} that decide what is run, checked and kept. */
+final class AttachRunOptions {
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description =
+          "Run built-in clients for so long, then check. Default: record yours until Ctrl-C.")
+  private @Nullable Long durationNs;
+
+  @Option(
+      names = "--workload",
+      paramLabel = "KIND:SETTINGS",
+      description = "What the built-in clients request (docs/workload.md). Default: kv.")
+  private @Nullable String workload;
+
+  @Option(
+      names = "--faults",
+      paramLabel = "FILE",
+      description = "Faults to inject (docs/fault-file.md). Default: none.")
+  private String faults = ScenarioOptions.NONE;
+
+  @Option(
+      names = "--model",
+      paramLabel = "MODEL",
+      description =
+          "Protocol of your clients: kv, memcached, none, or PATH:CLASS of a ServiceModel. Default: recognised from the requests.")
+  private String model = "";
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Seed of the built-in clients and the replicas. Default: 1.")
+  private long seed = 1;
+
+  @Option(
+      names = "--budget",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Real time for checking the history. Default: 60s.")
+  private long budgetNs = 60_000_000_000L;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Run directory. Default: runs/attach-NAME, with a number if taken.")
+  private @Nullable Path out;
+
+  @Option(
+      names = "--json",
+      description = "Print the summary as JSON, and all else to standard error.")
+  private boolean json;
+
+  long seed() {
+    return seed;
+  }
+
+  boolean json() {
+    return json;
+  }
+
+  /** Checks all that can be checked before the network is known. */
+  Function<Fabric, AttachPlan> plan(Console console, boolean ownServers) {
+    Workload asked = workload(ownServers);
+    long lengthNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
+    ScenarioOptions.requireLongEnough(lengthNs);
+    if (faults.equals(ScenarioOptions.RANDOM)) {
+      throw BadFile.whole(
+          "--faults random",
+          "is not supported beside Mininet",
+          "name a fault file, such as linear-three");
+    }
+    TextFile file =
+        faults.equals(ScenarioOptions.NONE)
+            ? null
+            : new ProjectFiles(console.home()).faults(faults);
+    Function<List<Datagram>, ObservedTraffic> reader = AttachPlan.reader(model, ownServers);
+    Budget budget = Budget.of(Duration.ofNanos(budgetNs));
+    return fabric -> {
+      FaultSchedule schedule = file == null ? FaultSchedule.NONE : FaultFile.parse(file, fabric);
+      ScenarioOptions.warnOfLate(console, schedule, faults, lengthNs);
+      return new AttachPlan(ownServers, asked, lengthNs, schedule, reader, seed, budget);
+    };
+  }
+
+  private @Nullable Workload workload(boolean ownServers) {
+    if (durationNs == null) {
+      if (workload != null) {
+        throw BadFile.whole(
+            "--workload", "is for the built-in clients", "add --duration, or leave it out");
+      }
+      return null;
+    }
+    if (!model.isEmpty()) {
+      throw BadFile.whole(
+          "--model",
+          "is for your own clients",
+          "leave out --duration, or choose the protocol with --workload");
+    }
+    Workload asked = Workload.parse(Objects.requireNonNullElse(workload, "kv"));
+    if (asked.protocol() != Protocol.KEY_VALUE && !ownServers) {
+      throw BadFile.whole(
+          "--workload " + workload,
+          "the built-in servers speak only kv",
+          "start your servers and add --own-servers");
+    }
+    return asked;
+  }
+
+  /** Without {@code --out}, a read-only working directory is no reason to refuse. */
+  LiveRunDirectory directory(String name) {
+    if (out != null) {
+      return LiveRunDirectory.create(out);
+    }
+    try {
+      return LiveRunDirectory.create(Path.of("runs", "attach-" + name));
+    } catch (BadFile unwritable) {
+      try {
+        return LiveRunDirectory.create(
+            Files.createTempDirectory("quorate").resolve("attach-" + name));
+      } catch (IOException e) {
+        throw unwritable;
+      }
+    }
+  }
+}

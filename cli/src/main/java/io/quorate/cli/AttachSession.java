@@ -1,0 +1,151 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.ovs.live.AttachPlan;
+import io.quorate.ovs.live.AttachedRun;
+import io.quorate.ovs.live.Attachment;
+import io.quorate.ovs.live.LiveRunDirectory;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * The terminal's side of {@code attach}. SIGINT and SIGTERM end the run but not the process, which
+ * exits once this is closed: with 1 after a violation, and otherwise with 128 plus the signal.
+ */
+final class AttachSession implements AutoCloseable {
+  private static final long STATUS_NS = 1_000_000_000L;
+
+  private final Console console;
+  private final boolean json;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final ShutdownWork last;
+  private volatile boolean interrupted;
+  private volatile boolean violated;
+
+  AttachSession(Console console, boolean json) {
+    this.console = console;
+    this.json = json;
+    this.last = new ShutdownWork(this::interrupt);
+  }
+
+  private void interrupt() {
+    interrupted = true;
+    closed.join();
+    if (violated) {
+      Runtime.getRuntime().halt(ExitCode.VIOLATION);
+    }
+  }
+
+  /** Runs the plan, prints the summary and returns the exit code. */
+  int run(Attachment attachment, AttachPlan plan, LiveRunDirectory directory) {
+    AttachedRun.Finished run;
+    try (StatusLine line = new StatusLine(console)) {
+      run = AttachedRun.execute(attachment, plan, directory, new Progress(attachment, line));
+    }
+    if (!attachment.isPresent()) {
+      console.complain("the switches are gone");
+    }
+    int code = ExitCode.of(run.result().outcome());
+    violated = code == ExitCode.VIOLATION;
+    console
+        .out()
+        .print(
+            json
+                ? LiveRunDirectory.json(run.heading(), run.result()) + "\n"
+                : LiveRunDirectory.text(run.heading(), run.result())
+                    + "run directory  "
+                    + directory.place()
+                    + "\n");
+    // Scripts that only attach expect 0 when Mininet ends, whatever their clients speak.
+    return plan.workload() == null && !violated ? ExitCode.FINE : code;
+  }
+
+  /** Reports a failure that the ending process would otherwise take with it. */
+  void failed(RuntimeException failure) {
+    if (interrupted) {
+      console.complain(
+          failure.getMessage()
+              + ShellText.asCalled(console, "; quorate attach --clean removes what is left"));
+    }
+  }
+
+  /** Never returns after an interruption, whose exit code must stand. */
+  @Override
+  public void close() {
+    closed.complete(null);
+    last.pass();
+  }
+
+  private final class Progress implements AttachedRun.Observer {
+    private final Attachment attachment;
+    private final StatusLine line;
+    private long askedNs = System.nanoTime();
+    private String shown = "";
+
+    Progress(Attachment attachment, StatusLine line) {
+      this.attachment = attachment;
+      this.line = line;
+    }
+
+    /** Scripts wait for these lines, so their words must stay. */
+    @Override
+    public void ready() {
+      Service service = attachment.fabric().service();
+      StringBuilder text = new StringBuilder();
+      text.append(
+          "attached: clients %s; udp %s:%d is run by %s%n"
+              .formatted(
+                  hosts(Host.Role.CLIENT),
+                  Ipv4Address.format(service.ipv4()),
+                  service.udpPort(),
+                  hosts(Host.Role.SERVICE)));
+      if (!attachment.hostsWithOffloadDisabled().isEmpty()) {
+        text.append(
+            "checksums are made by the hosts themselves for now (ethtool tx off): %s%n"
+                .formatted(String.join(", ", attachment.hostsWithOffloadDisabled())));
+      }
+      text.append("Ctrl-C takes everything away%n".formatted());
+      if (json) {
+        console.err().print(text);
+      } else {
+        console.out().print(text.toString());
+      }
+    }
+
+    private String hosts(Host.Role role) {
+      return attachment.fabric().hosts().stream()
+          .filter(each -> each.role() == role)
+          .map(Host::name)
+          .collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public void idle() {
+      if (System.nanoTime() - askedNs >= STATUS_NS && line.isDue()) {
+        show(attachment.status());
+        askedNs = System.nanoTime();
+      }
+    }
+
+    private synchronized void show(String status) {
+      if (!status.equals(shown)) {
+        line.show(status);
+        shown = status;
+      }
+    }
+
+    @Override
+    public synchronized void tell(String text) {
+      line.close();
+      shown = "";
+      console.complain(text);
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return interrupted;
+    }
+  }
+}

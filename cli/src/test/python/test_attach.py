@@ -1,0 +1,229 @@
+"""`quorate attach` beside real Mininets. AttachIT runs each test with an Open vSwitch of its own."""
+
+import os
+import signal
+import struct
+import subprocess
+import sys
+import time
+import unittest
+from functools import partial
+from pathlib import Path
+
+from mininet.link import TCLink
+from mininet.net import Mininet
+from mininet.node import OVSSwitch
+from mininet.topo import LinearTopo
+
+import quorate
+
+SWITCHES = ["s1", "s2", "s3"]
+LAUNCHER = os.environ["QUORATE"]
+
+# Answers every put with ok and every get with its argument.
+SERVER = """
+import socket, sys
+server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+server.bind(("", 7000))
+print("listening", flush=True)
+while True:
+    request, client = server.recvfrom(2000)
+    words = request.decode().split()
+    answer = "ok " + sys.argv[1] if "get" in words else "ok"
+    server.sendto(" ".join(words[:2] + [answer]).encode(), client)
+"""
+
+BUSY_CLIENT = """
+import itertools, socket
+client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+client.settimeout(0.05)
+for number in itertools.count(1):
+    command = "get x" if number % 2 else f"put x {number}"
+    try:
+        client.sendto(f"busy {number} {command}".encode(), ("10.0.0.100", 7000))
+        client.recv(99)
+    except OSError:
+        pass
+"""
+
+
+def await_that(condition):
+    deadline = time.monotonic() + 120
+    while not condition():
+        assert time.monotonic() < deadline, "waited in vain"
+        time.sleep(0.05)
+
+
+def command(*words):
+    return subprocess.run([LAUNCHER, *map(str, words)], capture_output=True, text=True, check=False)
+
+
+class Case(unittest.TestCase):
+    def start(self, words, starter=subprocess.Popen, **options):
+        process = starter(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **options)
+        self.addCleanup(process.communicate)
+        self.addCleanup(process.kill)
+        return process
+
+    def attach(self, *more):
+        """Starts the command as a terminal would, and waits until it has attached."""
+        words = [LAUNCHER, "attach", "--mininet", "--switches", "s1,s2,s3", "--out", "run", *more]
+        process = self.start(words, start_new_session=True)
+        self.read_until(process, "Ctrl-C")
+        return process
+
+    def read_until(self, process, end):
+        text = ""
+        while not text.endswith(end):
+            character = process.stdout.read(1)
+            self.assertTrue(character, text)
+            text += character
+        return text
+
+    def finish(self, process, code):
+        text = process.stdout.read()
+        self.assertEqual(process.wait(), code, text)
+        return text
+
+    def assert_readable(self, directory, check=0):
+        for verb, code in (("replay", 0), ("check", check)):
+            result = command(verb, directory)
+            self.assertEqual(result.returncode, code, result.stdout + result.stderr)
+
+
+class AtThePrompt(Case):
+    def setUp(self):
+        switch = "ovs,datapath=user,failMode=standalone"
+        self.mn = self.start(
+            ["mn", "--switch", switch, "--controller", "none", "--topo", "linear,3"], stdin=subprocess.PIPE
+        )
+        self.read_until(self.mn, "mininet> ")
+
+    def type(self, line):
+        print(line, file=self.mn.stdin, flush=True)
+        return self.read_until(self.mn, "mininet> ")
+
+    def ask(self, request):
+        Path("client.py").write_text(quorate._CLIENT)
+        return self.type(f"h1 printf '{request}' | {sys.executable} client.py 10.0.0.100 7000 1 60")
+
+    def test_ctrl_c(self):
+        attach = self.attach()
+        self.assertIn("me 1 ok", self.ask("me 1 put x 5"))
+        self.type("link s2 s3 down")
+        self.read_until(attach, "link-down s2-s3 begins")
+        self.assertIn("me 2 ok 56", self.ask("me 2 append x 6"))
+        self.type("link s2 s3 up")
+        self.read_until(attach, "link-down s2-s3 ends")
+        os.killpg(attach.pid, signal.SIGINT)
+        summary = self.finish(attach, 130)
+        self.assertRegex(summary, r"history +linearizable\nrun directory")
+        self.assertRegex(summary, r"hosts +2 received \d+ packets, all the same in the same order")
+        self.assertIn("link-down: s2-s3", Path("run/faults.yaml").read_text())
+        self.assertIn("link-down s2-s3", Path("run/history.edn").read_text())
+        self.assertTrue(Path("run/logs/switch-s1.log").exists())
+        self.assert_readable("run")
+
+    def test_duration_and_faults(self):
+        attach = self.attach("--duration", "10s", "--faults", "faults/linear-three.yaml")
+        summary = self.finish(attach, 0)
+        self.assertRegex(summary, r"faults +4\n")
+        self.assertRegex(summary, r"history +linearizable\nrun directory")
+        self.assertNotIn("observed", summary)
+        self.assert_readable("run")
+        self.assertIn("0% dropped", self.type("pingall"))
+
+    def test_switch_stops_and_mininet_exits(self):
+        attach = self.attach()
+        self.type("switch s3 stop")
+        self.read_until(attach, "crash s3 begins")
+        self.assertIn("me 1 ok", self.ask("me 1 put x 5"))
+        self.type("switch s3 start")
+        self.read_until(attach, "crash s3 ends")
+        self.type("link s1 s2 down")
+        self.read_until(attach, "link-down s1-s2 begins")
+        print("exit", file=self.mn.stdin, flush=True)
+        self.assertRegex(self.finish(attach, 0), r"faults +2\n(.*\n)*history +linearizable")
+
+    def test_clean_restores_a_link(self):
+        Path("down.yaml").write_text("faults: [{at: 0s, link-down: s1-s2}]")
+        attach = self.attach("--faults", "down.yaml")
+        await_that(lambda: "state DOWN" in self.type("sh ip link show s2-eth2"))
+        attach.kill()
+        attach.wait()
+        self.assertEqual(command("attach", "--clean").returncode, 0)
+        await_that(lambda: " 0% dropped" in self.type("pingall"))
+
+
+class InAScript(Case):
+    def setUp(self):
+        switch = partial(OVSSwitch, datapath="user", failMode="standalone")
+        self.net = Mininet(LinearTopo(3), switch=switch, link=partial(TCLink, bw=10), controller=None)
+        self.addCleanup(self.net.stop)
+        self.net.start()
+
+    def serve(self, **values):
+        for host, value in values.items():
+            self.read_until(self.start([sys.executable, "-c", SERVER, value], self.net[host].popen), "listening")
+
+    def test_wrong_server(self):
+        self.serve(h2="6", h3="6")
+        attach = self.attach("--own-servers")
+        client = quorate.Run(self.net, "10.0.0.100:7000")
+        client.ask("h1", "me 1 put x 5")
+        self.assertEqual(client.ask("h1", "me 2 get x"), "me 2 ok 6")
+        os.killpg(attach.pid, signal.SIGINT)
+        self.assertRegex(self.finish(attach, 1), r"history +NOT linearizable")
+        self.assert_readable("run", check=1)
+
+    def test_one_wrong_server(self):
+        self.serve(h2="5", h3="6")
+        with quorate.attach(self.net, own_servers=True, duration=1) as run:
+            pass
+        self.assertEqual(run.verdict.outcome, "violation")
+        self.assertIn("service hosts answered", run.verdict.violations[0])
+
+    def test_what_is_not_checked(self):
+        self.serve(h2="5", h3="5")
+        with quorate.attach(self.net, own_servers=True) as run:
+            run.ask("h1", "hello")
+        self.assertEqual((run.verdict.outcome, run.verdict.linearizable), ("unknown", None), run.verdict)
+        self.assertIn("neither kv nor memcached", run.verdict.not_checked[0])
+        self.assertRegex(run.verdict.summary, r"hosts +2 received [1-9]")
+        with quorate.attach(self.net, own_servers=True) as run:
+            run.ask("h1", "me 1 get x")
+        self.assertIn("held data before", run.verdict.not_checked[0])
+
+    def test_memcached(self):
+        for host in self.net.get("h2", "h3"):
+            self.start(["memcached", "-u", "nobody", "-l", host.IP(), "-U", "7000", "-p", "0", "-t", "1"], host.popen)
+        with quorate.attach(self.net, own_servers=True, duration=2, workload="memcached:timeout=500ms") as run:
+            pass
+        self.assertTrue(run.verdict.ok, run.verdict)
+        with quorate.attach(self.net, own_servers=True) as run:
+            for number, text in enumerate(["add a 0 0 1\r\n5\r\n", "add a 0 0 1\r\n6\r\n", "get a b\r\n"]):
+                reply = run.ask("h1", struct.pack("!4H", number, 0, 1, 0).decode() + text, timeout=60)
+        self.assertIn("VALUE a 0 1\r\n5\r\n", reply)
+        self.assertTrue(run.verdict.ok, run.verdict)
+
+    def test_client_that_never_stops(self):
+        self.start([sys.executable, "-c", BUSY_CLIENT], self.net["h1"].popen)
+        with quorate.attach(self.net, switches=SWITCHES, clients=["h1", "h2"]) as run:
+            for number in range(1, 20):
+                run.ask("h2", f"me {number} " + ("get x" if number % 2 else f"put x me{number}"))
+        self.assertEqual((run.verdict.violations, run.verdict.linearizable), ([], True), run.verdict)
+
+    def test_errors(self):
+        with self.assertRaisesRegex(quorate.AttachError, "no bridge s9"), quorate.attach(self.net, ["s1", "s9"]):
+            pass
+        with self.assertRaises(KeyboardInterrupt), quorate.attach(self.net, duration=600) as run:
+            raise KeyboardInterrupt
+        self.assertEqual(run.verdict.violations, [])
+        self.assertNotIn("q-s1", self.net["s1"].vsctl("list-ports s1"))
+        self.serve(h2="5")
+        with self.assertRaisesRegex(quorate.AttachError, "h2 has a server"), quorate.attach(self.net):
+            pass
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,92 @@
+package io.quorate.fabric.traffic;
+
+import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
+import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.traffic.Transcript.Invocation;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What clients sent and got, as a history.
+ *
+ * @param protocol {@code kv}, {@code memcached} or {@code other}
+ * @param unknown operations that have no reply of their own
+ * @param model what the history must satisfy; null if it cannot be checked
+ * @param violations replies that are wrong in any order of operations
+ * @param unchecked what the history and its model do not cover, each with the reason
+ */
+public record ObservedTraffic(
+    String protocol,
+    History history,
+    long unknown,
+    @Nullable Model<?> model,
+    List<String> violations,
+    List<String> unchecked) {
+
+  public ObservedTraffic {
+    violations = List.copyOf(violations);
+    unchecked = List.copyOf(unchecked);
+  }
+
+  /** Reads a capture without gaps, in whichever built-in protocol its requests are written. */
+  public static ObservedTraffic recognise(List<Datagram> datagrams) {
+    KeyValueTraffic keyValue = new KeyValueTraffic(datagrams);
+    if (keyValue.isRecognised()) {
+      return keyValue.read();
+    }
+    if (MemcachedTraffic.isRecognised(datagrams)) {
+      return MemcachedTraffic.read(datagrams);
+    }
+    return unchecked(
+        datagrams,
+        datagrams.isEmpty()
+            ? "no client sent a request"
+            : "the protocol is neither kv nor memcached; describe it with --model PATH:CLASS");
+  }
+
+  /** Reads a capture of a built-in protocol. */
+  public static ObservedTraffic of(List<Datagram> datagrams, Protocol protocol) {
+    return switch (protocol) {
+      case KEY_VALUE -> new KeyValueTraffic(datagrams).read();
+      case MEMCACHED -> MemcachedTraffic.read(datagrams);
+    };
+  }
+
+  /** Reads each datagram as a request or reply of a user's model, paired by socket. */
+  public static ObservedTraffic of(List<Datagram> datagrams, Model<?> model) {
+    Transcript transcript = new Transcript();
+    record(
+        Exchange.pair(
+            datagrams,
+            Datagram::socket,
+            (first, second) ->
+                transcript.differentReplies(
+                    first.request().text(),
+                    Objects.requireNonNull(first.reply()).text(),
+                    second.text())),
+        transcript);
+    return transcript.finish("other", model);
+  }
+
+  /** Records the exchanges without any claim about them. */
+  public static ObservedTraffic unchecked(List<Datagram> datagrams, String reason) {
+    Transcript transcript = new Transcript();
+    transcript.abandon(reason);
+    record(Exchange.pair(datagrams, Datagram::socket, (_, _) -> {}), transcript);
+    return transcript.finish("other", null);
+  }
+
+  private static void record(List<Exchange> exchanges, Transcript transcript) {
+    for (Exchange each : exchanges) {
+      Invocation call = new Invocation(OwnService.REQUEST, null, each.request().text());
+      if (each.reply() == null) {
+        transcript.unknown(each.request(), call);
+      } else {
+        transcript.ok(each, call, each.reply().text());
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.quorate.ovs.topology;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Switch;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** The interfaces with which a discovered network's links end at its switches. */
+public final class AttachedLinks {
+  static final AttachedLinks NONE = new AttachedLinks();
+
+  private final Map<String, List<NetworkInterface>> ends = new LinkedHashMap<>();
+  private final Map<String, NetworkInterface> hostPorts = new LinkedHashMap<>();
+
+  private AttachedLinks() {}
+
+  AttachedLinks(Fabric fabric, Mininet found) {
+    for (Switch each : fabric.switches()) {
+      for (Switch.Port port : each.ports()) {
+        fabric.links().stream()
+            .filter(link -> Set.of(link.a(), link.b()).equals(Set.of(each.name(), port.peer())))
+            .forEach(
+                link ->
+                    ends.computeIfAbsent(link.name(), _ -> new ArrayList<>())
+                        .add(found.port(each.name(), port.number())));
+      }
+    }
+    found
+        .hosts()
+        .forEach(host -> hostPorts.put(host.name(), found.port(host.switchName(), host.port())));
+  }
+
+  /** Two interfaces for a link between switches, one for a link to a host. */
+  public List<NetworkInterface> ends(String link) {
+    return List.copyOf(Objects.requireNonNull(ends.get(link), link));
+  }
+
+  /** The switch's end of a host's link. */
+  public NetworkInterface portOf(String host) {
+    return Objects.requireNonNull(hostPorts.get(host), host);
+  }
+
+  static void set(Shell shell, Path namespace, String name, boolean up) {
+    // The user may have deleted the link meanwhile.
+    var _ = shell.attemptIn(namespace, "", "ip link set dev " + name + (up ? " up" : " down"));
+  }
+}
