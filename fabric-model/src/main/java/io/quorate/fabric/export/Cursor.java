@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /** Reads big-endian values from part of an array; throws {@link MalformedDatagram} at its end. */
 final class Cursor {
-  private final byte[] bytes;
+  private byte[] bytes;
   private int end;
   private int at;
 
@@ -15,6 +15,22 @@ final class Cursor {
     this.bytes = bytes;
     this.at = from;
     this.end = end;
+  }
+
+  static Cursor empty() {
+    return new Cursor(new byte[0], 0, 0);
+  }
+
+  /** Moves to the first bytes of an array. */
+  void point(byte[] array, int length) {
+    bytes = array;
+    at = 0;
+    end = length;
+  }
+
+  /** Moves to the array of another cursor, and is empty there. */
+  void point(Cursor other) {
+    point(other.bytes, 0);
   }
 
   /** Not a method of the exception, because HotSpot does not inline those. */
@@ -52,6 +68,15 @@ final class Cursor {
     return Integer.toUnsignedLong(i32());
   }
 
+  /** Reads among the bytes that {@link #skip} has passed, which saves a check for each value. */
+  int i32At(int position) {
+    return BigEndian.i32(bytes, position);
+  }
+
+  long i64At(int position) {
+    return BigEndian.i64(bytes, position);
+  }
+
   /** An unsigned integer of at most eight bytes. */
   long number(int count) {
     require(count <= Long.BYTES);
@@ -74,16 +99,24 @@ final class Cursor {
 
   /** Variable-length opaque data of XDR (RFC 4506, section 4.10). */
   Cursor opaque() {
-    return opaque(slice(0));
+    int count = i32();
+    Cursor content = slice(count);
+    skip(Math.min(remaining(), -count & 3));
+    return content;
   }
 
-  /** As {@link #opaque()}, but moves an earlier slice of the same array there. */
-  Cursor opaque(Cursor content) {
-    int count = i32();
-    content.at = skip(count);
-    content.end = at;
-    at = Math.min(end, at + (-count & 3));
-    return content;
+  /**
+   * Returns an integer, and moves another cursor of the same array to the {@link #opaque} data that
+   * follows it.
+   */
+  int tagged(Cursor content) {
+    long header = i64At(skip(Long.BYTES));
+    int count = (int) header;
+    int from = skip(count);
+    content.at = from;
+    content.end = from + count;
+    at = Math.min(end, from + count + (-count & 3));
+    return (int) (header >>> 32);
   }
 
   /** A cursor on the bytes that {@link #skip} passed from this position on. */
@@ -119,13 +152,8 @@ final class Cursor {
     return Arrays.copyOfRange(bytes, at, end);
   }
 
-  /** As {@link #name()}, but returns the given string if it is that name. */
-  String name(String likely) {
-    boolean same = likely.length() == remaining();
-    for (int i = 0; same && i < likely.length(); i++) {
-      same = likely.charAt(i) == bytes[at + i];
-    }
-    return same ? likely : name();
+  boolean restEquals(byte[] other) {
+    return Arrays.equals(bytes, at, end, other, 0, other.length);
   }
 
   /** The rest as a name, cut to 64 bytes. */

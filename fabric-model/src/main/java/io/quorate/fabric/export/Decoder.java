@@ -21,9 +21,14 @@ public final class Decoder implements DatagramSink {
    * What is kept of a sub-agent. Its last source and drop count save most lookups of the source.
    */
   private static final class SflowSession {
+    final SubAgent agent;
     final LossDetector sequence = new LossDetector();
     long source = -1;
     int drops;
+
+    SflowSession(SubAgent agent) {
+      this.agent = agent;
+    }
   }
 
   private record Source(SubAgent agent, long id) {}
@@ -32,6 +37,8 @@ public final class Decoder implements DatagramSink {
   private final Consumer<Sample> samples;
   private final Observation observation = new Observation();
   private final Duplicates duplicates = new Duplicates();
+  private final Cursor in = Cursor.empty();
+  private final SflowDatagram sflow = new SflowDatagram();
   private final IpfixDecoder ipfix;
   private final Netflow5Decoder netflow5;
   private final Map<SubAgent, SflowSession> sessions = new BoundedMap<>(AGENTS_MAX);
@@ -72,7 +79,7 @@ public final class Decoder implements DatagramSink {
 
   private boolean decodes(Endpoint sender, byte[] datagram, int length) {
     statistics.add(Statistic.DATAGRAMS, 1);
-    Cursor in = new Cursor(datagram, 0, length);
+    in.point(datagram, length);
     Format format = Format.of(in);
     // An sFlow datagram names its agent, so a relayed copy is a duplicate too.
     if (format.isRead()
@@ -82,7 +89,10 @@ public final class Decoder implements DatagramSink {
     }
     try {
       switch (format) {
-        case SFLOW -> count(new SflowDatagram(sender.address(), in));
+        case SFLOW -> {
+          sflow.read(sender.address(), in);
+          count(sflow);
+        }
         case NETFLOW_5 -> netflow5.decode(sender, in);
         case NETFLOW_9 -> ipfix.decodeNetflow9(sender, in);
         case IPFIX -> ipfix.decode(sender, in);
@@ -100,30 +110,30 @@ public final class Decoder implements DatagramSink {
     if (datagram.sequence == 1 && datagram.uptimeMs <= JUST_STARTED_MS) {
       observation.agentStarted(datagram.uptimeMs);
     }
-    SubAgent agent = new SubAgent(datagram.agent, datagram.subAgent);
-    SflowSession session = sessions.computeIfAbsent(agent, _ -> new SflowSession());
+    SflowSession session =
+        sessions.computeIfAbsent(
+            new SubAgent(datagram.agent, datagram.subAgent), SflowSession::new);
     long lost = session.sequence.received(datagram.sequence, 1, false);
     statistics.add(Statistic.LOST_DATAGRAMS, lost);
-    statistics.add(Statistic.FLOW_SAMPLES, datagram.flows.size());
+    statistics.add(Statistic.FLOW_SAMPLES, datagram.flowCount);
     statistics.add(Statistic.COUNTER_SAMPLES, datagram.counters.size());
     statistics.add(Statistic.RECORDS, datagram.records);
     statistics.add(Statistic.UNKNOWN_RECORDS, datagram.unknown);
 
-    for (SflowDatagram.FlowSample each : datagram.flows) {
-      boolean same = session.source == each.source() && session.drops == each.drops();
+    for (int i = 0; i < datagram.flowCount; i++) {
+      SflowDatagram.FlowSample each = datagram.flow(i);
+      boolean same = session.source == each.source && session.drops == each.drops;
       // A late datagram has outdated counters.
       if (!same && lost >= 0) {
-        session.source = each.source();
-        session.drops = each.drops();
-        countDrops(new Source(agent, each.source()), each.drops());
+        session.source = each.source;
+        session.drops = each.drops;
+        countDrops(new Source(session.agent, each.source), each.drops);
       }
-      if (each.sample().rate() != null) {
-        statistics.add(Statistic.RECORDS_WITHOUT_RATE, 1);
-      }
+      statistics.add(Statistic.RECORDS_WITHOUT_RATE, each.hasRate() ? 0 : 1);
       samples.accept(each.sample());
     }
     for (SflowDatagram.CounterSample each : datagram.counters) {
-      counters.put(new Source(agent, each.source()), each.values());
+      counters.put(new Source(session.agent, each.source()), each.values());
     }
   }
 

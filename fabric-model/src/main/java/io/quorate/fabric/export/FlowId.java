@@ -35,7 +35,7 @@ public record FlowId(
 
   /** Reads as much as the frame has; it may be cut anywhere. */
   public static FlowId of(byte[] frame) {
-    return Headers.ethernet(new Cursor(frame, 0, frame.length));
+    return new FlowFields().readEthernet(new Cursor(frame, 0, frame.length)).toFlowId();
   }
 
   /**

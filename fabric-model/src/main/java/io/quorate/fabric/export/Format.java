@@ -15,7 +15,7 @@ enum Format {
     if (datagram.remaining() < Integer.BYTES) {
       return OTHER;
     }
-    int start = datagram.rest().i32();
+    int start = datagram.i32At(datagram.skip(0));
     return switch (start >>> 16) {
       case 0 -> start == Sflow.VERSION ? SFLOW : start == 2 || start == 4 ? OBSOLETE : OTHER;
       case 5 -> NETFLOW_5;

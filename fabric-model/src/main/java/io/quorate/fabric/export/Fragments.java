@@ -70,7 +70,7 @@ final class Fragments {
   /** Returns the IP payload if this fragment completes it. */
   @Nullable Cursor add(long timeNs, String source, Key key, int offset, byte[] part, boolean last) {
     if (offset + part.length > DATAGRAM_BYTES_MAX) {
-      incomplete.accept(new Cursor(part, 0, 0));
+      incomplete.accept(Cursor.empty());
       return null;
     }
     Datagram datagram = datagrams.get(source, key);

@@ -1,10 +1,8 @@
 package io.quorate.fabric.export;
 
-import io.quorate.fabric.packet.Bits128;
 import io.quorate.fabric.packet.Ethernet;
-import io.quorate.fabric.packet.Ipv4;
 
-/** Finds the flow in the headers of a packet, which may be cut anywhere. */
+/** Steps through the headers of a packet, which may be cut anywhere. */
 final class Headers {
   static final int TYPE_MPLS = 0x8847;
   static final int IPV6_BYTES = 40;
@@ -20,29 +18,6 @@ final class Headers {
 
   private Headers() {}
 
-  static FlowId ethernet(Cursor in) {
-    if (in.remaining() < Ethernet.HEADER_BYTES) {
-      return FlowId.ANY;
-    }
-    long to = (long) in.u16() << 32 | in.u32();
-    long from = (long) in.u16() << 32 | in.u32();
-    int type = unwrap(in.u16(), in);
-    return switch (type) {
-      case Ethernet.TYPE_IPV4 -> ipv4(in);
-      case Ethernet.TYPE_IPV6 -> ipv6(in);
-      default -> new FlowId(type, Bits128.of(from), Bits128.of(to), 0, 0, 0);
-    };
-  }
-
-  /** The flow of what follows an EtherType. */
-  static FlowId payload(int type, Cursor in) {
-    return switch (unwrap(type, in)) {
-      case Ethernet.TYPE_IPV4 -> ipv4(in);
-      case Ethernet.TYPE_IPV6 -> ipv6(in);
-      default -> FlowId.ANY;
-    };
-  }
-
   /** Skips an Ethernet header and all that {@link #unwrap} does; 0 if the frame is too short. */
   static int unwrapEthernet(Cursor in) {
     if (in.remaining() < Ethernet.HEADER_BYTES) {
@@ -55,7 +30,7 @@ final class Headers {
   /** Skips VLAN tags, MPLS labels and PPPoE, and returns the EtherType of what is inside. */
   static int unwrap(int outerType, Cursor in) {
     int type = outerType;
-    while (in.remaining() >= 4) {
+    while (type != Ethernet.TYPE_IPV4 && in.remaining() >= 4) {
       int before = in.remaining();
       type =
           switch (type) {
@@ -115,36 +90,6 @@ final class Headers {
     };
   }
 
-  static FlowId ipv4(Cursor in) {
-    if (in.remaining() < Ipv4.HEADER_BYTES) {
-      return FlowId.ANY;
-    }
-    int optionBytes = (in.i32() >>> 24 & 0xf) * 4 - Ipv4.HEADER_BYTES;
-    boolean laterFragment = (in.i32() & 0x1fff) != 0;
-    int protocol = in.i32() >>> 16 & 0xff;
-    Bits128 from = in.address(false);
-    Bits128 to = in.address(false);
-    in.skip(laterFragment ? in.remaining() : Math.clamp(optionBytes, 0, in.remaining()));
-    return withPorts(Ethernet.TYPE_IPV4, from, to, protocol, in);
-  }
-
-  static FlowId ipv6(Cursor in) {
-    if (in.remaining() < IPV6_BYTES) {
-      return FlowId.ANY;
-    }
-    in.skip(6);
-    int next = in.u16() >>> 8;
-    Bits128 from = in.address(true);
-    Bits128 to = in.address(true);
-    next = skipExtensions(next, in);
-    if (next == IPV6_FRAGMENT && in.remaining() >= 8) {
-      int word = in.i32();
-      in.skip((word & 0xfff8) == 0 ? 4 : in.remaining());
-      next = skipExtensions(word >>> 24, in);
-    }
-    return withPorts(Ethernet.TYPE_IPV6, from, to, next, in);
-  }
-
   /** Skips IPv6's hop-by-hop, routing and destination headers; returns the type of the next. */
   static int skipExtensions(int first, Cursor in) {
     int next = first;
@@ -153,15 +98,5 @@ final class Headers {
       in.skip(Math.min(8 + 8 * in.peek(1), in.remaining()));
     }
     return next;
-  }
-
-  private static FlowId withPorts(int type, Bits128 from, Bits128 to, int protocol, Cursor in) {
-    int ports = 0;
-    if (FlowId.hasPorts(protocol) && in.remaining() >= 4) {
-      ports = in.i32();
-    } else if (FlowId.isIcmp(protocol)) {
-      ports = in.remaining() >= 2 ? in.u16() : FlowId.NO_ICMP_TYPE;
-    }
-    return new FlowId(type, from, to, protocol, ports >>> 16, ports & 0xffff);
   }
 }

@@ -21,7 +21,7 @@ final class IpfixRecord {
   private final long[] places = new long[2 * ELEMENTS];
 
   private final List<Long> selectors = new ArrayList<>();
-  private Cursor set = new Cursor(new byte[0], 0, 0);
+  private Cursor set = Cursor.empty();
 
   /** Reads the next record of a set; returns how many fields had an impossible length. */
   int read(IpfixTemplate template, Cursor in) {

@@ -99,10 +99,12 @@ final class RecordFlow {
   private FlowId ofSection() {
     Cursor frame = frameSection();
     if (frame != null) {
-      return Headers.ethernet(frame);
+      return new FlowFields().readEthernet(frame).toFlowId();
     }
     Cursor packet = ipSection();
-    return packet == null ? FlowId.ANY : Headers.payload(Headers.ipType(packet), packet);
+    return packet == null
+        ? FlowId.ANY
+        : new FlowFields().readIp(Headers.ipType(packet), packet).toFlowId();
   }
 
   private @Nullable Cursor frameSection() {
