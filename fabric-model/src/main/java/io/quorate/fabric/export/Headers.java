@@ -56,12 +56,20 @@ final class Headers {
     if (bottom && ipType(in) != 0) {
       return ipType(in);
     }
-    if (bottom && in.peek(0) >> 4 == 0 && in.remaining() >= 4 + Ethernet.HEADER_BYTES) {
-      in.skip(4 + MAC_ADDRESSES_BYTES); // The control word of a pseudowire, then its frame.
+    // A pseudowire carries a frame, with or without a control word before it.
+    int frameAt = in.peek(0) >> 4 == 0 && leadsToIp(in, 4) ? 4 : 0;
+    if (bottom && leadsToIp(in, frameAt)) {
+      in.skip(frameAt + MAC_ADDRESSES_BYTES);
       return in.u16();
     }
     in.skip(in.remaining());
     return type;
+  }
+
+  private static boolean leadsToIp(Cursor in, int frameAt) {
+    int typeAt = frameAt + MAC_ADDRESSES_BYTES;
+    int type = in.peek(typeAt) << 8 | in.peek(typeAt + 1);
+    return type == Ethernet.TYPE_IPV4 || type == Ethernet.TYPE_IPV6 || Ethernet.isTagType(type);
   }
 
   private static int afterPppoe(Cursor in) {

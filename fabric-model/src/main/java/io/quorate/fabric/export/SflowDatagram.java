@@ -154,7 +154,7 @@ final class SflowDatagram {
   }
 
   private static String name(@Nullable Name[] cache, long number, LongFunction<String> writer) {
-    int slot = Long.hashCode(number) * 0x9e3779b9 >>> (Integer.SIZE - NAME_BITS);
+    int slot = (Long.hashCode(number) * 0x9e3779b9) >>> (Integer.SIZE - NAME_BITS);
     Name known = cache[slot];
     if (known == null || known.number != number) {
       known = new Name(number, writer.apply(number));

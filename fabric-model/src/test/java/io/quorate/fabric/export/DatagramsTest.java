@@ -104,6 +104,14 @@ final class DatagramsTest {
   }
 
   @Test
+  void netflowsOptionsTemplateNeedsNoPadding() {
+    String options = set(1, "012c 0004 0008 00010004 00300004 00320002");
+    collected.send(netflow9(0, 1, 2, options, data(300, "1=0 48=1 50/2=100")));
+    assertThat(collected.send(netflow9(256, 1, 2, flows9(256, ONE + "48=1"))).total())
+        .isEqualTo("100 10000");
+  }
+
+  @Test
   void aDatagramMayHaveSeveralMessages() {
     collected.send(hex(hex(ipfix(1, 0, flows(256, ONE))) + hex(ipfix(1, 1, data(256, ONE)))));
     assertThat(collected.total()).isEqualTo("2 200");
