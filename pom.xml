@@ -620,6 +620,10 @@
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <sourceFileIncludes>${offered.sources}</sourceFileIncludes>
+              <!-- Given single files, the plugin does not say where the others are. -->
+              <additionalOptions>
+                <additionalOption>-sourcepath '${project.build.sourceDirectory}'</additionalOption>
+              </additionalOptions>
               <!-- Some dependencies are modules that hide what we use; as in our builds, there are none here. -->
               <legacyMode>true</legacyMode>
               <detectJavaApiLink>false</detectJavaApiLink>
