@@ -3,7 +3,7 @@
  * the foreign function interface or by Pcap4J; many ports on one thread; network namespaces; and
  * the giving up of privileges once the sockets are open. Nothing here knows what a frame says.
  *
- * <p>Offered to programs; {@code docs/releases.md} says what is promised.
+ * <p>Offered to programs, except for {@code UdpTap}, which is internal.
  */
 @NullMarked
 package io.quorate.ovs.port;
