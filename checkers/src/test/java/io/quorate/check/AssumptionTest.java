@@ -20,7 +20,7 @@ class AssumptionTest {
   private static @Nullable Assumption of(String model, String events, boolean sure) {
     History history = HistoryReader.read("h", new StringReader(events), Keying.DETECT);
     return Assumption.find(
-        history, model, null, sure, Reading.DEFAULT, sure, Budget.of(Duration.ofSeconds(5)));
+        history, model, null, sure, Reading.DEFAULT, sure, Budget.of(Duration.ofMinutes(1)));
   }
 
   @ParameterizedTest

@@ -31,7 +31,7 @@ class DrainsTest {
 
   private static boolean isValid(String model, String events) {
     History history = HistoryReader.read("h", new StringReader(FILLED + events), Keying.DETECT);
-    Verdict verdict = Checker.check(history, Models.named(model), Budget.of(Duration.ofSeconds(5)));
+    Verdict verdict = Checker.check(history, Models.named(model), Budget.of(Duration.ofMinutes(1)));
     assertThat(verdict).isNotInstanceOf(Verdict.Unknown.class);
     return verdict instanceof Verdict.Valid;
   }

@@ -12,7 +12,6 @@ import io.quorate.trunk.TestTrunks.End;
 import io.quorate.trunk.TestTrunks.Received;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.PeerOptions;
-import io.quorate.trunk.config.TrunkLimits;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,7 +196,7 @@ final class DeliveryTest {
 
   @Test
   void autobindIsBoundedAndTheSenderSeesRefusals() {
-    End c = trunks.open(config(3).withLimits(TrunkLimits.DEFAULT.withEndpoints(1)));
+    End c = trunks.open(config(3).withLimits(PATIENT.withEndpoints(1)));
     connect(a, c, PeerOptions.DEFAULT.withAutobind(true));
     IntStream.of(-1, 20, 21).forEach(endpoint -> a.trunk.send(3, 0, endpoint, new byte[1]));
     waitUntil(() -> a.peer(3).refused() == 2 && a.peer(3).acknowledged() == 3);

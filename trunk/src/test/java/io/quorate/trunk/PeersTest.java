@@ -14,6 +14,7 @@ import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
 import io.quorate.trunk.wire.FrameType;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -171,15 +172,24 @@ final class PeersTest {
   }
 
   @Test
-  void aSilentPeerIsDownAfterThreeSecondsWhileAnIdleOneStaysUp() throws IOException {
+  void aSilentPeerIsDownAfterThreeSecondsWhileAnIdleOneStaysUp() {
     End a = trunks.open(TrunkConfig.of(1, TestTrunks.ANY_PORT));
     connect(a, trunks.open(3));
     a.expectPeer(2);
+    // A busy machine may silence the idle peer too; then it reconnects, and there is another try.
+    waitUntil(() -> idlePeerOutlastsASilentOne(a));
+  }
+
+  private static boolean idlePeerOutlastsASilentOne(End a) {
+    waitUntil(() -> a.trunk.isUp(3));
+    a.events.clear();
     try (var silent = new ScriptedPeer(a.trunk, 2)) {
       silent.greet(1);
       waitUntil(() -> a.events.contains("down 2: silent for 3000 ms"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    assertThat(a.events).noneMatch(event -> event.startsWith("down 3"));
+    return a.events.stream().noneMatch(event -> event.startsWith("down 3"));
   }
 
   @Test

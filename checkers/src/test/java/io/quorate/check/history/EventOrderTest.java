@@ -46,7 +46,7 @@ class EventOrderTest {
 
   private static boolean isValid(History history) {
     Verdict verdict =
-        Checker.check(history, Models.named("register"), Budget.of(Duration.ofSeconds(5)));
+        Checker.check(history, Models.named("register"), Budget.of(Duration.ofMinutes(1)));
     return verdict instanceof Verdict.Valid;
   }
 

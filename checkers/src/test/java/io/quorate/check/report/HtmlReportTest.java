@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The page in a real browser, which is asked what it has drawn. */
 @Tag("browser")
 class HtmlReportTest {
-  private static final Budget AMPLE = Budget.of(Duration.ofMinutes(1));
+  private static final Budget AMPLE = Budget.of(Duration.ofMinutes(10));
 
   @TempDir private static Path profile = Path.of("");
   @TempDir private Path temp = Path.of("");

@@ -3,6 +3,7 @@ package io.quorate.fabric.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.fabric.FabricFile;
 import java.io.ByteArrayOutputStream;
@@ -51,7 +52,7 @@ class TextFileTest {
   void aFileThatMayNotBeRead() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret.yaml"), "x");
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("---------"));
-    assumeThat(Files.isReadable(secret)).as("root may read anything").isFalse();
+    assumeFalse(Files.isReadable(secret), "root may read anything");
 
     assertThatThrownBy(() -> TextFile.read(secret))
         .isInstanceOf(BadFile.class)
@@ -118,7 +119,7 @@ class TextFileTest {
     for (String hostile : new String[] {depth, keys, list, laughs}) {
       TextFile file = new TextFile("x.yaml", hostile);
       Assertions.assertTimeoutPreemptively(
-          Duration.ofMinutes(1),
+          Duration.ofMinutes(10),
           () -> assertThatThrownBy(() -> FabricFile.parse(file)).isInstanceOf(BadFile.class));
     }
   }

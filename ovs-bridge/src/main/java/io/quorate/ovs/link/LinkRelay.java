@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ public final class LinkRelay implements Runnable, AutoCloseable {
   private final FramesInFlight due = new FramesInFlight();
   private final Poller poller = new Poller();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final LongSupplier clockNs;
   private volatile boolean stopped;
 
   /** A relay whose tap is a capture, or null for none. */
@@ -51,6 +53,16 @@ public final class LinkRelay implements Runnable, AutoCloseable {
    * @param tap of all frames; null for none
    */
   public LinkRelay(List<Link> links, int mtuBytes, SeededRandom random, @Nullable LinkTap tap) {
+    this(links, mtuBytes, random, tap, System::nanoTime);
+  }
+
+  LinkRelay(
+      List<Link> links,
+      int mtuBytes,
+      SeededRandom random,
+      @Nullable LinkTap tap,
+      LongSupplier clockNs) {
+    this.clockNs = clockNs;
     PortOptions options =
         PortOptions.defaults()
             .withBufferBytes(BUFFER_BYTES)
@@ -78,9 +90,9 @@ public final class LinkRelay implements Runnable, AutoCloseable {
     return "l" + link + "b";
   }
 
-  private static FrameHandler taking(RelayLane lane) {
+  private FrameHandler taking(RelayLane lane) {
     return (MemorySegment memory, long offset, int length, long _) ->
-        lane.take(System.nanoTime(), FrameHandler.copy(memory, offset, length));
+        lane.take(clockNs.getAsLong(), FrameHandler.copy(memory, offset, length));
   }
 
   /** Names of all directions, {@code from->to}: of each link in order, forth and back. */
@@ -97,14 +109,24 @@ public final class LinkRelay implements Runnable, AutoCloseable {
       for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
         task.run();
       }
-      long waitNs = due.isEmpty() ? Long.MAX_VALUE : Math.max(0, due.nextNs() - System.nanoTime());
-      poller.poll(waitNs);
+      receive(dueInNs());
     }
   }
 
-  private void deliver() {
+  /** On the relay's thread: the time until the next frame is due. */
+  long dueInNs() {
+    return due.isEmpty() ? Long.MAX_VALUE : Math.max(0, due.nextNs() - clockNs.getAsLong());
+  }
+
+  /** On the relay's thread: waits for frames, and returns how many it has taken. */
+  int receive(long waitNs) {
+    return poller.poll(waitNs);
+  }
+
+  /** On the relay's thread: sends the frames that are due. */
+  void deliver() {
     boolean any = false;
-    while (!due.isEmpty() && due.nextNs() - System.nanoTime() <= 0) {
+    while (!due.isEmpty() && due.nextNs() - clockNs.getAsLong() <= 0) {
       due.arrive();
       any = true;
     }

@@ -5,11 +5,11 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.NetworkNamespace;
-import io.quorate.ovs.port.Poller;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
+import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,26 +17,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One link A-B between two interfaces, relayed by a thread of the test, in a network namespace that
- * is the test's alone. Frames carry a number and the time when they were sent.
+ * is the test's alone. Frames carry a number and the time when they were sent. They cross real
+ * interfaces, but the clock is the test's: it stands still while a frame is in the kernel.
  */
 final class CableBench implements AutoCloseable {
 
   private static final AtomicInteger COUNT = new AtomicInteger();
   private static final int ETHER_TYPE = 0x7a01;
   private static final int HEADER_BYTES = 14;
+  private static final int FRAME_BYTES = 128;
 
-  /** For frames of which the relay knows nothing: the kernel has none to give it any more. */
-  private static final long LOST_NS = 1_000_000_000L;
-
-  private static final long UP_NS = 30_000_000_000L;
+  private static final long POLL_NS = 10_000_000;
 
   /** A frame that came out: its number, and how long it took. */
   record Got(long number, long tookNs, boolean whole) {}
@@ -49,6 +46,8 @@ final class CableBench implements AutoCloseable {
   private final RawPort a;
   private final RawPort b;
   private long sent;
+  private long nowNs;
+  private volatile boolean realTime;
 
   CableBench(Latency latency) {
     this(latency, 0, 256, 0, null);
@@ -71,7 +70,7 @@ final class CableBench implements AutoCloseable {
       }
       awaitUp();
       SeededRandom random = new SeededRandom(7);
-      relay = inside(() -> new LinkRelay(List.of(link), 1500, random, tap));
+      relay = inside(() -> new LinkRelay(List.of(link), 1500, random, tap, this::nowNs));
       faults = new LinkFaults(List.of(link), relay, this::carrier);
       a = inside(() -> RawPorts.open(PortKind.FFM, "a", options()));
       b = inside(() -> RawPorts.open(PortKind.FFM, "b", options()));
@@ -84,17 +83,17 @@ final class CableBench implements AutoCloseable {
 
   /** The kernel takes an interface into use some time after it was set up, and drops till then. */
   private void awaitUp() {
-    long begun = System.nanoTime();
-    while (execute("ip", "-n", namespace, "-o", "link").split(" state UP ", -1).length <= 4) {
-      if (System.nanoTime() - begun > UP_NS) {
-        throw new IllegalStateException("the interfaces of " + namespace + " do not come up");
-      }
-      LockSupport.parkNanos(1_000_000);
-    }
+    Wait.until(
+        "the interfaces of " + namespace + " do not come up",
+        () -> execute("ip", "-n", namespace, "-o", "link").split(" state UP ", -1).length > 4);
+  }
+
+  private long nowNs() {
+    return realTime ? System.nanoTime() : nowNs;
   }
 
   private static PortOptions options() {
-    return PortOptions.defaults().withBufferBytes(16 << 20).withEtherTypes(List.of(ETHER_TYPE));
+    return PortOptions.defaults().withBufferBytes(16 << 20);
   }
 
   private <T> T inside(Supplier<T> action) {
@@ -144,78 +143,97 @@ final class CableBench implements AutoCloseable {
 
   /** Sends so many frames from A to B, some a second, and gives back what came out. */
   List<Got> forth(int count, int perSecond) {
-    return pass(a, b, this::forth, count, perSecond);
+    return relay.ask(() -> pass(a, b, 0, count, perSecond)).join();
   }
 
   List<Got> back(int count, int perSecond) {
-    return pass(b, a, this::back, count, perSecond);
+    return relay.ask(() -> pass(b, a, 1, count, perSecond)).join();
   }
 
-  private List<Got> pass(
-      RawPort from, RawPort to, Supplier<LaneFigures> lane, int count, int perSecond) {
+  /** Runs on the relay's thread, in place of its own loop. */
+  private List<Got> pass(RawPort from, RawPort to, int lane, int count, int perSecond) {
     List<Got> got = new ArrayList<>();
-    LaneFigures before = lane.get();
-    long sentBefore = from.statistics().sent();
-    AtomicLong taken = new AtomicLong(Long.MAX_VALUE);
-    Thread receiving =
-        Thread.ofPlatform()
-            .start(
-                () -> {
-                  Poller.precise();
-                  long last = System.nanoTime();
-                  while (System.nanoTime() - last < LOST_NS
-                      && !isOver(before, lane, taken.get(), got.size())) {
-                    boolean sending = taken.get() == Long.MAX_VALUE;
-                    if (to.receive(1_000_000, handler(got)) > 0 || sending) {
-                      last = System.nanoTime();
-                    }
-                  }
-                });
-    Poller.precise();
-    long gapNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
-    long next = System.nanoTime();
+    long forwardedBefore = relay.figures().get(lane).forwarded();
+    LongSupplier forwarded = () -> relay.figures().get(lane).forwarded() - forwardedBefore;
+    Runnable collect =
+        () -> {
+          long expected = forwarded.getAsLong();
+          Wait.until(
+              "a forwarded frame does not arrive",
+              () -> {
+                if (got.size() < expected) {
+                  to.receive(POLL_NS, handler(got));
+                }
+                return got.size() >= expected;
+              });
+        };
     for (int i = 0; i < count; i++) {
-      while (System.nanoTime() < next) {
-        Thread.onSpinWait();
-        if (next - System.nanoTime() > 200_000) {
-          LockSupport.parkNanos(next - System.nanoTime() - 100_000);
-        }
-      }
-      next += gapNs;
-      ByteBuffer frame = ByteBuffer.allocate(128);
-      frame.put(new byte[] {2, 0, 0, 0, 0, 1, 2, 0, 0, 0, 0, 2});
-      frame.putShort((short) ETHER_TYPE).putLong(sent++).putLong(System.nanoTime());
-      from.send(frame.array(), 128);
-      from.flush();
+      send(from);
+      Wait.until("the relay does not get a frame", () -> relay.receive(POLL_NS) > 0);
+      long nextNs = nowNs + TimeUnit.SECONDS.toNanos(1) / perSecond;
+      deliverUntil(nextNs, collect);
+      nowNs = nextNs;
     }
-    taken.set(from.statistics().sent() - sentBefore);
-    try {
-      receiving.join();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    deliverUntil(nowNs + TimeUnit.MINUTES.toNanos(1), collect);
     return got;
   }
 
-  /** True if the relay has had all frames that were sent, and all that it let out are here. */
-  private static boolean isOver(
-      LaneFigures before, Supplier<LaneFigures> lane, long taken, int got) {
-    if (taken == Long.MAX_VALUE) {
-      return false;
+  /** Moves the clock on by as much as the relay would sleep, again and again. */
+  private void deliverUntil(long endNs, Runnable collect) {
+    while (relay.dueInNs() <= endNs - nowNs) {
+      nowNs += relay.dueInNs();
+      relay.deliver();
+      collect.run();
     }
-    LaneFigures now = lane.get();
-    return now.received() - before.received() >= taken
-        && now.inFlight() == 0
-        && got >= now.forwarded() - before.forwarded();
   }
 
-  private static FrameHandler handler(List<Got> got) {
+  /** From now on the relay runs by the system's clock, as in a live fabric. */
+  void useRealTime() {
+    realTime = true;
+  }
+
+  /** In real time: sends a frame from A to B, and gives back what comes out in the next moment. */
+  List<Got> probeForth() {
+    return probe(a, b);
+  }
+
+  List<Got> probeBack() {
+    return probe(b, a);
+  }
+
+  private List<Got> probe(RawPort from, RawPort to) {
+    List<Got> got = new ArrayList<>();
+    send(from);
+    to.receive(POLL_NS, handler(got));
+    return got;
+  }
+
+  /** In real time: waits for a single frame, which the relay must wake up for by itself. */
+  Got oneForth() {
+    List<Got> got = probeForth();
+    Wait.until(
+        "the frame does not arrive", () -> !got.isEmpty() || b.receive(POLL_NS, handler(got)) > 0);
+    return got.getFirst();
+  }
+
+  private void send(RawPort from) {
+    from.send(frame(sent++, nowNs()), FRAME_BYTES);
+    from.flush();
+  }
+
+  private static byte[] frame(long number, long sentNs) {
+    ByteBuffer frame = ByteBuffer.allocate(FRAME_BYTES);
+    frame.put(new byte[] {2, 0, 0, 0, 0, 1, 2, 0, 0, 0, 0, 2});
+    return frame.putShort((short) ETHER_TYPE).putLong(number).putLong(sentNs).array();
+  }
+
+  private FrameHandler handler(List<Got> got) {
     return (memory, offset, length, _) -> {
-      long now = System.nanoTime();
       byte[] frame = FrameHandler.copy(memory, offset, length);
       ByteBuffer buffer = ByteBuffer.wrap(frame);
-      boolean whole = length == 128 && zeroes(frame);
-      got.add(new Got(buffer.getLong(HEADER_BYTES), now - buffer.getLong(HEADER_BYTES + 8), whole));
+      boolean whole = length == FRAME_BYTES && zeroes(frame);
+      long tookNs = nowNs() - buffer.getLong(HEADER_BYTES + 8);
+      got.add(new Got(buffer.getLong(HEADER_BYTES), tookNs, whole));
     };
   }
 
@@ -228,8 +246,8 @@ final class CableBench implements AutoCloseable {
     return true;
   }
 
-  static long[] times(List<Got> got, Predicate<Got> which) {
-    return got.stream().filter(which).mapToLong(Got::tookNs).sorted().toArray();
+  static long[] times(List<Got> got) {
+    return got.stream().mapToLong(Got::tookNs).sorted().toArray();
   }
 
   @Override

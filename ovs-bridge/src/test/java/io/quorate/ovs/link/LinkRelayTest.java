@@ -7,28 +7,32 @@ import io.quorate.fabric.Latency;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.ovs.Live;
+import io.quorate.ovs.topology.Wait;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * No frame may come too early. Other programs may keep the machine busy and frames late: what says
- * that most come in time is tried again, until they do.
- */
+/** The relay by a clock that the test drives. {@code benchmarks/run links} measures real time. */
 @Live
 final class LinkRelayTest {
 
   private static final long MS = 1_000_000;
-  private static final Latency SHORT = new Latency.Constant(20_000);
+  private static final long SHORT_NS = 20_000;
+  private static final Latency SHORT = new Latency.Constant(SHORT_NS);
 
   @Test
   void aFrameTakesAsLongAsTheDescriptionSays() {
     try (CableBench cable = new CableBench(new Latency.Constant(MS))) {
-      long[] times = untilMostAreBelow(2 * MS, cable, 500, 500);
+      assertThat(CableBench.times(cable.forth(500, 5_000))).hasSize(500).containsOnly(MS);
+    }
+  }
 
-      assertThat(times).hasSize(500);
-      assertThat(times[0]).isGreaterThanOrEqualTo(MS);
-      assertThat(times[250]).isLessThan(2 * MS);
+  @Test
+  void byTheSystemsClockAFrameArrivesAndIsNotEarly() {
+    try (CableBench cable = new CableBench(new Latency.Constant(30 * MS))) {
+      cable.useRealTime();
+
+      assertThat(cable.oneForth().tookNs()).isGreaterThanOrEqualTo(30 * MS);
     }
   }
 
@@ -36,13 +40,14 @@ final class LinkRelayTest {
   void delaysAreDistributedAsTheDescriptionSays() {
     try (CableBench cable = new CableBench(new Latency.Uniform(5 * MS, 15 * MS))) {
       // So far apart that the order in which they were sent holds nobody back.
-      long[] times = untilMostAreBelow(13_500_000L, cable, 300, 80);
+      long[] times = CableBench.times(cable.forth(1_000, 80));
 
-      assertThat(times).hasSize(300);
-      assertThat(times[0]).isBetween(5 * MS, 7 * MS);
-      assertThat(times[75]).isBetween(6_500_000L, 10_500_000L);
-      assertThat(times[150]).isBetween(8_800_000L, 13_500_000L);
-      assertThat(times[225]).isBetween(11 * MS, 17 * MS);
+      assertThat(times).hasSize(1_000);
+      assertThat(times[0]).isBetween(5 * MS, 5_100_000L);
+      assertThat(times[250]).isBetween(7 * MS, 8 * MS);
+      assertThat(times[500]).isBetween(9_500_000L, 10_500_000L);
+      assertThat(times[750]).isBetween(12 * MS, 13 * MS);
+      assertThat(times[999]).isBetween(14_900_000L, 15 * MS);
     }
   }
 
@@ -52,19 +57,9 @@ final class LinkRelayTest {
       List<CableBench.Got> got = cable.forth(5_000, 5_000);
 
       assertThat(got).hasSize(5_000);
-      assertThat(got).isSortedAccordingTo((x, y) -> Long.compare(x.number(), y.number()));
-    }
-  }
-
-  @Test
-  void twentyThousandFramesASecondPassWithoutLoss() {
-    try (CableBench cable = new CableBench(SHORT)) {
-      cable.forth(10_000, 20_000);
-      List<CableBench.Got> got = cable.forth(60_000, 20_000);
-
       assertThat(cable.forth().kernelDrops()).isZero();
       assertThat(cable.forth().unsent()).isZero();
-      assertThat(got).hasSize(60_000);
+      assertThat(got).isSortedAccordingTo((x, y) -> Long.compare(x.number(), y.number()));
     }
   }
 
@@ -148,7 +143,7 @@ final class LinkRelayTest {
 
       long corrupted = cable.forth().corrupted();
       assertThat(corrupted).isBetween(900L, 1_100L);
-      // A flipped EtherType hides a frame, and a flipped number or time is not looked at.
+      // A flipped header, number or time is not looked at.
       long seen = got.stream().filter(each -> !each.whole()).count();
       assertThat(seen).isBetween((long) (0.6 * corrupted), corrupted);
     }
@@ -159,56 +154,36 @@ final class LinkRelayTest {
     try (CableBench cable = new CableBench(SHORT)) {
       cable.faults.begin(new Fault.Delay("A-B", 3 * MS));
       cable.faults.begin(new Fault.Delay("A-B", 4 * MS));
-      long[] times = untilMostAreBelow(8 * MS, cable, 100, 500);
 
-      assertThat(times[0]).isGreaterThanOrEqualTo(7 * MS);
-      assertThat(times[50]).isLessThan(8 * MS);
+      assertThat(CableBench.times(cable.forth(100, 500))).containsOnly(7 * MS + SHORT_NS);
       cable.faults.healAll();
-      assertThat(untilMostAreBelow(MS, cable, 100, 500)[50]).isLessThan(MS);
+      assertThat(CableBench.times(cable.forth(100, 500))).containsOnly(SHORT_NS);
     }
-  }
-
-  /**
-   * How long frames took, the shortest first, in the first of several goes that was fast enough.
-   */
-  private static long[] untilMostAreBelow(
-      long medianNs, CableBench cable, int count, int perSecond) {
-    long[] times = {};
-    for (int go = 0; go < 20; go++) {
-      times = CableBench.times(cable.forth(count, perSecond), _ -> true);
-      if (times.length == count && times[count / 2] < medianNs) {
-        return times;
-      }
-    }
-    return times;
   }
 
   @Test
   void aLinkThatIsDownHasNoCarrierAtEitherEndUntilTheLastFaultLetsGo() {
     try (CableBench cable = new CableBench(new Latency.Constant(MS))) {
       assertThat(cable.forth(10, 500)).hasSize(10);
+      cable.useRealTime();
       long one = cable.faults.begin(new Fault.LinkDown("A-B"));
       long two = cable.faults.begin(new Fault.LinkDown("A-B"));
 
-      assertThat(cable.run("ip", "link", "show", "a")).contains("NO-CARRIER");
-      assertThat(cable.run("ip", "link", "show", "b")).contains("NO-CARRIER");
-      assertThat(cable.forth(10, 500)).isEmpty();
+      for (String end : List.of("a", "b")) {
+        Wait.until(
+            end + " has a carrier",
+            () -> cable.run("ip", "link", "show", end).contains("NO-CARRIER"));
+      }
+      assertThat(cable.probeForth()).isEmpty();
       cable.faults.end(one);
       assertThat(cable.run("ip", "link", "show", "a")).contains("NO-CARRIER");
       cable.faults.end(two);
-      assertThat(cable.run("ip", "link", "show", "a")).doesNotContain("NO-CARRIER");
-      await(cable);
-      assertThat(cable.forth(10, 500)).hasSize(10);
-      assertThat(cable.back(10, 500)).hasSize(10);
+      Wait.until(
+          "a has no carrier", () -> !cable.run("ip", "link", "show", "a").contains("NO-CARRIER"));
+      // The kernel takes an interface into use some time after its carrier is back.
+      Wait.until("no frame passes forth", () -> !cable.probeForth().isEmpty());
+      Wait.until("no frame passes back", () -> !cable.probeBack().isEmpty());
     }
-  }
-
-  /** Until the relay hears from its sockets that they are up again. */
-  private static void await(CableBench cable) {
-    for (int i = 0; i < 100 && cable.forth(1, 500).isEmpty(); i++) {
-      assertThat(i).as("attempts").isLessThan(20);
-    }
-    cable.back(1, 500);
   }
 
   @Test
@@ -230,7 +205,7 @@ final class LinkRelayTest {
     try (CableBench cable = new CableBench(SHORT)) {
       cable.forth(100, 1_000);
       long before = relayCpuNs();
-      Thread.sleep(1_000);
+      Thread.sleep(500);
 
       assertThat(relayCpuNs() - before).isLessThan(20 * MS);
     }

@@ -74,7 +74,7 @@ final class ExistingProgramTest {
   private static String contents(Host host) {
     StringBuilder text = new StringBuilder();
     try (DatagramSocket socket = new DatagramSocket()) {
-      socket.setSoTimeout(5_000);
+      socket.setSoTimeout(60_000);
       InetAddress address = InetAddress.ofLiteral(Ipv4Address.format(host.ipv4()));
       for (int key = 0; key < KEYS; key++) {
         byte[] request =

@@ -112,6 +112,7 @@ final class LiveFaultsTest {
 
   // ---------------------------------------------------------------- data plane
 
+  @Tag("long")
   @Test
   void flowsAreEqualToBeforeWhenTheDataPlaneWasKilledUnderLoad() throws IOException {
     LiveResult result = afterTheDataPlaneWasKilled("wan-three-kv.yaml");
@@ -148,7 +149,12 @@ final class LiveFaultsTest {
 
       assertThat(result.replayed().isFine()).isTrue();
       assertThat(daemon(standing.live)).isNotEqualTo(pid);
-      Wait.until("flows are other than before", () -> flowsLedBy(standing, "S1").equals(before));
+      Wait.until(
+          "flows are other than before",
+          () -> {
+            handOver(standing, "S1");
+            return flows(standing.live).equals(before);
+          });
       assertThat(before).allSatisfy((name, flows) -> assertThat(flows).hasSizeGreaterThan(10));
       return result;
     }
@@ -165,6 +171,11 @@ final class LiveFaultsTest {
   /** The flows while this switch leads, which on a busy machine it may cease to do at any time. */
   private static Map<String, Set<SwitchFlow>> flowsLedBy(TestFabric standing, String leader) {
     handOver(standing, leader);
+    for (String member : standing.live.fabric().group().members()) {
+      Wait.until(
+          "the flows of " + member + " do not follow the leader",
+          () -> standing.processes.status(member).flag("flows-pointed"));
+    }
     Map<String, Set<SwitchFlow>> flows = settledFlows(standing.live);
     return leads(standing, leader) ? flows : flowsLedBy(standing, leader);
   }
@@ -232,7 +243,12 @@ final class LiveFaultsTest {
               Asked.forSeconds(3));
 
       LiveRunTest.assertFine(result);
+      // A busy member may sleep through a scheduled cut; this one lasts until it has noticed.
+      SwitchFaultInjector injector =
+          new SwitchFaultInjector(standing.live, standing.processes, TestFabric.SEED);
+      injector.apply(new Fault.ControllerCut("S2"), true);
       awaitSaid(standing, "S2", "flows: the switch is not connected");
+      injector.apply(new Fault.ControllerCut("S2"), false);
       awaitSaid(standing, "S2", "flows are kept again");
     }
   }

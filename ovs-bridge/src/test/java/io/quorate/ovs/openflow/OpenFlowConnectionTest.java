@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.timeout.IdleStateEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 final class OpenFlowConnectionTest {
 
   private static final int HELLO = 0;
+  private static final int ECHO_REQUEST = 2;
+  private static final int ECHO_REPLY = 3;
   private static final int FEATURES_REQUEST = 5;
   private static final int SET_CONFIG = 9;
   private static final int BARRIER_REQUEST = 20;
@@ -54,6 +57,20 @@ final class OpenFlowConnectionTest {
   private CompletableFuture<List<PendingRequest.Refusal>> tellInTwo() {
     return connection.tellInTwo(
         List.of(), List.of(new Message.FeaturesRequest()), List.of(new Message.SetConfig(0, 0)));
+  }
+
+  @Test
+  void aSwitchIsKeptForAsLongAsItAnswersProbes() {
+    for (int answered = 0; answered < 3; answered++) {
+      channel.pipeline().fireUserEventTriggered(IdleStateEvent.READER_IDLE_STATE_EVENT);
+      assertThat(said()).containsExactly(ECHO_REQUEST);
+      hear(ECHO_REPLY, lastXid);
+    }
+    channel.pipeline().fireUserEventTriggered(IdleStateEvent.READER_IDLE_STATE_EVENT);
+    assertThat(channel.isOpen()).isTrue();
+
+    channel.pipeline().fireUserEventTriggered(IdleStateEvent.READER_IDLE_STATE_EVENT);
+    assertThat(channel.isOpen()).isFalse();
   }
 
   @Test

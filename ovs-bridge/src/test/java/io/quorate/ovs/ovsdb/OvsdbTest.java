@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.ovs.DummyOvs;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
+import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -147,9 +149,20 @@ class OvsdbTest {
   void withoutVswitchdAChangeIsToldToBeUndone() throws IOException {
     database.addBridge(dummy("br0"));
     ovs.stopVswitchd();
-    try (Ovsdb hasty = Ovsdb.connect(ovs.databaseSocket(), Duration.ofSeconds(2))) {
-      assertThatThrownBy(() -> hasty.addPort("br0", port("p1", 1)))
-          .hasMessageContaining("ovs-vswitchd has not done it");
+    // The same short time-out applies to the database, which a busy machine may keep from
+    // answering.
+    AtomicInteger number = new AtomicInteger();
+    Wait.until(
+        "no change is reported as undone",
+        () -> failureOfAdding(number.incrementAndGet()).contains("ovs-vswitchd has not done it"));
+  }
+
+  private String failureOfAdding(int number) {
+    try (Ovsdb hasty = Ovsdb.connect(ovs.databaseSocket(), Duration.ofMillis(500))) {
+      hasty.addPort("br0", port("p" + number, number));
+      throw new AssertionError("a port was added without ovs-vswitchd");
+    } catch (OvsdbException e) {
+      return String.valueOf(e.getMessage());
     }
   }
 

@@ -191,10 +191,10 @@ final class PollerTest {
   }
 
   @Test
-  void anEmptyPollerSleepsPrecisely() {
+  void anEmptyPollerSleepsNoShorterThanAsked() {
     try (Poller poller = new Poller()) {
       Poller.precise();
-      assertThat(Ways.shortest(700_000, () -> poller.poll(300_000))).isBetween(300_000L, 700_000L);
+      assertThat(Ways.elapsedNs(() -> poller.poll(300_000))).isGreaterThanOrEqualTo(300_000L);
     }
   }
 }

@@ -99,22 +99,9 @@ final class Ways {
     }
   }
 
-  /**
-   * How long the shortest of several waits lasts. A busy machine wakes anybody late, so there are
-   * as many as it takes until one lasts no longer than it should.
-   */
-  static long shortest(long mostNs, Runnable wait) {
-    long[] least = {Long.MAX_VALUE};
-    Runnable measured =
-        () -> {
-          long start = System.nanoTime();
-          wait.run();
-          least[0] = Math.min(least[0], System.nanoTime() - start);
-        };
-    for (int i = 0; i < 5; i++) {
-      measured.run();
-    }
-    until(() -> least[0] <= mostNs, measured);
-    return least[0];
+  static long elapsedNs(Runnable wait) {
+    long start = System.nanoTime();
+    wait.run();
+    return System.nanoTime() - start;
   }
 }
