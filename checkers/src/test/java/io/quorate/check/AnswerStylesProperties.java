@@ -76,6 +76,7 @@ class AnswerStylesProperties {
   }
 
   @Example
+  @Tag("long")
   void mostAnswersLeaveNoDoubt() {
     for (Style style : Style.values()) {
       int[] unknown = new int[2];

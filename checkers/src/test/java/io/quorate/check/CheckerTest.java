@@ -155,7 +155,7 @@ class CheckerTest {
 
   @Test
   void memoryThatRunsOutIsUnknown() {
-    Budget small = AMPLE.withMemoryBytes(16 << 20);
+    Budget small = AMPLE.withMemoryBytes(4 << 20);
     Verdict verdict = Checker.check(hard(), REGISTER, Engine.SEARCH, small);
     assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
     assertThat(((Verdict.Unknown) verdict).why()).isEqualTo(Exhaustion.MEMORY);

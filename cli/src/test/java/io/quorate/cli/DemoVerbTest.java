@@ -16,6 +16,16 @@ final class DemoVerbTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
+  @Tag("long")
+  void itsCommandRepeatsIt() throws IOException, InterruptedException {
+    Invocation demo = Invocation.inFreshJvm(temp, List.of(), "demo");
+    Invocation replay = Invocation.inFreshJvm(temp, List.of(), demo.command("run it again"));
+
+    assertThat(replay.exitCode()).as(replay.err()).isZero();
+    assertThat(replay.field("digest")).isEqualTo(demo.field("digest"));
+  }
+
+  @Test
   void itElectsLeadersInTheStormAndLosesNothing() throws IOException, InterruptedException {
     Invocation demo = Invocation.inFreshJvm(temp, List.of(), "demo");
 
@@ -26,10 +36,6 @@ final class DemoVerbTest {
     assertThat(demo.field("invariants")).isEqualTo("all held");
     assertThat(demo.field("history")).isEqualTo("linearizable");
     assertThat(demo.field("run directory")).isEqualTo("runs/wan-three-1");
-
-    Invocation replay = Invocation.inFreshJvm(temp, List.of(), demo.command("run it again"));
-    assertThat(replay.exitCode()).as(replay.err()).isZero();
-    assertThat(replay.field("digest")).isEqualTo(demo.field("digest"));
   }
 
   private static long made(Invocation demo) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,8 +17,14 @@ final class DeterminismTest {
 
   @TempDir private Path temp = Path.of("");
 
+  @Test
+  void freshJvmsDoTheSameOnTheDefaultFabric() throws IOException, InterruptedException {
+    freshJvmsDoTheSame("wan-three");
+  }
+
+  @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"wan-three", "wan-three-kv", "leaf-spine-five"})
+  @ValueSource(strings = {"wan-three-kv", "leaf-spine-five"})
   void freshJvmsDoTheSame(String fabric) throws IOException, InterruptedException {
     Path one = temp.resolve("one");
     Path other = temp.resolve("other");

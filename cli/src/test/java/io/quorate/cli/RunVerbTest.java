@@ -297,7 +297,12 @@ final class RunVerbTest {
   private Process fresh(Object... args) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-ea:io.quorate...", "-cp", System.getProperty("java.class.path")));
+    command.addAll(
+        List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-ea:io.quorate...",
+            "-cp",
+            System.getProperty("java.class.path")));
     command.add(Main.class.getName());
     for (Object arg : args) {
       command.add(arg.toString());

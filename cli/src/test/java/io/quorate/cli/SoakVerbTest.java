@@ -18,12 +18,14 @@ final class SoakVerbTest {
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv", "leaf-spine-five"})
   void someSeedsOfEachShippedFabricFindNothing(String fabric) {
+    int runs = Boolean.getBoolean("quorate.short") ? 2 : 6;
+    String seeds = "0.." + (runs - 1);
     Invocation soak =
-        Invocation.of("soak", "fabrics/" + fabric + ".yaml", "--seeds", "0..5", "--jobs", 2);
+        Invocation.of("soak", "fabrics/" + fabric + ".yaml", "--seeds", seeds, "--jobs", 2);
 
     assertThat(soak.exitCode()).as(soak.out() + soak.err()).isZero();
-    assertThat(soak.field("seeds")).startsWith("6 of 0..5");
-    assertThat(soak.field("verdicts")).isEqualTo("6 fine, 0 violations, 0 unknown");
+    assertThat(soak.field("seeds")).startsWith(runs + " of " + seeds);
+    assertThat(soak.field("verdicts")).isEqualTo(runs + " fine, 0 violations, 0 unknown");
   }
 
   @Test

@@ -57,21 +57,21 @@ final class AgreementProperties {
   /** The schedules have met what they are there to meet. */
   @AfterContainer
   static void somethingHappened() {
-    assertThat(chosen).isGreaterThan(10_000);
-    assertThat(reproposed).isGreaterThan(1_000);
-    assertThat(elections).isGreaterThan(1_000);
-    assertThat(installations).isGreaterThan(100);
-    assertThat(recordsLost).isGreaterThan(3_000);
-    assertThat(checkpoints).isGreaterThan(1_000);
-    assertThat(blackouts).isGreaterThan(1_000);
-    assertThat(changes).isGreaterThan(200);
-    assertThat(handOversTaken).isGreaterThan(500);
-    assertThat(handOversGivenUp).isGreaterThan(100);
-    assertThat(pollsAtHints).isGreaterThan(1_000);
-    assertThat(expired).isGreaterThan(1_000);
-    assertThat(batched).isGreaterThan(1_000);
-    assertThat(reads).isGreaterThan(1_000);
-    assertThat(readsByLease).isGreaterThan(200);
+    assertThat(chosen).isGreaterThan(Rounds.least(10_000));
+    assertThat(reproposed).isGreaterThan(Rounds.least(1_000));
+    assertThat(elections).isGreaterThan(Rounds.least(1_000));
+    assertThat(installations).isGreaterThan(Rounds.least(100));
+    assertThat(recordsLost).isGreaterThan(Rounds.least(3_000));
+    assertThat(checkpoints).isGreaterThan(Rounds.least(1_000));
+    assertThat(blackouts).isGreaterThan(Rounds.least(1_000));
+    assertThat(changes).isGreaterThan(Rounds.least(200));
+    assertThat(handOversTaken).isGreaterThan(Rounds.least(500));
+    assertThat(handOversGivenUp).isGreaterThan(Rounds.least(100));
+    assertThat(pollsAtHints).isGreaterThan(Rounds.least(1_000));
+    assertThat(expired).isGreaterThan(Rounds.least(1_000));
+    assertThat(batched).isGreaterThan(Rounds.least(1_000));
+    assertThat(reads).isGreaterThan(Rounds.least(1_000));
+    assertThat(readsByLease).isGreaterThan(Rounds.least(200));
   }
 
   @Property(tries = 100, seed = "1", shrinking = ShrinkingMode.OFF)

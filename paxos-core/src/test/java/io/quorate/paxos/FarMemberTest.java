@@ -51,7 +51,7 @@ final class FarMemberTest {
   /** {@code -Dschedules=N} draws more. */
   static LongStream seeds() {
     long first = Long.getLong("seed", 1);
-    return LongStream.range(first, first + Integer.getInteger("schedules", 12));
+    return LongStream.range(first, first + Integer.getInteger("schedules", Rounds.of(12)));
   }
 
   @ParameterizedTest

@@ -40,15 +40,15 @@ final class ReadsProperties {
 
   @AfterContainer
   static void somethingHappened() {
-    assertThat(answered).isGreaterThan(50_000);
-    assertThat(byLease).isGreaterThan(10_000);
-    assertThat(abandoned).isGreaterThan(30);
-    assertThat(elections).isGreaterThan(200);
-    assertThat(answeredParted).isGreaterThan(100_000);
-    assertThat(byLeaseParted).isGreaterThan(50_000);
-    assertThat(abandonedParted).isGreaterThan(5_000);
-    assertThat(heldParted).isGreaterThan(1_000);
-    assertThat(electionsParted).isGreaterThan(5_000);
+    assertThat(answered).isGreaterThan(Rounds.least(50_000));
+    assertThat(byLease).isGreaterThan(Rounds.least(10_000));
+    assertThat(abandoned).isGreaterThan(Rounds.least(30));
+    assertThat(elections).isGreaterThan(Rounds.least(200));
+    assertThat(answeredParted).isGreaterThan(Rounds.least(100_000));
+    assertThat(byLeaseParted).isGreaterThan(Rounds.least(50_000));
+    assertThat(abandonedParted).isGreaterThan(Rounds.least(5_000));
+    assertThat(heldParted).isGreaterThan(Rounds.least(1_000));
+    assertThat(electionsParted).isGreaterThan(Rounds.least(5_000));
   }
 
   @Property(tries = 150, seed = "1", shrinking = ShrinkingMode.OFF)

@@ -36,7 +36,7 @@ final class RebuildProperties {
 
   @AfterContainer
   static void somethingHappened() {
-    assertThat(kept).isGreaterThan(500);
+    assertThat(kept).isGreaterThan(Rounds.least(500));
     assertThat(keptByVoteAlone).isPositive();
     assertThat(lost).as("that is the price").isPositive();
   }

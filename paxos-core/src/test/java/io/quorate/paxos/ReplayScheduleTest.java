@@ -11,7 +11,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 final class ReplayScheduleTest {
 
   @Test
-  @EnabledIfSystemProperty(named = "schedule", matches = "\\d+:[A-Z]+:-?\\d+")
+  @EnabledIfSystemProperty(
+      named = "schedule",
+      matches = "\\d+:[A-Z]+:-?\\d+",
+      disabledReason = "repeats a failure, with -Dschedule=SCHEDULE")
   void theScheduleOfTheCommandLineHolds() {
     String[] words = System.getProperty("schedule", "").split(":", 3);
     System.out.println(

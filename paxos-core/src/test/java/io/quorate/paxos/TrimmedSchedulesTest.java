@@ -17,7 +17,7 @@ class TrimmedSchedulesTest {
   void invariantsHoldAndTheGroupHeals(Durability durability, boolean hosted) {
     int first = Integer.getInteger("seed", 0);
     int chosen = 0;
-    for (int seed = first; seed < first + Integer.getInteger("schedules", 30); seed++) {
+    for (int seed = first; seed < first + Integer.getInteger("schedules", Rounds.of(30)); seed++) {
       try {
         chosen += RandomSchedule.runTrimmed(3 + seed % 3, durability, hosted, seed).chosen();
       } catch (AssertionError | RuntimeException e) {

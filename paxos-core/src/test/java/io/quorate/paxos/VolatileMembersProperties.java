@@ -43,14 +43,14 @@ final class VolatileMembersProperties {
   /** The schedules have met what they are there to meet. */
   @AfterContainer
   static void somethingHappened() {
-    assertThat(chosen).isGreaterThan(5_000);
-    assertThat(reproposed).isGreaterThan(500);
-    assertThat(recoveries).isGreaterThan(2_000);
-    assertThat(outdated).isGreaterThan(2_000);
-    assertThat(memoriesLost).isGreaterThan(20);
-    assertThat(reads).isGreaterThan(4_000);
-    assertThat(readsByLease).isGreaterThan(800);
-    assertThat(changes).isGreaterThan(80);
+    assertThat(chosen).isGreaterThan(Rounds.least(5_000));
+    assertThat(reproposed).isGreaterThan(Rounds.least(500));
+    assertThat(recoveries).isGreaterThan(Rounds.least(2_000));
+    assertThat(outdated).isGreaterThan(Rounds.least(2_000));
+    assertThat(memoriesLost).isGreaterThan(Rounds.least(20));
+    assertThat(reads).isGreaterThan(Rounds.least(4_000));
+    assertThat(readsByLease).isGreaterThan(Rounds.least(800));
+    assertThat(changes).isGreaterThan(Rounds.least(80));
   }
 
   @Property(tries = 400, seed = "1", shrinking = ShrinkingMode.OFF)

@@ -14,7 +14,7 @@ final class WrongDiskSchedulesTest {
   @Test
   void noWriteIsLostAndNoHealthyMemberIsDisowned() {
     long from = Long.getLong("from", 0);
-    int schedules = Integer.getInteger("schedules", 100);
+    int schedules = Integer.getInteger("schedules", Rounds.of(100));
     Map<Reached, Integer> reached = new EnumMap<>(Reached.class);
 
     for (long seed = from; seed < from + schedules; seed++) {

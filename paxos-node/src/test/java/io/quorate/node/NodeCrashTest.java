@@ -79,6 +79,7 @@ final class NodeCrashTest {
 
   /** With one segment and no snapshot, the files after the cut look intact. */
   @Test
+  @Tag("long")
   void withoutSyncsAPowerCutLosesCommands() throws IOException, InterruptedException {
     MapClients clients = launch("64MiB");
     start(nodes, "power-on", 8 << 20);

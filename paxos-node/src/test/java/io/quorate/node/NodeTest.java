@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorate.fabric.Rounds;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
@@ -88,7 +89,7 @@ final class NodeTest {
   void aHundredOpensAndClosesLeaveNoThreadPortOrLock() throws Exception {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     int port = 0;
-    for (int start = 0; start < 100; start++) {
+    for (int start = 0; start < Rounds.of(100); start++) {
       try (Node node = Node.open(alone(port))) {
         port = node.address().port();
         Group group = node.join("stock", new Journal());

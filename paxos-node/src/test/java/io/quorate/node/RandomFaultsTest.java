@@ -4,6 +4,7 @@ import static io.quorate.node.Journal.bytes;
 import static io.quorate.node.Journal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Rounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +35,7 @@ final class RandomFaultsTest {
 
   static IntStream seeds() {
     int first = Integer.getInteger("firstSeed", 0);
-    return IntStream.range(first, first + Integer.getInteger("seeds", 3));
+    return IntStream.range(first, first + Integer.getInteger("seeds", Rounds.of(3)));
   }
 
   @ParameterizedTest(

@@ -3,6 +3,7 @@ package io.quorate.node;
 import static io.quorate.node.VirtualCluster.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Rounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -118,7 +119,7 @@ final class ReturningMembersTest {
 
   @Test
   void aCompletedAdditionSurvivesAPowerCutAndTheNextLostDisk() {
-    for (int seed = 0; seed < 24; seed++) {
+    for (int seed = 0; seed < Rounds.of(24); seed++) {
       VirtualCluster cut = new VirtualCluster();
       cut.random = new SplittableRandom(seed);
       cut.found();

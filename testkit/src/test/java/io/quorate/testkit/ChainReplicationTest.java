@@ -3,8 +3,10 @@ package io.quorate.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.Rounds;
 import io.quorate.testkit.example.ChainReplication;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,14 +25,23 @@ class ChainReplicationTest {
   @Test
   void chain_replication_agrees() {
     TrialReport report =
-        Trial.protocol(ChainReplication::new).on("wan-three").runs(50).keptIn(runs).check();
+        Trial.protocol(ChainReplication::new)
+            .on("wan-three")
+            .runs(Rounds.of(50))
+            .keptIn(runs)
+            .check();
 
     assertThat(report.answered()).isGreaterThan(1_000);
   }
 
   @Test
   void a_member_that_does_not_save_is_found() {
-    Trial trial = Trial.protocol(Forgetful::new).on("wan-three").runs(50).keptIn(runs);
+    Trial trial =
+        Trial.protocol(Forgetful::new)
+            .on("wan-three")
+            .runs(50)
+            .keptIn(runs)
+            .shrinking(Duration.ZERO);
 
     assertThatThrownBy(trial::check)
         .isInstanceOf(AssertionError.class)

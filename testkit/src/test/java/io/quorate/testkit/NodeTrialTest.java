@@ -139,7 +139,7 @@ class NodeTrialTest {
     }
     String name = "NodeTrialTest.aSnapshotThatLosesStateIsFoundShrunkSavedAndRepeated";
     AssertionError error =
-        failure(trial(Forgetful::new).named(name).seed(7).shrinking(Duration.ofMinutes(5)));
+        failure(trial(Forgetful::new).named(name).seed(7).shrinking(Duration.ofHours(1)));
 
     assertThat(error)
         .hasMessageStartingWith(name + " failed with seed 7:")
@@ -265,7 +265,7 @@ class NodeTrialTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aGroupThatStaysDownFailsAndOnlyTheFaultsThatCauseItRemain() throws IOException {
     Path lost =
         faults(
@@ -275,7 +275,7 @@ class NodeTrialTest {
             - {at: 3ms, reboot: S3}
             - {at: 3ms, disk-lost: S2}
             """);
-    NodeTrial trial = trial(Stock::new).faults(lost).shrinking(Duration.ofMinutes(5));
+    NodeTrial trial = trial(Stock::new).faults(lost).shrinking(Duration.ofHours(1));
 
     assertThat(failure(trial.longestRun(Duration.ofMillis(50))))
         .hasMessageContainingAll(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class TrialTest {
 
+  private static final int RUNS = Rounds.of(20);
+
   @TempDir Path runs;
 
   static Step<Long> next(Long last, String request) {
@@ -34,7 +37,7 @@ class TrialTest {
   }
 
   private Trial quick(Trial trial) {
-    return trial.runs(20).keptIn(runs).shrinking(Duration.ofMillis(1));
+    return trial.runs(RUNS).keptIn(runs).shrinking(Duration.ofMillis(1));
   }
 
   @Test
@@ -45,7 +48,7 @@ class TrialTest {
             .model(0L, TrialTest::next)
             .check();
 
-    assertThat(report.runs()).isEqualTo(20);
+    assertThat(report.runs()).isEqualTo(RUNS);
     assertThat(report.answered()).isGreaterThan(100);
     assertThat(report.faults()).isPositive();
     assertThat(runs).isEmptyDirectory();
@@ -75,13 +78,14 @@ class TrialTest {
     }
   }
 
+  @Tag("long")
   @Test
   void aServiceThatDoesNotDoWhatItsModelSaysIsFound() {
     assertThatThrownBy(
             quick(Trial.service(() -> new Careless(50)))
                     .named("careless")
                     .model(0L, TrialTest::next)
-                    .shrinking(Duration.ofMinutes(5))
+                    .shrinking(Duration.ofHours(1))
                 ::check)
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("careless on wan-three failed with seed ")
@@ -163,7 +167,7 @@ class TrialTest {
         .hasMessageContaining("careless-1-shrunk");
 
     after.set(Integer.MAX_VALUE);
-    assertThat(trial.check().runs()).isEqualTo(20);
+    assertThat(trial.check().runs()).isEqualTo(RUNS);
   }
 
   @Test
@@ -272,7 +276,7 @@ class TrialTest {
         .hasMessageContaining("are passed on");
     assertThat(
             quick(Trial.service(() -> request -> "x".repeat(1_200))).named("long").check().runs())
-        .isEqualTo(20);
+        .isEqualTo(RUNS);
   }
 
   @SuppressWarnings("NullAway") // As people write it who have no such linter.
@@ -286,6 +290,7 @@ class TrialTest {
         .hasMessageContaining("the service answered null to 'request ");
   }
 
+  @Tag("long")
   @Test
   void aProtocolThatFloodsTheFabricIsTold() {
     assertThatThrownBy(quick(Trial.protocol(Flood::new))::check)

@@ -20,7 +20,10 @@ class ReferenceSoakTest {
   private static final int OPERATIONS = 8;
 
   @Test
-  @EnabledIfSystemProperty(named = "histories", matches = "\\d+")
+  @EnabledIfSystemProperty(
+      named = "histories",
+      matches = "\\d+",
+      disabledReason = "runs only on request, with -Dhistories=N")
   void noEngineDisagreesWithTheDefinition() {
     long histories = Long.getLong("histories", 0);
     Random seeds = new Random(Long.getLong("seed", 1));
@@ -35,7 +38,10 @@ class ReferenceSoakTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "subject", matches = "\\w+")
+  @EnabledIfSystemProperty(
+      named = "subject",
+      matches = "\\w+",
+      disabledReason = "repeats a failure, with -Dsubject=NAME")
   void oneHistorySeenAgain() {
     Assumptions.assumeTrue(Long.getLong("histories") == null, "many histories were asked for");
     Trial trial = new Trial(Integer.getInteger("operations", OPERATIONS));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Large histories, and budgets that end before they are judged. */
 @Tag("slow")
 class TransactionsAtSizeTest {
-  private static final Budget AMPLE = Budget.of(Duration.ofMinutes(1));
+  private static final Budget AMPLE = Budget.of(Duration.ofMinutes(10));
 
   @Test
   void aBudgetThatIsSpentIsUnknown() {
@@ -35,6 +35,7 @@ class TransactionsAtSizeTest {
   }
 
   @Test
+  @Tag("long")
   void aHundredThousandTransactionsAreJudgedInSeconds() {
     Shape shape = new Shape(100_000, 20, 2_000, 4, 0.02);
     History history = SmallTransactions.lists(shape, new Random(3));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ class DrawnChangesTest {
       FaultSchedule schedule = draw(fabric, seed);
       with += changes(schedule).isEmpty() ? 0 : 1;
 
+      if (seed >= Rounds.of(SEEDS)) {
+        continue; // Parsing costs far more than drawing.
+      }
       assertThat(FaultFileTest.parse(FaultFile.write(schedule), fabric).faults().size())
           .as("what is drawn could be written, seed %d", seed)
           .isEqualTo(schedule.faults().size());

@@ -2,6 +2,7 @@ package io.quorate.fabric.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ class OvsDifferentialTest {
   }
 
   private void compareAll(LongFunction<Drawn> draw) throws IOException {
-    int cases = Integer.getInteger("quorate.ovs.cases", 40);
+    int cases = Integer.getInteger("quorate.ovs.cases", Rounds.of(40));
     long first = Long.getLong("quorate.ovs.seed", 1);
     List<String> wrong = new ArrayList<>();
     int framesThatLeft = 0;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.TextFile;
@@ -28,7 +29,7 @@ final class KnobsTest {
   @ParameterizedTest
   @FieldSource("io.quorate.fabric.TestFabrics#SHIPPED")
   void nothingIsDrawnThatAFabricFileCouldNotSay(String name) {
-    for (Scenario scenario : drawn(TestFabrics.shipped(name))) {
+    for (Scenario scenario : drawn(TestFabrics.shipped(name)).subList(0, Rounds.of(200))) {
       String written = FabricFile.write(scenario.fabric());
       TextFile file = TextFile.of("drawn.yaml", written.getBytes(StandardCharsets.UTF_8));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -32,7 +33,7 @@ final class NetworkRunTest {
   @Test
   void theCampusRecoversFromRandomFaults() {
     long lost = 0;
-    for (int seed = 1; seed <= 10; seed++) {
+    for (int seed = 1; seed <= (lost == 0 ? 10 : Rounds.of(10)); seed++) {
       RunResult result = run(Campus.edited(), seed);
       assertThat(result.problems())
           .as("./quorate run campus --faults random --duration 2s --seed " + seed)

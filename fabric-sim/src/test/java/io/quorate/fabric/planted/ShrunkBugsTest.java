@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Shrunk runs still show their planted bugs. Every build tries two. {@code -Dshrunk=all}, {@code
+ * Shrunk runs still show their planted bugs. The gate tries two. {@code -Dshrunk=all}, {@code
  * -Dshrunk=sample} or a comma-separated list of names prints the figures of {@code
  * docs/planted-bugs.md}.
  */
-@Tag("slow")
+@Tag("long")
 final class ShrunkBugsTest {
 
   private static final String SHRUNK = "shrunk";

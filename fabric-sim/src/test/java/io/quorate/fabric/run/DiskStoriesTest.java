@@ -4,6 +4,7 @@ import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -110,7 +111,7 @@ final class DiskStoriesTest {
   @Test
   void theLeaderCrashesWhileItsLastVoteIsOnItsWayToTheDisk() {
     long torn = 0;
-    for (long seed = 1; seed <= 10; seed++) {
+    for (long seed = 1; seed <= (torn == 0 ? 10 : Rounds.of(10)); seed++) {
       RunResult run =
           scenario(DURABLE)
               .seed(seed)
@@ -133,7 +134,7 @@ final class DiskStoriesTest {
   void slotsOfWhichOnlyACheckpointTellsAreCaughtUpWithToo() {
     Fabric fabric =
         TestFabrics.changed(DURABLE, "leader: S1", "leader: S1\n  phase1: 3\n  phase2: 1");
-    for (long seed = 1; seed <= 40; seed++) {
+    for (long seed = 1; seed <= Rounds.of(40); seed++) {
       scenario(fabric)
           .seed(seed)
           .asking("clients=1,think=0ms")
@@ -148,7 +149,7 @@ final class DiskStoriesTest {
   @Test
   void aLogWhoseEndIsTornIsGoneOnWith() {
     long torn = 0;
-    for (long seed = 1; seed <= 10; seed++) {
+    for (long seed = 1; seed <= (torn == 0 ? 10 : Rounds.of(10)); seed++) {
       RunResult run =
           scenario(DURABLE)
               .seed(seed)
@@ -238,7 +239,7 @@ final class DiskStoriesTest {
   void powerFailsForTheWholeGroupOverAndOverAndNothingThatWasAnsweredIsLost() {
     long torn = 0;
     long checkpoints = 0;
-    for (long seed = 1; seed <= 5; seed++) {
+    for (long seed = 1; seed <= (torn == 0 ? 5 : Rounds.of(5)); seed++) {
       Story story = scenario(DURABLE).seed(seed).lasting("2s");
       for (int times = 1; times <= 4; times++) {
         for (String member : TestFabrics.shipped(DURABLE).group().members()) {

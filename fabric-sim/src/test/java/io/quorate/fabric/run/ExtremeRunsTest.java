@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
@@ -29,8 +30,8 @@ class ExtremeRunsTest {
     "wan-three, clients=20, 101, 102",
     "wan-three-kv, clients=20, 101, 102"
   })
-  void hold(String name, String clients, long first, long last) {
-    for (long seed = first; seed <= last; seed++) {
+  void hold(String name, String clients, int first, int last) {
+    for (long seed = first; seed < first + Rounds.of(last - first + 1); seed++) {
       Story story = scenario(name).seed(seed).lasting("0.4s");
       story.asking(clients + ",think=0,keys=1,timeout=2ms,timeout-max=8ms");
       RunResult run = worstWeather(story, TestFabrics.shipped(name), seed).isSafe();

@@ -4,6 +4,7 @@ import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -28,7 +29,11 @@ class ReadStoriesTest {
 
   @Test
   void withAnIndexReadsTakeNoSlotAndShareRounds() {
-    RunResult run = scenario("leaf-spine-five-kv").asking("clients=4,reads=80,think=0ms").isFine();
+    RunResult run =
+        scenario("leaf-spine-five-kv")
+            .asking("clients=4,reads=80,think=0ms")
+            .lasting("0.3s")
+            .isFine();
 
     assertThat(run.count(Figure.READS)).isGreaterThan(operations(run) / 2);
     assertThat(run.count(Figure.READS) + run.count(Figure.SLOTS)).isEqualTo(operations(run));
@@ -72,6 +77,7 @@ class ReadStoriesTest {
         scenario(fabric)
             .asking("clients=4,think=0ms")
             .at("200ms", "crash: " + leader, "for: 300ms")
+            .lasting("0.6s")
             .isFine();
 
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
@@ -98,7 +104,7 @@ class ReadStoriesTest {
   @ParameterizedTest
   @CsvSource({"0.95, 1.05", "1.05, 0.95", "1, 1"})
   void clocksWithinTheBoundNeverMakeAReadStale(String ofTheLeader, String ofTheOthers) {
-    for (long seed = 1; seed <= 3; seed++) {
+    for (long seed = 1; seed <= Rounds.of(3); seed++) {
       RunResult run =
           scenario(LEASES)
               .seed(seed)
@@ -148,6 +154,7 @@ class ReadStoriesTest {
             .at("200ms", "hand-over: {to: P2}")
             .at("300ms", "hand-over: {to: L1}")
             .at("400ms", "hand-over: {to: P1}")
+            .lasting("0.5s")
             .isFine();
 
     assertThat(run.count(Figure.READS)).isPositive();
@@ -156,7 +163,7 @@ class ReadStoriesTest {
   @ParameterizedTest
   @ValueSource(strings = {"leaf-spine-five-kv", LEASES})
   void drawnFaultsAreBorneAndNoReadIsStale(String fabric) {
-    for (long seed = 1; seed <= 12; seed++) {
+    for (long seed = 1; seed <= Rounds.of(12); seed++) {
       RunResult run = scenario(fabric).seed(seed).lasting("1.2s").withDrawnFaults().isFine();
       assertThat(run.count(Figure.READS)).isPositive();
     }

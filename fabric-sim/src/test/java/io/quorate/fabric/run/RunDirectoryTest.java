@@ -260,7 +260,10 @@ class RunDirectoryTest {
   void aDamagedScenarioIsToldInOneLine(String damage) throws IOException {
     List<String> parts = List.of(damage.split(" \\| ", -1));
     Path place = directory.resolve("run");
-    record(scenario("wan-three").lasting("0.15s").scenario(), place);
+    Scenario small = scenario("wan-three").lasting("0.15s").scenario();
+    try (RunDirectory draft = RunDirectory.create(place, small)) {
+      draft.finish(run(small, Outputs.NONE)); // A capture would take far longer than the run.
+    }
     Path file = place.resolve("scenario.yaml");
     String text = Files.readString(file);
     assertThat(text).contains(parts.get(0));

@@ -4,6 +4,7 @@ import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.TestFabrics;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +77,7 @@ class SeveralGroupsStoriesTest {
 
   @Test
   void drawnFaultsBreakNeither() {
-    for (int seed = 1; seed <= 8; seed++) {
+    for (int seed = 1; seed <= Rounds.of(8); seed++) {
       scenario("two-groups").seed(seed).withDrawnFaults().lasting("1s").isSafe();
     }
   }

@@ -13,6 +13,7 @@ import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.trace.PcapngWriter;
@@ -38,14 +39,15 @@ class WholeRunsTest {
   }
 
   private static Story demo(String fabric) {
-    return scenario(fabric).seed(7).lasting("1.5s").withDrawnFaults();
+    int ms = Math.max(500, Rounds.of(1_500));
+    return scenario(fabric).seed(7).lasting(ms / 1e3 + "s").withDrawnFaults();
   }
 
   /** Drawn faults, and the leader's switch once surely. */
   @ParameterizedTest
   @MethodSource("shipped")
   void drawnFaultsAreBorneOnEachShippedFabric(String fabric) {
-    for (long seed = 100; seed < 106; seed++) {
+    for (long seed = 100; seed < 100 + Rounds.of(6); seed++) {
       RunResult run = scenario(fabric).seed(seed).lasting("1.2s").withDrawnFaults().isFine();
       assertThat(run.count(Figure.FAULTS)).isPositive();
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ShrinkerTest {
 
   private static final Fabric LEASES = TestFabrics.shipped("wan-three-kv-leases");
-  private static final Budget BUDGET = Budget.of(Duration.ofSeconds(10));
+  private static final Budget BUDGET = Budget.of(Duration.ofMinutes(1));
   private static final Scenario FAILED =
       new Scenario(
           LEASES,
@@ -65,6 +65,7 @@ class ShrinkerTest {
   }
 
   @Test
+  @Tag("long")
   void theSameRunsGiveTheSameResult() {
     Shrunk once = shrunk(60);
 

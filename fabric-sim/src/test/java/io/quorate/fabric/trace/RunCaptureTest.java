@@ -86,8 +86,9 @@ class RunCaptureTest {
     record("wan-three", "faults: []\n");
 
     assertThat(tshark("quorate && quorate.crc.good == 1", "frame.number")).hasSizeGreaterThan(500);
-    assertThat(tshark("quorate.crc.good == 0 || quorate.malformed", "frame.number")).isEmpty();
-    assertThat(tshark("_ws.malformed", "frame.number")).isEmpty();
+    assertThat(
+            tshark("quorate.crc.good == 0 || quorate.malformed || _ws.malformed", "frame.number"))
+        .isEmpty();
     assertThat(tshark("udp.port == 7000 && quorate.type == 0x7a01", "udp.dstport"))
         .isNotEmpty()
         .containsOnly("7000");
@@ -97,12 +98,14 @@ class RunCaptureTest {
   void everyPortIsAnInterfaceAndFaultsAreTold() throws Exception {
     record("wan-three", FAULTS);
 
-    assertThat(tshark("frame", "frame.interface_name"))
+    List<String> frames = tshark("frame", "frame.interface_name", "syslog.msg", "frame.comment");
+
+    assertThat(frames.stream().map(line -> line.split("\t", -1)[0]))
         .contains("WAN0:1", "S1:2", "S3:5", "c1:1", "h9:1", "faults");
-    assertThat(tshark("frame.interface_name == \"faults\"", "syslog.msg"))
+    assertThat(frames.stream().filter(line -> line.startsWith("faults\t")))
+        .map(line -> line.split("\t", -1)[1])
         .contains("begins: crash S1", "ends: crash S1", "begins: loss S2-S3 20%");
-    assertThat(tshark("frame.comment contains \"lost\"", "frame.comment"))
-        .contains("lost: injected loss");
+    assertThat(frames).anyMatch(line -> line.endsWith("\tlost: injected loss"));
   }
 
   @Test

@@ -115,6 +115,7 @@ final class LiveRunTest {
     }
   }
 
+  @Tag("long")
   @Test
   void framesOfStrangersAreRefusedWhereThereIsAKey(@TempDir Path keys) throws IOException {
     Path key = keys.resolve("group.key");

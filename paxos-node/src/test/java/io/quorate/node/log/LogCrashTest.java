@@ -3,6 +3,7 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.Rounds;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
@@ -78,7 +79,8 @@ class LogCrashTest {
     byte[] whole = Files.readAllBytes(file);
     byte[] mark = Files.readAllBytes(folder.resolve("mark"));
     long last = ends.getLast();
-    for (long torn = ends.get(5); torn <= last + Segments.TRAILER_BYTES; torn++) {
+    int step = 5 / Rounds.of(5);
+    for (long torn = ends.get(5); torn <= last + Segments.TRAILER_BYTES; torn += step) {
       byte[] bytes = whole.clone();
       Arrays.fill(bytes, (int) (HEADER_BYTES + torn), bytes.length, (byte) 0);
       Files.write(file, bytes);
@@ -129,7 +131,7 @@ class LogCrashTest {
     Path file = folder.resolve(FIRST);
     byte[] whole = Files.readAllBytes(file);
     Random random = new Random(5);
-    for (int i = 0; i < 150; i++) {
+    for (int i = 0; i < Rounds.of(150); i++) {
       int bit = random.nextInt((int) (ends.get(38) * 8));
       byte[] bytes = whole.clone();
       bytes[HEADER_BYTES + bit / 8] ^= (byte) (1 << bit % 8);
@@ -151,7 +153,7 @@ class LogCrashTest {
     Path file = folder.resolve(FIRST);
     byte[] whole = Files.readAllBytes(file);
     Random random = new Random(6);
-    for (int i = 0; i < 150; i++) {
+    for (int i = 0; i < Rounds.of(150); i++) {
       int bit = random.nextInt((int) ((end + Segments.TRAILER_BYTES) * 8));
       byte[] bytes = whole.clone();
       bytes[HEADER_BYTES + bit / 8] ^= (byte) (1 << bit % 8);

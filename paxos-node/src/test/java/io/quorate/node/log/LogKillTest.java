@@ -3,6 +3,7 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.Rounds;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.store.LogReader;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LogKillTest {
 
-  private static final int KILLS = Integer.getInteger("quorate.kills", 8);
+  private static final int KILLS = Integer.getInteger("quorate.kills", Rounds.of(8));
   private static final Random RANDOM = new Random();
 
   @TempDir private Path root;

@@ -5,6 +5,7 @@ import static io.quorate.node.log.SharedLogTest.replay;
 import static io.quorate.node.log.SharedLogTest.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Rounds;
 import io.quorate.paxos.store.StoreRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,10 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** After a power cut, each group is in a state that it was in, and not before its durable one. */
 final class SharedLogCrashTest {
@@ -42,8 +44,12 @@ final class SharedLogCrashTest {
 
   private long slot;
 
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, Rounds.of(4));
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4})
+  @MethodSource("seeds")
   void onASimulatedDisk(int seed) {
     Random random = new Random(seed);
     ArrayDeque<Runnable> completions = new ArrayDeque<>();
