@@ -74,7 +74,8 @@ final class LiveFaultsTest {
   }
 
   /**
-   * A member may have nothing to write while a scheduled fault lasts; this one lasts until it has.
+   * On a busy machine the scheduled fault can begin and end while S2 still starts again after its
+   * torn log. This one lasts until S2 has met it.
    */
   private static void fillAndFreeTheSecondDisk(TestFabric standing) {
     SwitchFaultInjector injector =
