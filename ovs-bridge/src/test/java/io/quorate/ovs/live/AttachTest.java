@@ -119,6 +119,7 @@ final class AttachTest {
     assertThat(mininet.type("pingall")).contains("0% dropped (6/6 received)");
   }
 
+  @Tag("long")
   @Test
   void theNetworkGoesOnAsBeforeWhileRequestsAreOrdered() throws IOException {
     pingAll();
