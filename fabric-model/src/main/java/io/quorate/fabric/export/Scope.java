@@ -37,12 +37,14 @@ final class Scope {
 
   static final int NO_FIT = -1;
 
+  private final boolean netflow9;
   private final int port;
   private final long domain;
   private final boolean allDomains;
   private final long[] parts;
 
-  private Scope(int port, long domain, boolean allDomains, long[] parts) {
+  private Scope(boolean netflow9, int port, long domain, boolean allDomains, long[] parts) {
+    this.netflow9 = netflow9;
     this.port = port;
     this.domain = domain;
     this.allDomains = allDomains;
@@ -52,7 +54,7 @@ final class Scope {
   static Scope ofData(Session session, int template, IpfixRecord record) {
     long[] parts = parts(record);
     parts[TEMPLATE] = template;
-    return new Scope(session.sender().port(), session.domain(), false, parts);
+    return new Scope(session.netflow9(), session.sender().port(), session.domain(), false, parts);
   }
 
   /**
@@ -73,12 +75,12 @@ final class Scope {
     boolean all =
         template.kind() == IpfixTemplate.Kind.SYSTEM_OPTIONS
             || (domain == 0 && named == ABSENT && !session.netflow9());
-    return new Scope(session.sender().port(), domain, all, parts);
+    return new Scope(session.netflow9(), session.sender().port(), domain, all, parts);
   }
 
   /** A whole domain, which fits no record. */
   static Scope ofAnnouncement(Session session) {
-    return new Scope(0, session.domain(), false, new long[0]);
+    return new Scope(session.netflow9(), 0, session.domain(), false, new long[0]);
   }
 
   private static long[] parts(IpfixRecord record) {
@@ -98,11 +100,11 @@ final class Scope {
     long[] changed = parts.clone();
     changed[SEQUENCE] = ABSENT;
     changed[SELECTOR] = selector;
-    return new Scope(port, domain, false, changed);
+    return new Scope(netflow9, port, domain, false, changed);
   }
 
   boolean coversDomainOf(Scope data) {
-    return allDomains || domain == data.domain;
+    return netflow9 == data.netflow9 && (allDomains || domain == data.domain);
   }
 
   /**
@@ -135,7 +137,9 @@ final class Scope {
   }
 
   boolean differsOnlyInPort(Scope other) {
-    return domain == other.domain && Arrays.equals(parts, other.parts);
+    return netflow9 == other.netflow9
+        && domain == other.domain
+        && Arrays.equals(parts, other.parts);
   }
 
   @Override

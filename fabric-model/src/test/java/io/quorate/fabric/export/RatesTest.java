@@ -64,6 +64,12 @@ final class RatesTest {
   }
 
   @Test
+  void netflowsOptionsDoNotHoldForIpfix() {
+    collected.send(netflow9(1, 1, 2, options9(300, "1=0 34=100")));
+    assertThat(collected.send(flows(256, ONE)).total()).isEqualTo("1 100");
+  }
+
+  @Test
   void twoProcessesOfOneHostKeepTheirOwnRates() {
     collected.send(options(300, "149=1 34=10")).send(OTHER_PORT, 1, options(300, "149=1 34=1000"));
     collected.send(flows(256, ONE)).send(OTHER_PORT, 1, flows(256, ONE));
