@@ -72,9 +72,12 @@ public final class DeliveryOrder implements Observer {
     next(node).moveTo(installed.slot(), 0);
   }
 
+  /** A disk that holds more than the node has delivered must be replayed from where it was. */
   @Override
   public void diskExchanged(int node, long nextSlot) {
-    next(node).moveTo(nextSlot, 0);
+    if (nextSlot <= next(node).slot) {
+      next(node).moveTo(nextSlot, 0);
+    }
   }
 
   /** Whoever has forgotten everything begins anew. */

@@ -11,7 +11,6 @@ import io.quorate.paxos.Effects;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
@@ -47,10 +46,7 @@ public final class PaxosProcess implements MemberProgram {
   /** Null in a volatile group. */
   private @Nullable Journal journal;
 
-  /**
-   * Delivery progress: the next slot and index in it. It survives crashes, as queued packets do.
-   */
-  private final Registers registers;
+  private final DeliveryProgress progress;
 
   /**
    * @param registers record delivery progress
@@ -63,7 +59,7 @@ public final class PaxosProcess implements MemberProgram {
       Registers registers,
       @Nullable Delivery delivery) {
     this.replica = replica;
-    this.registers = registers;
+    this.progress = new DeliveryProgress(this::replica, host, registers, delivery);
     this.host = host;
     this.counters = counters;
     this.delivery = delivery;
@@ -99,8 +95,8 @@ public final class PaxosProcess implements MemberProgram {
 
   /** Steps the replica with an event other than a frame. */
   public void step(Event event) {
-    if (event instanceof Event.Booted && !isForeign()) {
-      Registers.joinCluster(registers, replica.clusterId());
+    if (event instanceof Event.Booted) {
+      progress.booted();
     }
     if (takesPart()) {
       replica.step(event, effects);
@@ -159,15 +155,15 @@ public final class PaxosProcess implements MemberProgram {
   private void carryOut(Effect effect, @Nullable Frame source, @Nullable Message cause) {
     switch (effect) {
       case Effect.Store store -> throw new AssertionError("there is no journal for " + store);
-      case Effect.Restored restored -> restored(restored);
-      case Effect.Redelivered redelivered -> redelivered(redelivered.before());
+      case Effect.Restored restored -> progress.restored(restored);
+      case Effect.Redelivered redelivered -> progress.redelivered(redelivered.before());
       case Effect.Send send -> send(send.to(), send.message());
       case Effect.Broadcast broadcast -> broadcast(broadcast.message(), source, cause);
       case Effect.Answer answer -> answer(answer.session(), answer.message());
-      case Effect.Deliver deliver -> deliver(deliver);
-      case Effect.Installed installed -> install(installed);
+      case Effect.Deliver deliver -> progress.deliver(deliver);
+      case Effect.Installed installed -> progress.install(installed);
       case Effect.MemoryLost lost -> host.memoryLost(lost.members());
-      case Effect.Reconfigured reconfigured -> reconfigured(reconfigured);
+      case Effect.Reconfigured reconfigured -> progress.reconfigured(reconfigured);
       case Effect.LeaderChanged change -> host.leaderChanged(change.leader(), change.ballot());
     }
   }
@@ -251,81 +247,6 @@ public final class PaxosProcess implements MemberProgram {
     Ethernet.setSource(bytes, ownMac);
     Ethernet.setType(bytes, type.code());
     return bytes;
-  }
-
-  private long nextSlot() {
-    return registers.get(Registers.Places.NEXT_SLOT);
-  }
-
-  /** True if the replica has another group's log. Nothing of that may reach the service hosts. */
-  private boolean isForeign() {
-    return Registers.areOfAnotherCluster(registers, replica.clusterId());
-  }
-
-  private void advanceTo(long slot, int index) {
-    registers.set(Registers.Places.NEXT_SLOT, slot);
-    registers.set(Registers.Places.NEXT_INDEX, index);
-  }
-
-  /** Slots in the checkpoint that were not delivered before the crash are skipped permanently. */
-  private void restored(Effect.Restored restored) {
-    if (restored.slot() > nextSlot() && !isForeign()) {
-      install(new Effect.Installed(nextSlot(), restored.slot(), restored.stateDigest()));
-    }
-  }
-
-  private void redelivered(Effect.Deliver before) {
-    if (!wasDelivered(before) && !isForeign()) {
-      deliver(before);
-    }
-  }
-
-  private boolean wasDelivered(Effect.Deliver deliver) {
-    return deliver.slot() < nextSlot()
-        || (deliver.slot() == nextSlot()
-            && deliver.index() < registers.get(Registers.Places.NEXT_INDEX));
-  }
-
-  /**
-   * A replica that lost its disk delivers again from the first slot. Service hosts do not get those
-   * values twice.
-   */
-  private void deliver(Effect.Deliver deliver) {
-    if (wasDelivered(deliver) || isForeign()) {
-      host.delivered(deliver);
-      return;
-    }
-    Delivery hosts = deliver.outcome() == Execution.Outcome.EXECUTED ? delivery : null;
-    if (hosts != null) {
-      hosts.begin(); // Before progress is recorded, so that a crash cannot hide a lost packet.
-    }
-    if (deliver.last()) {
-      advanceTo(deliver.slot() + 1, 0);
-    } else {
-      advanceTo(deliver.slot(), deliver.index() + 1);
-    }
-    host.delivered(deliver);
-    if (hosts != null) {
-      hosts.deliver(deliver.value());
-    }
-  }
-
-  private void install(Effect.Installed installed) {
-    if (installed.slot() > nextSlot() && !isForeign()) {
-      if (delivery != null) {
-        delivery.skip();
-      }
-      advanceTo(installed.slot(), 0);
-    }
-    host.installed(installed);
-  }
-
-  /** Service hosts get packets only while their switch is a learner. */
-  private void reconfigured(Effect.Reconfigured now) {
-    host.reconfigured(now);
-    if (delivery != null && now.inForce() && !isForeign()) {
-      delivery.serve(now.configuration().isLearner(replica.config().self()));
-    }
   }
 
   /**

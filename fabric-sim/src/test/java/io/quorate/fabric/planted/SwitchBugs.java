@@ -35,7 +35,10 @@ final class SwitchBugs {
           named(
                   "host-goes-on-after-a-gap",
                   "A host whose switch went on with a snapshot is handed what comes next.")
-              .in("fabric/program/PaxosProcess", "if (delivery != null) { delivery.skip(); }", ""),
+              .in(
+                  "fabric/program/DeliveryProgress",
+                  "if (delivery != null) { delivery.skip(); }",
+                  ""),
           named("every-answer-passed-on", "The client is given each host's answer.")
               .in(
                   "fabric/program/ReplyLedger",

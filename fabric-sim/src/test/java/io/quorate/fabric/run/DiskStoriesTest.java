@@ -11,6 +11,8 @@ import io.quorate.fabric.fault.FaultSchedule;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What becomes of a durable group whose disks fill up, are slow, or are torn away while writing.
@@ -53,6 +55,24 @@ final class DiskStoriesTest {
 
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
     assertThat(run.troubles()).singleElement().asString().startsWith("S1: it has lost its disk");
+  }
+
+  /** The crash falls between records on the new disk and the deliveries that wait for them. */
+  @ParameterizedTest
+  @ValueSource(strings = {"wan-three", DURABLE})
+  void aMemberThatCrashesWhileItRefillsALostDiskSkipsAndRepeatsNothing(String fabric) {
+    for (int crashMs = 152; crashMs <= 172; crashMs += 2) {
+      RunResult run =
+          scenario(fabric)
+              .seed(crashMs)
+              .at("150ms", "disk-lost: S3")
+              .at("150ms", "slow-disk: {on: S3, times: 20}", "for: 40ms")
+              .at(crashMs + "ms", "crash: S3", "for: 5ms")
+              .lasting("0.2s")
+              .isFine();
+
+      assertThat(run.count(Figure.HOSTS_GIVEN_UP)).isZero();
+    }
   }
 
   @Test
