@@ -153,8 +153,9 @@ public final class Ingress {
   }
 
   /**
-   * Handles an EXPIRED refusal. The refused packet is lost, but the session's next packet gets a
-   * sequence number that the group accepts.
+   * Handles an EXPIRED refusal. The refused packet is lost, and the session starts anew with its
+   * next packet. The horizon in the refusal would be out of date by then, because other clients
+   * keep raising it.
    */
   private Verdict expired(byte[] frame) {
     if (!(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
@@ -169,11 +170,19 @@ public final class Ingress {
       registers.set(Registers.Places.STAMPED, horizon);
     }
     Long last = sequences.get(refusal.session());
-    if (last != null && SessionId.goOn(last + 1, horizon) != last + 1) {
-      sequences.put(refusal.session(), horizon);
+    if (last != null && (last == refusal.sequence() || !isAdmitted(last + 1, horizon))) {
+      if (isAdmitted(registers.get(Registers.Places.STAMPED) + 1, horizon)) {
+        sequences.remove(refusal.session());
+      } else {
+        sequences.put(refusal.session(), horizon); // This edge's numbers are too far ahead.
+      }
       counters.count(Reason.SESSION_EXPIRED);
     }
     return Verdict.STOP;
+  }
+
+  private static boolean isAdmitted(long sequence, long horizon) {
+    return SessionId.goOn(sequence, horizon) == sequence;
   }
 
   private byte[] wrap(Value value) {

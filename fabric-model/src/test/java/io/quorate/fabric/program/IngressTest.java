@@ -115,6 +115,17 @@ class IngressTest {
   }
 
   @Test
+  void aRetryOfAnEvictedSessionIsAboveWhatOthersHaveUsedMeanwhile() {
+    expire(wrapped(ingress(wan.request("c1", 1, "a"))), 500);
+    wrapped(ingress(wan.request("c2", 1, "b")));
+    Value meanwhile = wrapped(ingress(wan.request("c2", 2, "c")));
+
+    Value retry = wrapped(ingress(wan.request("c1", 2, "a")));
+
+    assertThat(retry.sequence()).isGreaterThan(meanwhile.sequence());
+  }
+
+  @Test
   void anEdgeFarAboveTheHorizonComesDownToIt() {
     Value one = wrapped(ingress(wan.request("c1", 1, "a")));
     expire(one, 1L << 40);
