@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client process with at most one outstanding request. It retries with capped exponential backoff
- * and pauses between requests. A request that is unsafe to retry is abandoned after the maximum
- * timeout.
+ * and jitter, and pauses between requests. A request that is unsafe to retry is abandoned after the
+ * maximum timeout.
  */
 final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
@@ -79,7 +79,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     this.records = records;
     this.process = process;
     this.active = active;
-    this.retryTimeout = new RetryTimeout(workload);
+    this.retryTimeout = new RetryTimeout(workload, random.split("retries"));
     channel.open(this);
   }
 

@@ -1,22 +1,29 @@
 package io.quorate.fabric.app;
 
+import io.quorate.fabric.random.SeededRandom;
+
 /**
  * The time that a client waits for a reply before it retries. Simulated runs use the workload's
  * timeout. In live runs, early retries would add load to a busy machine, so the timeout adapts to
  * measured round-trip times as in TCP (RFC 6298), with the workload's timeout as its minimum.
+ *
+ * <p>Backoff has jitter. Without it, clients that lost their requests together would retry together
+ * for ever, and a group with few free slots would refuse most of them each time.
  */
 final class RetryTimeout {
 
   private final long minNs;
   private final long maxNs;
+  private final SeededRandom jitter;
   private boolean adaptive;
   private long smoothedNs;
   private long variationNs;
 
-  /** The timeout of the pending request. */
+  /** The timeout of the pending request, before jitter. */
   private long waitNs;
 
-  RetryTimeout(Workload workload) {
+  RetryTimeout(Workload workload, SeededRandom jitter) {
+    this.jitter = jitter;
     this.minNs = workload.timeoutNs();
     this.maxNs = workload.timeoutMaxNs();
     this.waitNs = minNs;
@@ -38,10 +45,10 @@ final class RetryTimeout {
     return waitNs;
   }
 
-  /** Backs off and returns the timeout for a retry. */
+  /** Doubles the timeout, and returns between half and all of it for a retry. */
   long next() {
     waitNs = Math.min(2 * waitNs, maxNs);
-    return waitNs;
+    return waitNs - jitter.nextLong(waitNs / 2 + 1);
   }
 
   /**

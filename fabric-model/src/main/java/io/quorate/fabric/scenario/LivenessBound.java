@@ -7,11 +7,13 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.plan.GroupCapacity;
 
 /**
  * The time after healing within which every request must be answered, and again within which every
- * replica must catch up. It includes the time by which clocks are set back, and the time that each
- * reconfiguration needs to fill a window.
+ * replica must catch up. It includes the time by which clocks are set back, the time that each
+ * reconfiguration needs to fill a window, and the time that the group needs to serve all clients in
+ * turn.
  */
 public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faults) {
 
@@ -31,7 +33,8 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
     return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
             * fabric.group().tickNs()
         + RETRIES_MAX * workload.timeoutMaxNs()
-        + changes() * changeNs();
+        + changes() * changeNs()
+        + GroupCapacity.backlogNs(fabric, workload.processesPerClient());
   }
 
   private long changes() {

@@ -2,18 +2,40 @@ package io.quorate.fabric.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.random.SeededRandom;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 final class RetryTimeoutTest {
 
   private static final long MS = 1_000_000;
 
-  private final RetryTimeout retryTimeout = new RetryTimeout(Workload.parse("kv:timeout=20ms"));
+  private final RetryTimeout retryTimeout = timeout(1);
+
+  private static RetryTimeout timeout(long seed) {
+    return new RetryTimeout(Workload.parse("kv:timeout=20ms"), new SeededRandom(seed));
+  }
+
+  @Test
+  void clientsThatRetryTogetherAreSpreadOverHalfTheLongestTimeout() {
+    int[] clientsInTenth = new int[10];
+    for (int client = 0; client < 1000; client++) {
+      RetryTimeout own = timeout(client);
+      own.next();
+      own.next();
+      own.next();
+      long waitNs = own.next();
+      assertThat(waitNs).isBetween(80 * MS, 160 * MS);
+      clientsInTenth[(int) ((waitNs - 80 * MS) / (8 * MS + 1))]++;
+    }
+
+    assertThat(Arrays.stream(clientsInTenth)).allSatisfy(n -> assertThat(n).isBetween(60, 140));
+  }
 
   @Test
   void inVirtualTimeEachRequestWaitsAsTheWorkloadSays() {
     assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
-    assertThat(retryTimeout.next()).isEqualTo(40 * MS);
+    assertThat(retryTimeout.next()).isBetween(20 * MS, 40 * MS);
     retryTimeout.answered(100 * MS, 2);
     assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
     retryTimeout.answered(100 * MS, 1);
@@ -43,8 +65,8 @@ final class RetryTimeoutTest {
   void afterARequestThatWasRepeatedTheNextWaitsAsLong() {
     retryTimeout.measure();
     assertThat(retryTimeout.first(true)).isEqualTo(20 * MS);
-    assertThat(retryTimeout.next()).isEqualTo(40 * MS);
-    assertThat(retryTimeout.next()).isEqualTo(80 * MS);
+    assertThat(retryTimeout.next()).isBetween(20 * MS, 40 * MS);
+    assertThat(retryTimeout.next()).isBetween(40 * MS, 80 * MS);
 
     retryTimeout.answered(90 * MS, 3);
 

@@ -2,6 +2,7 @@ package io.quorate.fabric.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
@@ -26,6 +27,24 @@ class ScenarioTest {
   @Test
   void patienceIsTwentyElectionsAndTenRetries() {
     assertThat(with().patienceNs()).isEqualTo(20 * 120_000_000L + 10 * 160_000_000L);
+  }
+
+  @Test
+  void clientsThatDoNotFitTheWindowAreGivenARoundForEachWindowAheadOfThem() {
+    Fabric narrow = TestFabrics.changed("wan-three", "paxos:\n", "paxos:\n  window: 4\n");
+    long usualNs = with().patienceNs();
+
+    long roundNs = patienceNs(narrow, 2) - usualNs;
+
+    assertThat(patienceNs(narrow, 1)).isEqualTo(usualNs);
+    assertThat(roundNs).as("a heartbeat and round trips").isBetween(10_000_000L, 20_000_000L);
+    assertThat(patienceNs(narrow, 40) - usualNs).isEqualTo(29 * roundNs);
+  }
+
+  /** With so many processes on each of three client hosts. */
+  private static long patienceNs(Fabric fabric, int processes) {
+    Workload workload = Workload.parse("kv:clients=" + processes);
+    return new Scenario(fabric, workload, new FaultSchedule(List.of()), 1, 1).patienceNs();
   }
 
   @Test

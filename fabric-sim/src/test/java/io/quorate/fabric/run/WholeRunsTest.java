@@ -60,8 +60,8 @@ class WholeRunsTest {
    */
   @ParameterizedTest
   @CsvSource({
-    "wan-three, 801e162bd587eae1",
-    "wan-three-kv, a6b3096f5eec252c",
+    "wan-three, e3619b9223ba0405",
+    "wan-three-kv, 7ea5169bdb2fb839",
     "leaf-spine-five, 89b136530b7726c3"
   })
   void theDigestOfASmallScenarioIsPinned(String fabric, String digest) {

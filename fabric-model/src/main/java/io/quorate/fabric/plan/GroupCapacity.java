@@ -1,0 +1,54 @@
+package io.quorate.fabric.plan;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.paxos.Durability;
+
+/**
+ * How fast a healthy group serves a backlog. It takes a limited number of requests at a time, and
+ * refuses the rest until their slots are free again: after the votes, and after the heartbeat whose
+ * acknowledgements raise the watermark.
+ */
+public final class GroupCapacity {
+
+  /** Syncs in a row before a slot is free: the leader's vote, a follower's, and its delivery. */
+  private static final int SYNCS_IN_A_ROUND = 3;
+
+  private GroupCapacity() {}
+
+  /**
+   * How long the last client waits for its turn if all ask at once, in the slowest group. Zero if
+   * every group can take all its clients together.
+   */
+  public static long backlogNs(Fabric fabric, int processesPerClient) {
+    if (!fabric.hasPaxos()) {
+      return 0;
+    }
+    long hosts = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
+    long longestNs = 0;
+    for (Fabric view : fabric.views()) {
+      long roundsAhead = Math.ceilDiv(hosts * processesPerClient, requestsAtOnce(view.group())) - 1;
+      if (roundsAhead > 0) {
+        longestNs = Math.max(longestNs, roundsAhead * roundNs(view));
+      }
+    }
+    return longestNs;
+  }
+
+  /** Batches form only where requests queue, behind a limit on slots in flight. */
+  private static long requestsAtOnce(PaxosGroup group) {
+    int inFlight = group.limits().inFlightSlots();
+    return inFlight < group.windowSlots()
+        ? (long) inFlight * group.limits().batchValues()
+        : group.windowSlots();
+  }
+
+  private static long roundNs(Fabric view) {
+    PaxosGroup group = view.group();
+    long ticks = group.heartbeatTicks() + 2L * new RoundTrips(view).ticks(group);
+    boolean syncs = group.durability() == Durability.DURABLE;
+    return ticks * group.tickNs()
+        + (syncs ? SYNCS_IN_A_ROUND * UsedLinks.meanNs(group.disk().sync()) : 0);
+  }
+}
