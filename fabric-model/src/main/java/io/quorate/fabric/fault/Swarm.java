@@ -26,7 +26,8 @@ import java.util.random.RandomGenerator;
  *       crashes just as another comes back.
  *   <li>Clocks run as they like, and jump; where reads rely on leases, they keep to the bound that
  *       the fabric states.
- *   <li>A member loses its disk, or is given an older copy of it.
+ *   <li>A member loses its disk, and often crashes while it catches up; or it is given an older
+ *       copy of its disk.
  *   <li>Members restart alone, or all in turn; where they keep nothing, mostly no more at once than
  *       can recover, now and then one too many. Disks are full or slow.
  *   <li>Where members keep nothing, some starts are arranged ({@link RestartScenarios}).
@@ -92,6 +93,7 @@ public final class Swarm {
 
   private final ClockFaults clocks;
   private final Changes changes;
+  private final CatchUpFaults catchUps;
   private final long tickNs;
   private final long electionNs;
   private final long startNs;
@@ -104,6 +106,7 @@ public final class Swarm {
     this.targets = groups.getFirst();
     this.clocks = new ClockFaults(draws, ClockFaults.strictest(fabric));
     this.changes = new Changes(fabric, draws);
+    this.catchUps = new CatchUpFaults(fabric.group(), draws, endNs);
     this.tickNs = fabric.group().tickNs();
     this.electionNs = tickNs * fabric.group().electionTicksMax();
     this.startNs = startNs;
@@ -134,6 +137,10 @@ public final class Swarm {
     swarm.draws.turnTo("whether a disk is set back");
     if (swarm.canSpareOne() && swarm.draws.oneIn(SET_BACK_ONE_IN)) {
       return swarm.setBack();
+    }
+    swarm.draws.turnTo("whether a catch-up crashes");
+    if (swarm.canSpareOne() && swarm.catchUps.isDrawnAlone(startNs)) {
+      return FaultSchedule.inOrder(swarm.catchUps.alone(swarm.targets.others(), startNs));
     }
     swarm.kinds().forEach(swarm::drawAll);
     swarm.drawn.addAll(RestartScenarios.draw(fabric, swarm.draws, startNs, endNs));
@@ -286,9 +293,14 @@ public final class Swarm {
    */
   private void loseDisk() {
     long atNs = someTime();
-    Fault lost = drawOne(Kind.DISK_LOST);
-    boolean isKnown = atNs >= startNs + 2 * electionNs;
-    add(atNs, isKnown ? lost : new Fault.Reboot(draws.pick(targets.members())));
+    Fault.DiskLost lost = (Fault.DiskLost) drawOne(Kind.DISK_LOST);
+    if (atNs < catchUps.knownNs(startNs)) {
+      add(atNs, new Fault.Reboot(draws.pick(targets.members())));
+    } else if (draws.oneIn(2)) {
+      drawn.addAll(catchUps.interrupted(lost.node(), atNs));
+    } else {
+      add(atNs, lost);
+    }
   }
 
   /** One fault a clock, for several together would take it beyond the bound. */

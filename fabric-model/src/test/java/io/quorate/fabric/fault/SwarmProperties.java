@@ -120,8 +120,30 @@ class SwarmProperties {
               schedules(500).filter(schedule -> kinds(schedule.faults().stream()).contains(kind)))
           .as(kind)
           // Where a leader is stranded there are others of these, too.
-          .hasSizeBetween(150, WITH_STRANDED.contains(kind) ? 420 : 350);
+          // Half of the schedules that are not scripted, which are two thirds.
+          .hasSizeBetween(135, WITH_STRANDED.contains(kind) ? 420 : 350);
     }
+  }
+
+  @Test
+  void aMemberOftenCrashesSoonAfterItHasLostItsDisk() {
+    assertThat(schedules(500).filter(SwarmProperties::crashesAfterALostDisk))
+        .hasSizeGreaterThan(50);
+  }
+
+  private static boolean crashesAfterALostDisk(FaultSchedule schedule) {
+    for (TimedFault lost : schedule.faults()) {
+      for (TimedFault crash : schedule.faults()) {
+        long afterNs = crash.atNs() - lost.atNs();
+        if (lost.fault() instanceof Fault.DiskLost(String node)
+            && crash.fault().equals(new Fault.Crash(node))
+            && afterNs > 0
+            && afterNs < S / 20) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   @Test

@@ -26,7 +26,21 @@ final class DiskBugs {
           named(
                   "restart-trusts-its-store",
                   "A member that restarts takes part in elections before it has merged the state of the others.")
-              .in("paxos/Rejoin", "peer.hasAnswered() && merge(peer, out)", "peer.hasAnswered()"));
+              .in("paxos/Rejoin", "peer.hasAnswered() && merge(peer, out)", "peer.hasAnswered()"),
+          named(
+                  "replay-after-a-lost-disk-unreported",
+                  "A member that lost its disk and crashes while catching up skips the stored slots that its hosts already have.")
+              .in(
+                  "fabric/program/DeliveryProgress",
+                  "if (!reported.isPast(before) && !isForeign()) {",
+                  "if (!served().isPast(before) && !isForeign()) {"),
+          named(
+                  "hosts-served-again-after-a-lost-disk",
+                  "A member that lost its disk sends its service hosts the packets that it fetches again.")
+              .in(
+                  "fabric/program/DeliveryProgress",
+                  "if (served().isPast(deliver) || isForeign()) {",
+                  "if (isForeign()) {"));
 
   private DiskBugs() {}
 }
