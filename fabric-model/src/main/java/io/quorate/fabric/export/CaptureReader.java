@@ -31,6 +31,7 @@ public final class CaptureReader {
   private static final int INTERFACE_STATISTICS = 5;
   private static final int ENHANCED_PACKET = 6;
   private static final int IF_TSRESOL = 9;
+  private static final int IF_TSOFFSET = 14;
   private static final int ISB_STARTTIME = 2;
   private static final int ISB_ENDTIME = 3;
 
@@ -40,12 +41,11 @@ public final class CaptureReader {
   private static final int INTERFACES_MAX = 1 << 20;
   private static final int BUFFER_BYTES = 1 << 16;
 
-  private record Interface(int linkType, double tickNs) {
+  private record Interface(int linkType, double tickNs, long offsetNs) {
     long timeNs(ByteBuffer block, int at) {
       long ticks = (long) block.getInt(at) << 32 | Integer.toUnsignedLong(block.getInt(at + 4));
-      return tickNs >= 1 && tickNs == Math.rint(tickNs)
-          ? ticks * (long) tickNs
-          : (long) (ticks * tickNs);
+      boolean whole = tickNs >= 1 && tickNs == Math.rint(tickNs);
+      return offsetNs + (whole ? ticks * (long) tickNs : (long) (ticks * tickNs));
     }
   }
 
@@ -180,7 +180,8 @@ public final class CaptureReader {
 
   private void block(int type, ByteBuffer body) {
     switch (type) {
-      case INTERFACE_DESCRIPTION -> interfaces.add(new Interface(body.getChar(0), tickNs(body)));
+      case INTERFACE_DESCRIPTION ->
+          interfaces.add(new Interface(body.getChar(0), tickNs(body), offsetNs(body)));
       case ENHANCED_PACKET, OLD_PACKET -> {
         Interface on = interfaces.get(type == OLD_PACKET ? body.getChar(0) : body.getInt(0));
         lastNs = on.timeNs(body, 4);
@@ -204,6 +205,11 @@ public final class CaptureReader {
     ByteBuffer option = option(description, 8, IF_TSRESOL);
     int resolution = option == null ? 6 : option.get(0);
     return 1e9 / StrictMath.pow(resolution < 0 ? 2 : 10, resolution & 0x7f);
+  }
+
+  private long offsetNs(ByteBuffer description) {
+    ByteBuffer seconds = option(description, 8, IF_TSOFFSET);
+    return seconds == null ? 0 : seconds.getLong(0) * 1_000_000_000;
   }
 
   private @Nullable ByteBuffer option(ByteBuffer body, int from, int code) {

@@ -143,6 +143,11 @@ final class Cursor {
     return end - last;
   }
 
+  /** Whether the rest is empty or only zeros. */
+  boolean isZero() {
+    return trailingZeros() == remaining();
+  }
+
   /** The rest, in an array of its own. */
   Cursor copy() {
     return new Cursor(toArray(), 0, remaining());

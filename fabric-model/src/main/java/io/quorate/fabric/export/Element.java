@@ -1,5 +1,7 @@
 package io.quorate.fabric.export;
 
+import java.util.EnumSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,8 @@ enum Element {
   CLASS_OF_SERVICE(5),
   VLAN(58, 243),
   FLOW_ID(148),
+  /** Further fields that tell flows apart: AS numbers, prefixes, labels, tunnels, DSCP and VRF. */
+  OTHER_KEY(Type.BYTES, 16, 17, 44, 45, 70, 164, 169, 170, 195, 234, 245, 296, 351),
   FLOW_DIRECTION(61),
   FLOW_END_REASON(136),
   FORWARDING_STATUS(89),
@@ -79,6 +83,7 @@ enum Element {
   LINE_CARD(141),
   OBSERVATION_POINT(138),
   INGRESS_INTERFACE(10),
+  EGRESS_INTERFACE(14),
   TEMPLATE(145),
   SELECTION_SEQUENCE(301),
   SELECTOR(302, 48),
@@ -95,7 +100,7 @@ enum Element {
   SAMPLING_POPULATION(310),
   SAMPLING_PROBABILITY(Type.FLOAT, 311),
 
-  /** Any scope field of an options template that is none of the above. */
+  /** Any scope field of an options template that {@link Scope} does not compare with data. */
   OTHER_SCOPE(Type.BYTES);
 
   private enum Type {
@@ -107,6 +112,8 @@ enum Element {
     BYTES
   }
 
+  private static final Set<Element> SAMPLING_PARAMETERS =
+      EnumSet.range(SELECTOR_ALGORITHM, SAMPLING_PROBABILITY);
   private static final @Nullable Element[] BY_ID = new Element[512];
 
   static {
@@ -137,6 +144,10 @@ enum Element {
 
   int id() {
     return ids[0];
+  }
+
+  boolean isSamplingParameter() {
+    return SAMPLING_PARAMETERS.contains(this);
   }
 
   /** An exporter may shorten integers and floats (RFC 7011, section 6.2). */

@@ -16,6 +16,9 @@ public final class Ipfix {
    */
   static final int REVERSE_ENTERPRISE = 29_305;
 
+  /** The value of flowDirection for packets that were observed as they left. */
+  static final int EGRESS = 1;
+
   /** Values of forwardingStatus (RFC 7270, section 4.12); the low six bits give the reason. */
   static final int DROPPED = 128;
 

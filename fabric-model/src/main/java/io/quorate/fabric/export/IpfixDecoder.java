@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 final class IpfixDecoder {
   private static final int HEADER_BYTES = 16;
 
+  /** Exporters do not all clear the bytes that align a set. */
+  private static final int ALIGNMENT_BYTES_MAX = 3;
+
   private final Statistics statistics;
   private final Templates templates;
   private final Rates rates;
@@ -37,7 +40,7 @@ final class IpfixDecoder {
       apply(message);
       countLosses(message.session, sequence, message.records, false);
     } while (Format.of(in) == Format.IPFIX && in.remaining() >= HEADER_BYTES);
-    statistics.add(Statistic.UNKNOWN_RECORDS, in.trailingZeros() == in.remaining() ? 0 : 1);
+    statistics.add(Statistic.UNKNOWN_RECORDS, in.isZero() ? 0 : 1);
   }
 
   void decodeNetflow9(Endpoint sender, Cursor in) {
@@ -146,6 +149,9 @@ final class IpfixDecoder {
       } else {
         traffic.read(session, id, template.kind());
       }
+    }
+    if (!template.isRefused() && in.remaining() > ALIGNMENT_BYTES_MAX && !in.isZero()) {
+      statistics.add(Statistic.PARTIAL_RECORDS, 1);
     }
   }
 

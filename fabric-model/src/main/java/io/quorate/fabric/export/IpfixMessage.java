@@ -43,6 +43,7 @@ final class IpfixMessage {
       int bytes = in.u16() - SET_HEADER_BYTES;
       boolean whole = bytes >= 0 && bytes <= in.remaining();
       if (!whole && announced > 0 && records + defined.size() >= announced) {
+        unknownSets++;
         return;
       }
       Cursor content = in.slice(whole ? bytes : in.remaining());

@@ -22,14 +22,19 @@ final class IpfixRecord {
 
   private final List<Long> selectors = new ArrayList<>();
   private Cursor set = Cursor.empty();
+  private List<IpfixTemplate.Field> fields = List.of();
+  private int start;
+  private int end;
 
   /** Reads the next record of a set; returns how many fields had an impossible length. */
   int read(IpfixTemplate template, Cursor in) {
     Arrays.fill(places, 0);
     selectors.clear();
     set = in;
+    fields = template.fields();
+    start = in.skip(0);
     int unreadable = 0;
-    for (IpfixTemplate.Field field : template.fields()) {
+    for (IpfixTemplate.Field field : fields) {
       int bytes = IpfixTemplate.length(field, in);
       int from = in.skip(bytes);
       Element element = field.element();
@@ -46,6 +51,7 @@ final class IpfixRecord {
         selectors.add(in.passed(from, bytes).number(bytes) & Long.MAX_VALUE);
       }
     }
+    end = in.skip(0);
     return unreadable;
   }
 
@@ -91,6 +97,22 @@ final class IpfixRecord {
   long number(List<Element> elements, boolean reverse) {
     Element chosen = choose(elements, reverse);
     return chosen == null ? ABSENT : number(chosen, reverse);
+  }
+
+  /** A hash of all values of an element, which is not negative; or {@link #ABSENT}. */
+  long hash(Element element) {
+    if (!has(element)) {
+      return ABSENT;
+    }
+    long hash = 0;
+    Cursor in = set.passed(start, end - start);
+    for (IpfixTemplate.Field field : fields) {
+      Cursor value = in.slice(IpfixTemplate.length(field, in));
+      while (field.element() == element && !field.reverse() && value.remaining() > 0) {
+        hash = (hash + value.u8() + 1) * 0x9e3779b97f4a7c15L;
+      }
+    }
+    return hash & Long.MAX_VALUE;
   }
 
   /** All selectors that an options record names, in their order. */

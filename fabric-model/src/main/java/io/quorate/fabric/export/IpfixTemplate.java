@@ -54,9 +54,7 @@ record IpfixTemplate(List<Field> fields, Kind kind) {
       int enterprise = (id & Ipfix.ENTERPRISE_BIT) == 0 ? 0 : in.i32();
       boolean reverse = enterprise == Ipfix.REVERSE_ENTERPRISE;
       Element element = Element.of(reverse ? id & ~Ipfix.ENTERPRISE_BIT : id);
-      fields.add(
-          new Field(
-              element == null && i < scopeCount ? Element.OTHER_SCOPE : element, reverse, bytes));
+      fields.add(new Field(i < scopeCount ? Scope.element(element) : element, reverse, bytes));
     }
     boolean openVSwitch =
         fields.subList(0, Math.min(count, OPEN_VSWITCH.size())).equals(OPEN_VSWITCH);
@@ -80,9 +78,8 @@ record IpfixTemplate(List<Field> fields, Kind kind) {
   }
 
   /** NetFlow numbers its scopes apart from its other fields. */
-  private static @Nullable Element scopeElement(int type) {
+  private static Element scopeElement(int type) {
     return switch (type) {
-      case SYSTEM_SCOPE -> null;
       case 2 -> Element.INGRESS_INTERFACE;
       case 3 -> Element.LINE_CARD;
       case 5 -> Element.TEMPLATE;

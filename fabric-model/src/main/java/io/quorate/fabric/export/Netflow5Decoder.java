@@ -30,7 +30,7 @@ final class Netflow5Decoder {
     in.skip(12); // Uptime and time.
     int sequence = in.i32();
     Engine engine = new Engine(sender, in.u16());
-    int oneIn = in.u16() & INTERVAL_MASK;
+    int sampling = in.u16();
     Cursor records = in.slice(count * RECORD_BYTES);
     // What follows is padding, unless it could be a record that the header does not count.
     Cursor.require(count > 0 && in.remaining() - in.trailingZeros() < RECORD_BYTES);
@@ -39,14 +39,19 @@ final class Netflow5Decoder {
     statistics.add(Statistic.LOST_RECORDS, losses.received(sequence, count, false));
     statistics.add(Statistic.RECORDS, count);
     statistics.add(Statistic.FLOW_SAMPLES, count);
-    statistics.add(Statistic.ASSUMED_UNSAMPLED, oneIn == 0 ? count : 0);
+    statistics.add(Statistic.ASSUMED_UNSAMPLED, sampling == 0 ? count : 0);
+    statistics.add(Statistic.RECORDS_WITHOUT_RATE, lacksRate(sampling) ? count : 0);
     String sampler = Sample.pointName(engine.id, 0);
     while (records.remaining() > 0) {
-      record(sender.address(), sampler, Math.max(1, oneIn), records.slice(RECORD_BYTES));
+      record(sender.address(), sampler, sampling, records.slice(RECORD_BYTES));
     }
   }
 
-  private void record(String agent, String sampler, int oneIn, Cursor in) {
+  private static boolean lacksRate(int sampling) {
+    return sampling != 0 && (sampling & INTERVAL_MASK) == 0;
+  }
+
+  private void record(String agent, String sampler, int sampling, Cursor in) {
     Bits128 from = in.address(false);
     Bits128 to = in.address(false);
     in.skip(8); // Next hop and interfaces.
@@ -60,7 +65,9 @@ final class Netflow5Decoder {
     FlowId flow = FlowId.ofIp(false, from, to, in.u8(), fromPort, toPort);
     if (packets > 0 || bytes > 0) {
       Sample.Key key = new Sample.Key(agent, sampler, flow, "", Sample.Layer.IP);
-      samples.accept(new Sample(key, packets, bytes, oneIn));
+      int oneIn = Math.max(1, sampling & INTERVAL_MASK);
+      Rate rate = lacksRate(sampling) ? Rate.UNKNOWN : null;
+      samples.accept(new Sample(key, packets, bytes, oneIn, Sample.Counts.BOTH, rate));
     }
   }
 }

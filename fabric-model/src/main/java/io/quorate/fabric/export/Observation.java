@@ -10,10 +10,15 @@ public final class Observation {
   /** A longer flow has a wrong start or end. */
   private static final long FLOW_MS_MAX = 86_400_000;
 
+  /** An agent may collect samples for this long before it sends them. */
+  private static final double DELAY_SECONDS = 1;
+
   /** An estimated time between its bounds; all are zero if nothing is known. */
   public record Seconds(double value, double low, double high) {}
 
-  private final Map<String, Boolean> senders = new BoundedMap<>(Decoder.AGENTS_MAX);
+  /** The time of each sender's latest datagram. */
+  private final Map<String, Long> senders = new BoundedMap<>(Decoder.AGENTS_MAX);
+
   private long datagrams;
   private long firstNs = Long.MAX_VALUE;
   private long lastNs = Long.MIN_VALUE;
@@ -24,6 +29,7 @@ public final class Observation {
   private long flows;
   private long flowsMs;
   private long longestFlowMs;
+  private long longestGapNs;
 
   Observation() {}
 
@@ -43,7 +49,8 @@ public final class Observation {
 
   void received(long timeNs, String sender) {
     datagrams++;
-    senders.put(sender, true);
+    Long previousNs = senders.put(sender, timeNs);
+    longestGapNs = Math.max(longestGapNs, previousNs == null ? 0 : timeNs - previousNs);
     firstNs = Math.min(firstNs, timeNs);
     lastNs = Math.max(lastNs, timeNs);
     agentStartNs = Math.min(agentStartNs, timeNs - uptimeMs * 1_000_000);
@@ -71,7 +78,9 @@ public final class Observation {
       return new Seconds(0, 0, 0);
     }
     double value = Math.max(Math.max(low, span + gap), between(agentStartNs, lastNs));
-    return new Seconds(value, low, Math.max(value, span + Math.max(2 * gap, longestFlowMs / 1e3)));
+    // Datagrams may come in bursts, and the first burst then covers more than the average gap.
+    double silence = Math.max(DELAY_SECONDS, Math.max(gap, longestGapNs / 1e9) + gap);
+    return new Seconds(value, low, Math.max(value, span + Math.max(silence, longestFlowMs / 1e3)));
   }
 
   private static double between(long fromNs, long toNs) {

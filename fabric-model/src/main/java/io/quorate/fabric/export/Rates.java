@@ -1,6 +1,8 @@
 package io.quorate.fabric.export;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** The sampling rates that options records have stated, and which of them holds for a record. */
 final class Rates {
@@ -29,6 +31,7 @@ final class Rates {
   private final ExporterMap<Scope, Rule> rules;
   private final ExporterMap<Scope, OpenRate> open =
       new ExporterMap<>(EACH_MAX, TOTAL_MAX, _ -> 1, _ -> {});
+  private final Set<Element> named = EnumSet.noneOf(Element.class);
   private long version;
 
   Rates(Statistics statistics) {
@@ -64,6 +67,15 @@ final class Rates {
   private void put(Session session, Scope scope, double oneIn, List<Long> selectors) {
     Rule old = rules.get(session.exporter(), scope);
     if (old == null || Double.compare(old.oneIn, oneIn) != 0 || !old.selectors.equals(selectors)) {
+      if (old != null) {
+        // Records that came before the old rate must get it before it is gone.
+        for (OpenRate each : open.values(session.exporter())) {
+          if (each.match.fit == Scope.NO_FIT && scope.fit(each.scope) != Scope.NO_FIT) {
+            each.refresh();
+          }
+        }
+      }
+      scope.addPartsTo(named);
       rules.put(session.exporter(), scope, new Rule(scope, oneIn, selectors, ++version));
     }
   }
@@ -73,7 +85,9 @@ final class Rates {
    *
    * @param sampled the record itself shows that it was sampled
    */
-  Rate of(String exporter, Scope scope, boolean sampled) {
+  Rate of(Session session, int template, IpfixRecord record, boolean sampled) {
+    String exporter = session.exporter();
+    Scope scope = Scope.ofData(session, template, record, named);
     OpenRate rate = open.get(exporter, scope);
     if (rate == null || rate.isOutdated()) {
       rate = new OpenRate(exporter, scope, sampled || scope.namesSelection());

@@ -25,6 +25,8 @@ final class RecordFlow {
           Element.START_NTP,
           Element.START_SECONDS,
           Element.START_UPTIME);
+  private static final List<Element> ENDS =
+      List.of(Element.END_MILLISECONDS, Element.END_NTP, Element.END_SECONDS, Element.END_UPTIME);
 
   private final IpfixRecord record;
 
@@ -149,6 +151,11 @@ final class RecordFlow {
   /** When the flow began, in the exporter's own unit; or {@link IpfixRecord#ABSENT}. */
   long start() {
     return record.number(STARTS, false);
+  }
+
+  /** When its last packet came, likewise. */
+  long end() {
+    return record.number(ENDS, false);
   }
 
   /** Negative if the record does not say. */

@@ -16,39 +16,46 @@ final class RunningTotals {
   /** Either count may be {@link IpfixRecord#ABSENT}. */
   record Counts(long packets, long bytes) {}
 
-  private record Reported(long packets, long bytes, boolean ended) {}
+  /** What a report says about its flow. */
+  enum State {
+    /** The next report that looks alike is of the same flow. */
+    ACTIVE,
+    ENDED,
+    UNKNOWN
+  }
 
-  private static final Reported NOTHING = new Reported(0, 0, false);
+  private record Reported(long packets, long bytes, long end, State state) {}
+
+  private static final Reported NOTHING = new Reported(0, 0, IpfixRecord.ABSENT, State.ACTIVE);
 
   private final ExporterMap<Flow, Reported> flows;
+  private final Statistics statistics;
 
   RunningTotals(Statistics statistics) {
+    this.statistics = statistics;
     flows =
         new ExporterMap<>(
             EACH_MAX,
             TOTAL_MAX,
             _ -> 1,
-            each -> statistics.add(Statistic.FORGOTTEN, each.ended ? 0 : 1));
+            each -> statistics.add(Statistic.FORGOTTEN, each.state == State.ENDED ? 0 : 1));
   }
 
   /**
-   * Returns what the totals add to the flow's earlier reports. Smaller totals are a late report if
-   * the flow has a start time, and otherwise a new flow.
+   * Returns what the totals add to the flow's earlier reports.
+   *
+   * @param end the time of the flow's last packet, or {@link IpfixRecord#ABSENT}
    */
-  Counts increase(String exporter, Flow flow, Counts totals, boolean ended) {
-    Reported before = before(exporter, flow);
+  Counts increase(String exporter, Flow flow, Counts totals, long end, State state) {
     boolean dated = flow.start > 0;
-    boolean smaller =
-        Math.max(0, totals.packets) < before.packets || Math.max(0, totals.bytes) < before.bytes;
-    if (smaller && !dated) {
-      before = NOTHING;
-    }
+    Reported before = base(before(exporter, flow), dated, totals, end);
     Reported now =
         new Reported(
             Math.max(before.packets, totals.packets),
             Math.max(before.bytes, totals.bytes),
-            ended || before.ended);
-    if (ended && !dated) {
+            Math.max(before.end, end),
+            before.state == State.ENDED ? State.ENDED : state);
+    if (state == State.ENDED && !dated) {
       flows.remove(exporter, flow);
     } else {
       flows.put(exporter, flow, now);
@@ -58,13 +65,38 @@ final class RunningTotals {
         totals.bytes < 0 ? totals.bytes : now.bytes - before.bytes);
   }
 
-  /** Notes counts that a later total will include. */
+  /** What new totals count on from. Where that is a guess, it is counted. */
+  private Reported base(Reported before, boolean dated, Counts totals, long end) {
+    boolean smaller =
+        Math.max(0, totals.packets) < before.packets || Math.max(0, totals.bytes) < before.bytes;
+    if (!smaller) {
+      boolean grewAfterEnd = before.state == State.ENDED && totals.bytes > before.bytes;
+      boolean guessed = dated ? grewAfterEnd : before.state == State.UNKNOWN;
+      statistics.add(Statistic.AMBIGUOUS_TOTALS, guessed ? 1 : 0);
+      return before;
+    }
+    if (dated && end != IpfixRecord.ABSENT && end < before.end) {
+      return before; // A later report has overtaken this one.
+    }
+    boolean wrapped = totals.packets > before.packets && before.bytes >>> (Integer.SIZE - 1) == 1;
+    statistics.add(Statistic.AMBIGUOUS_TOTALS, dated || wrapped ? 1 : 0);
+    if (wrapped) {
+      return new Reported(before.packets, before.bytes - (1L << Integer.SIZE), end, before.state);
+    }
+    return dated && end <= before.end ? before : NOTHING;
+  }
+
+  /** Notes counts that a later total will include, even if that is smaller. */
   void add(String exporter, Flow flow, Counts counts) {
     Reported before = before(exporter, flow);
     flows.put(
         exporter,
         flow,
-        new Reported(sum(before.packets, counts.packets), sum(before.bytes, counts.bytes), false));
+        new Reported(
+            sum(before.packets, counts.packets),
+            sum(before.bytes, counts.bytes),
+            Long.MAX_VALUE,
+            State.ACTIVE));
   }
 
   private static long sum(long total, long count) {

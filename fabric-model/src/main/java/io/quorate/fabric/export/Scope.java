@@ -4,6 +4,8 @@ import static io.quorate.fabric.export.IpfixRecord.ABSENT;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where within an exporter a data record comes from, or to what an options record applies (RFC
@@ -15,7 +17,10 @@ final class Scope {
       List.of(
           Element.SELECTION_SEQUENCE,
           Element.SELECTOR,
+          Element.VLAN,
           Element.INGRESS_INTERFACE,
+          Element.EGRESS_INTERFACE,
+          Element.FLOW_DIRECTION,
           Element.TEMPLATE,
           Element.OBSERVATION_POINT,
           Element.METERING_PROCESS,
@@ -26,13 +31,16 @@ final class Scope {
 
   private static final int SEQUENCE = PARTS.indexOf(Element.SELECTION_SEQUENCE);
   private static final int SELECTOR = PARTS.indexOf(Element.SELECTOR);
+  private static final int VLAN = PARTS.indexOf(Element.VLAN);
+  private static final int INGRESS = PARTS.indexOf(Element.INGRESS_INTERFACE);
+  private static final int EGRESS = PARTS.indexOf(Element.EGRESS_INTERFACE);
   private static final int TEMPLATE = PARTS.indexOf(Element.TEMPLATE);
   private static final int OTHER = PARTS.indexOf(Element.OTHER_SCOPE);
 
   // The bits of a fit below those of the parts.
-  private static final int WHOLE = 4;
-  private static final int SAME_DOMAIN = 2;
-  private static final int SAME_PORT = 1;
+  private static final int SAME_DOMAIN = 4;
+  private static final int SAME_PORT = 2;
+  private static final int WHOLE = 1;
   private static final int FIRST_PART = 8 << (PARTS.size() - 1);
 
   static final int NO_FIT = -1;
@@ -51,9 +59,29 @@ final class Scope {
     this.parts = parts;
   }
 
-  static Scope ofData(Session session, int template, IpfixRecord record) {
+  /** What a scope field is read as. Some exporters put the rate itself among these fields. */
+  static Element element(@Nullable Element field) {
+    return field != null
+            && (PARTS.contains(field) || field == Element.DOMAIN || field.isSamplingParameter())
+        ? field
+        : Element.OTHER_SCOPE;
+  }
+
+  /**
+   * VLANs and output interfaces multiply the number of scopes, and rarely have rates. They are left
+   * out unless they are among the parts that options have {@code named}.
+   */
+  static Scope ofData(Session session, int template, IpfixRecord record, Set<Element> named) {
     long[] parts = parts(record);
     parts[TEMPLATE] = template;
+    if (session.netflow9()
+        && record.number(Element.FLOW_DIRECTION) == Ipfix.EGRESS
+        && parts[EGRESS] != ABSENT) {
+      // NetFlow's interface scope is where the packets were observed.
+      parts[INGRESS] = parts[EGRESS];
+    }
+    parts[VLAN] = named.contains(Element.VLAN) ? parts[VLAN] : ABSENT;
+    parts[EGRESS] = named.contains(Element.EGRESS_INTERFACE) ? parts[EGRESS] : ABSENT;
     return new Scope(session.netflow9(), session.sender().port(), session.domain(), false, parts);
   }
 
@@ -66,10 +94,7 @@ final class Scope {
     if (parts[SEQUENCE] != ABSENT) {
       Arrays.fill(parts, SEQUENCE + 1, parts.length, ABSENT);
     }
-    Cursor other = record.value(Element.OTHER_SCOPE);
-    if (other != null) {
-      parts[OTHER] = Integer.toUnsignedLong(Arrays.hashCode(other.toArray()));
-    }
+    parts[OTHER] = record.hash(Element.OTHER_SCOPE);
     long named = record.number(Element.DOMAIN);
     long domain = named > 0 ? named : session.domain();
     boolean all =
@@ -89,6 +114,14 @@ final class Scope {
       parts[i] = i == OTHER ? ABSENT : record.number(PARTS.get(i));
     }
     return parts;
+  }
+
+  void addPartsTo(Set<Element> named) {
+    for (int i = 0; i < parts.length; i++) {
+      if (parts[i] != ABSENT) {
+        named.add(PARTS.get(i));
+      }
+    }
   }
 
   boolean namesSelection() {

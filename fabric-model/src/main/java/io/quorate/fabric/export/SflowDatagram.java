@@ -106,6 +106,7 @@ final class SflowDatagram {
         default -> unknown++;
       }
     }
+    unknown += in.isZero() ? 0 : 1;
   }
 
   /** Valid below {@link #flowCount}, until the next datagram is read. */
@@ -235,7 +236,7 @@ final class SflowDatagram {
       case Sflow.HEADER_IPV4 -> flow.readIp(Ethernet.TYPE_IPV4, field);
       case Sflow.HEADER_IPV6 -> flow.readIp(Ethernet.TYPE_IPV6, field);
       case Sflow.HEADER_MPLS -> flow.readIp(Headers.unwrap(Headers.TYPE_MPLS, field), field);
-      default -> {}
+      default -> unknown++;
     }
   }
 

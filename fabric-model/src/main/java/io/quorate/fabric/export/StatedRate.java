@@ -37,7 +37,7 @@ final class StatedRate {
     }
     double counted = systematic(record, Element.PACKET_INTERVAL, Element.PACKET_SPACE);
     double timed = systematic(record, Element.TIME_INTERVAL, Element.TIME_SPACE);
-    double drawn = 1 / probability(record);
+    double drawn = drawn(record);
     double size = record.has(Element.SAMPLING_SIZE) ? record.number(Element.SAMPLING_SIZE) : 1.0;
     double[] candidates = {
       algorithm == COUNT_BASED ? counted : algorithm == TIME_BASED ? timed : Double.NaN,
@@ -70,13 +70,17 @@ final class StatedRate {
     return taken > 0 && record.has(space) ? (taken + record.number(space)) / taken : Double.NaN;
   }
 
-  private static double probability(IpfixRecord record) {
+  private static double drawn(IpfixRecord record) {
     Cursor value = record.value(Element.SAMPLING_PROBABILITY);
     if (value == null) {
       return Double.NaN;
     }
-    return value.remaining() == Float.BYTES
-        ? Float.intBitsToFloat(value.i32())
-        : Double.longBitsToDouble(value.number(Double.BYTES));
+    if (value.remaining() == Double.BYTES) {
+      return 1 / Double.longBitsToDouble(value.number(Double.BYTES));
+    }
+    // Four bytes cannot hold 0.001, and would give 1 in 999.99995.
+    float probability = Float.intBitsToFloat(value.i32());
+    double whole = Math.rint(1.0 / probability);
+    return (float) (1 / whole) == probability ? whole : 1.0 / probability;
   }
 }

@@ -23,6 +23,12 @@ public enum Statistic {
       "sFlow 2 and 4 and NetFlow 1, 7 and 8 were ignored; export sFlow 5, NetFlow 5 or 9, or IPFIX"),
   REFUSED_TEMPLATES("damaged templates were refused, and their data is missing from the totals"),
   UNREADABLE_FIELDS("fields whose length does not fit their type were ignored"),
+  PARTIAL_RECORDS(
+      "data sets end within a record, so their template may be outdated and the totals wrong;"
+          + " shorten the exporter's template interval"),
+  AMBIGUOUS_TOTALS(
+      "some total counts may continue a flow or begin another, so the totals may be wrong;"
+          + " export delta counts, or each flow's start and end in milliseconds"),
   RECORDS_WITHOUT_COUNTS(
       "records with neither a packet nor a byte count, such as NAT events, are not in the totals"),
   RECORDS_WITH_ONE_COUNT(

@@ -3,6 +3,7 @@ package io.quorate.fabric.export;
 import static io.quorate.fabric.export.IpfixRecord.ABSENT;
 
 import io.quorate.fabric.export.RunningTotals.Counts;
+import io.quorate.fabric.export.RunningTotals.State;
 import io.quorate.fabric.packet.Bits128;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,7 +38,7 @@ final class TrafficReader {
   private static final List<Element> FLOW_KEYS =
       List.of(Element.FLOW_ID, Element.INGRESS_INTERFACE, Element.VLAN, Element.CLASS_OF_SERVICE);
 
-  private static final int EGRESS = 1;
+  private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
   private static final int ACTIVE_TIMEOUT = 2;
   private static final int FLOW_DELETED = 2;
 
@@ -104,7 +105,7 @@ final class TrafficReader {
     Rate rate = null;
     if (!StatedRate.isPossible(oneIn)) {
       boolean sampled = Double.isNaN(oneIn) || flow.isPacketReport();
-      rate = rates.of(session.exporter(), Scope.ofData(session, templateId, record), sampled);
+      rate = rates.of(session, templateId, record, sampled);
       oneIn = rate.oneIn();
     }
     emit(there, oneIn, rate);
@@ -159,19 +160,31 @@ final class TrafficReader {
     boolean totalPackets = (asa && deleted) || isAmong(direction.packets, TOTALS.packets);
     boolean totalBytes = (asa && deleted) || isAmong(direction.bytes, TOTALS.bytes);
     if (totalPackets || totalBytes) {
-      long reason = record.number(Element.FLOW_END_REASON);
       Counts increase =
           totals.increase(
               session.exporter(),
               identity(session, key, direction),
               new Counts(totalPackets ? packets : ABSENT, totalBytes ? bytes : ABSENT),
-              deleted || (reason > 0 && reason != ACTIVE_TIMEOUT));
+              flow.end(),
+              state(deleted));
       packets = totalPackets ? increase.packets() : packets;
       bytes = totalBytes ? increase.bytes() : bytes;
     } else if (asa) {
       totals.add(session.exporter(), identity(session, key, direction), new Counts(packets, bytes));
     }
     return packets <= 0 && bytes <= 0 ? null : sample(key, packets, bytes);
+  }
+
+  private State state(boolean deleted) {
+    long reason = record.number(Element.FLOW_END_REASON);
+    if (deleted || (reason > 0 && reason != ACTIVE_TIMEOUT)) {
+      return State.ENDED;
+    }
+    return reason == ACTIVE_TIMEOUT || record.has(Element.FLOW_ID) ? State.ACTIVE : State.UNKNOWN;
+  }
+
+  private boolean isEgress() {
+    return record.number(Element.FLOW_DIRECTION) == Ipfix.EGRESS;
   }
 
   private long number(@Nullable Element element, Direction direction) {
@@ -184,8 +197,10 @@ final class TrafficReader {
 
   private RunningTotals.Flow identity(Session session, Sample.Key key, Direction direction) {
     long others = 2 * session.domain() + (direction.reverse ? 1 : 0);
+    others = others * MULTIPLIER + record.hash(Element.OTHER_KEY);
+    others = others * MULTIPLIER + (isEgress() ? record.number(Element.EGRESS_INTERFACE) : 0);
     for (Element each : FLOW_KEYS) {
-      others = others * 0x9e3779b97f4a7c15L + record.number(each);
+      others = others * MULTIPLIER + record.number(each);
     }
     // The totals of a flow go on when its packets begin to be dropped.
     Sample.Key whole = new Sample.Key(key.agent(), key.sampler(), key.flow(), "", key.layer());
@@ -242,14 +257,14 @@ final class TrafficReader {
       name =
           Sample.pointName(session.domain(), Math.max(0, record.number(Element.OBSERVATION_POINT)));
     }
+    if (record.has(Element.METERING_PROCESS)) {
+      name += " process " + record.number(Element.METERING_PROCESS);
+    }
     if (record.has(Element.SELECTION_SEQUENCE)) {
       name += " sequence " + record.number(Element.SELECTION_SEQUENCE);
     } else if (record.has(Element.SELECTOR)) {
       name += " selector " + record.number(Element.SELECTOR);
     }
-    boolean egress =
-        record.number(Element.FLOW_DIRECTION) == EGRESS
-            && kind != IpfixTemplate.Kind.OPEN_VSWITCH_FLOWS;
-    return egress ? name + " egress" : name;
+    return isEgress() && kind != IpfixTemplate.Kind.OPEN_VSWITCH_FLOWS ? name + " egress" : name;
   }
 }

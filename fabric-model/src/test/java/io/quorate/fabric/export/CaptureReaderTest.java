@@ -114,6 +114,29 @@ final class CaptureReaderTest {
         .containsExactly(FRAME_TEXT);
   }
 
+  private static String block(int type, String body) {
+    String padded = body + "00".repeat(-hex(body).length & 3);
+    return "%08x %08x %s %2$08x".formatted(type, 12 + hex(padded).length, padded);
+  }
+
+  private static String packetBlock(int onInterface, long ticks, String packet) {
+    return block(
+        6, "%08x %016x %08x %3$08x %4$s".formatted(onInterface, ticks, hex(packet).length, packet));
+  }
+
+  @Test
+  void eachInterfaceHasItsLinkTypeAndClock() throws IOException {
+    read(
+        hex(
+            block(0x0a0d0d0a, "1a2b3c4d 00010000 ffffffffffffffff")
+                + block(1, "00e4 0000 00040000")
+                + block(1, "0000 0000 00040000 0009 0001 03000000 000e 0008 0000000000000064")
+                + packetBlock(0, 101_000_000, sample(5))
+                + packetBlock(1, 2_000, "02000000" + sample(6))));
+    assertThat(collected.total()).isEqualTo("200 20000");
+    assertThat(collected.collector.seconds()).isEqualTo(new Estimate(2, 1, 3));
+  }
+
   @ParameterizedTest
   @CsvSource({"4, 0 1 2", "4, 2 0 1", "4, 0 0 1 1 2 2", "6, 0 1 2", "6, 1 2 2 0 0"})
   void fragmentsAreJoined(int version, String order) throws IOException {

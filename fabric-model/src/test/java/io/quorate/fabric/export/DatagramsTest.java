@@ -5,6 +5,7 @@ import static io.quorate.fabric.export.Messages.FRAME;
 import static io.quorate.fabric.export.Messages.HOSTS;
 import static io.quorate.fabric.export.Messages.WEB;
 import static io.quorate.fabric.export.Messages.data;
+import static io.quorate.fabric.export.Messages.encoded;
 import static io.quorate.fabric.export.Messages.flows;
 import static io.quorate.fabric.export.Messages.flows9;
 import static io.quorate.fabric.export.Messages.hex;
@@ -16,7 +17,6 @@ import static io.quorate.fabric.export.Messages.options9;
 import static io.quorate.fabric.export.Messages.set;
 import static io.quorate.fabric.export.Messages.sflow;
 import static io.quorate.fabric.export.Messages.template;
-import static io.quorate.fabric.export.Messages.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.collector.Estimate;
@@ -85,12 +85,12 @@ final class DatagramsTest {
             2,
             0,
             set(2, template(256, ONE).substring(8) + zeros),
-            set(256, values(ONE) + zeros),
+            set(256, encoded(ONE) + zeros),
             zeros));
     collected.send(netflow9(1, 1, 2, flows9(256, ONE), zeros));
     collected.send(hex(hex(netflow5(0, 0)) + zeros)).send(hex(hex(sflow(1, 1, FRAME)) + zeros));
     String report = "34=1 312=100 315=~" + hex(FRAME);
-    collected.send(ipfix(3, 0, template(256, report), set(256, values(report) + zeros)));
+    collected.send(ipfix(3, 0, template(256, report), set(256, encoded(report) + zeros)));
     assertThat(collected.total()).isEqualTo("116 19400");
     assertThat(collected.warnings()).isEmpty();
   }
@@ -132,6 +132,21 @@ final class DatagramsTest {
     assertThat(collected.warnings())
         .contains(Statistic.REFUSED_TEMPLATES, Statistic.SETS_WITHOUT_TEMPLATE);
     assertThat(collected.send(flows(256, ONE)).total()).isEqualTo("2 200");
+  }
+
+  @Test
+  void dataThatDoesNotFitItsTemplateIsTold() {
+    collected.send(ipfix(1, 0, template(256, ONE), set(256, encoded(ONE) + "ffffff")));
+    assertThat(collected.warnings()).isEmpty();
+    collected.send(ipfix(1, 1, data(256, HOSTS + "2=1 1=100")));
+    assertThat(collected.warnings()).containsExactly(Statistic.PARTIAL_RECORDS);
+  }
+
+  @Test
+  void whatFollowsTheAnnouncedRecordsIsCounted() {
+    collected.send(netflow9(1, 1, 2, flows9(256, ONE), "00323556"));
+    collected.send(hex(hex(sflow(1, 1, FRAME)) + "00323556"));
+    assertThat(collected.count(Statistic.UNKNOWN_RECORDS)).isEqualTo(2);
   }
 
   @Test

@@ -99,10 +99,10 @@ final class Messages {
   }
 
   static String data(int id, String... records) {
-    return set(id, Stream.of(records).map(Messages::values).collect(Collectors.joining()));
+    return set(id, Stream.of(records).map(Messages::encoded).collect(Collectors.joining()));
   }
 
-  static String values(String record) {
+  static String encoded(String record) {
     return fields(record).stream().map(Messages::value).collect(Collectors.joining());
   }
 

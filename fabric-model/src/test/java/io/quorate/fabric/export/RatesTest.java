@@ -84,11 +84,61 @@ final class RatesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {10, 48, 138, 141, 143, 302})
+  @ValueSource(ints = {10, 14, 48, 58, 61, 138, 141, 143, 302})
   void optionsHoldForTheirScopeAndZeroIsAnIdLikeAnyOther(int id) {
     collected.send(options(300, id + "=0 34=100", id + "=1 34=10000"));
     collected.send(flows(256, ONE + id + "=0", ONE + id + "=0", ONE + id + "=1"));
     assertThat(collected.total()).isEqualTo("10200 1020000");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 7, 234})
+  void ratesOfOtherScopesDoNotReplaceEachOther(int id) {
+    collected.send(options(300, id + "=1 34=10", id + "=2 34=1000"), flows(256, ONE));
+    assertThat(collected.total()).isEqualTo("1? 100?");
+  }
+
+  @Test
+  void everyFieldOfAScopeCounts() {
+    collected.send(
+        set(3, "012c 0003 0002 008e0004 00640004 00220004"),
+        data(300, "142=1 100=1 34=10", "142=1 100=2 34=1000"));
+    assertThat(collected.send(flows(256, ONE)).total()).isEqualTo("1? 100?");
+  }
+
+  @Test
+  void theOptionsOfARecordsOwnDomainAndPortComeFirst() {
+    collected.send(EXPORTER, 0, options(300, "302=1 34=7"));
+    collected.send(OTHER_PORT, 1, options(300, "302=1 34=1000"));
+    collected.send(options(300, "144=9 302=1 34=10"));
+    assertThat(collected.send(flows(256, ONE + "302=1")).total()).isEqualTo("10 1000");
+  }
+
+  @Test
+  void netflowsInterfaceIsTheOneThatObserved() {
+    collected.send(netflow9(1, 1, 3, options9(300, "2=3 34=10", "2=5 34=1000")));
+    collected.send(netflow9(1, 2, 3, flows9(256, ONE + "10=3 14=5 61=0", ONE + "10=3 14=5 61=1")));
+    assertThat(collected.total()).isEqualTo("1010 101000");
+  }
+
+  @Test
+  void aProbabilityInFourBytesGivesAWholeRate() {
+    collected.send(flows(256, WEB + "2=1000000 1=100000000 311=#3a83126f"));
+    assertThat(collected.total()).isEqualTo("1000000000 100000000000");
+  }
+
+  @Test
+  void aRecordBeforeAllRatesGetsTheFirst() {
+    collected.send(flows(256, ONE)).send(options(300, "149=1 34=10"));
+    collected.send(options(300, "149=1 34=1000")).send(data(256, ONE));
+    assertThat(collected.total()).isEqualTo("1010 101000");
+  }
+
+  @Test
+  void twoMeteringProcessesAreTwoRows() {
+    assertThat(collected.send(flows(256, ONE + "143=1", ONE + "143=2")).keys())
+        .map(Sample.Key::sampler)
+        .containsExactly("point 1:0 process 1", "point 1:0 process 2");
   }
 
   @Test
@@ -183,7 +233,7 @@ final class RatesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 12 9000", "100, 1200 900000", "16484, 1200 900000"})
+  @CsvSource({"0, 12 9000", "100, 1200 900000", "16484, 1200 900000", "16384, 12? 9000?"})
   void netflow5HasItsRateInTheHeader(int sampling, String total) {
     assertThat(collected.send(netflow5(0, sampling)).total()).isEqualTo(total);
     assertThat(collected.flows()).containsExactly(WEB_TEXT);
@@ -197,6 +247,16 @@ final class RatesTest {
     assertThat(collected.collector.seconds()).isEqualTo(new Estimate(3, 2, 4));
     collected.collector.observed(0, 10_000_000_000L);
     assertThat(collected.collector.seconds()).isEqualTo(Estimate.exactly(10));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 10"})
+  void theTimeMayBeginLongBeforeABurst(int bursts, int secondsEach) {
+    for (int i = 0; i < 20 * bursts; i++) {
+      long timeNs = 1_000_000_000L * secondsEach * (i / 20) + 1_000L * i;
+      collected.collector.accept(timeNs, EXPORTER, sflow(5 + i, 1, FRAME));
+    }
+    assertThat(collected.collector.seconds().contains(bursts * secondsEach)).isTrue();
   }
 
   @Test

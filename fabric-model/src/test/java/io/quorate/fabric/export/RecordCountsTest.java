@@ -92,6 +92,28 @@ final class RecordCountsTest {
     assertThat(collected.total()).isEqualTo(total);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"16=", "44=", "234=", "351/8=", "61=1 14="})
+  void furtherKeysTellTheTotalsOfFlowsApart(String key) {
+    String flow = WEB + "150=1 86=10 85=100 17=7 " + key;
+    assertThat(collected.send(flows(256, flow + 1, flow + 2, flow + 1)).total())
+        .isEqualTo("20 200");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "86=10 85=100; 86=10 85=100, 10 100, 1",
+    "86=10 85=100 136=2; 86=12 85=120 136=2, 12 120, 0",
+    "86=10 85=100 150=1 136=3; 86=12 85=120 150=1 136=3, 12 120, 1",
+    "86=25 85=250 150=1 151=9; 86=10 85=100 150=1 151=5, 25 250, 0",
+    "86=25 85=250 150=1 151=5; 86=10 85=100 150=1 151=9, 35 350, 1",
+    "86=3000000 85=4000000000 150=1; 86=4000000 85=705032704 150=1, 4000000 5000000000, 1"
+  })
+  void totalsThatMayBeOfTwoFlowsAreTold(String reports, String total, int ambiguous) {
+    theTotalsOfALongFlowCountOnce(reports, total);
+    assertThat(collected.count(Statistic.AMBIGUOUS_TOTALS)).isEqualTo(ambiguous);
+  }
+
   @Test
   void aFirewallsTeardownRepeatsItsUpdates() {
     String event = WEB + "148=9 33002/2=0 233/1=";
