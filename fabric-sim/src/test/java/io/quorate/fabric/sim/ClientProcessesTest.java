@@ -112,8 +112,10 @@ class ClientProcessesTest {
     client.drain();
     List<Long> timesMs =
         events.stream().map(event -> (event.timeNs() - startNs) / 1_000_000).toList();
-    assertThat(timesMs).containsExactly(0L, 10L, 30L, 70L, 110L, 150L, 190L);
-    assertThat(client.pending()).singleElement().asString().contains("sent 7 times");
+    assertThat(timesMs)
+        .as("pauses of 10, 10..20, then 20..40 ms")
+        .containsExactly(0L, 10L, 29L, 53L, 79L, 117L, 138L, 178L);
+    assertThat(client.pending()).singleElement().asString().contains("sent 8 times");
     History recorded = history.history();
     assertThat(recorded.size()).isEqualTo(1);
     assertThat(recorded.calls().getFirst().outcome()).isEqualTo(Outcome.INFO);
