@@ -88,6 +88,13 @@ final class Rejoin {
   /** Describes the store as it was at the start, however late it is repeated. */
   private Message.Join join = new Message.Join(0);
 
+  /**
+   * The highest watermark in an answer. The member fetches the slots below it even if the node that
+   * answered is gone. That blocks no election, because every phase-1 quorum has a member that has
+   * delivered them, unless that was this member and its store is an older copy.
+   */
+  private long settledBelow;
+
   private long now;
   private boolean mayVote = true;
 
@@ -144,7 +151,8 @@ final class Rejoin {
 
   /** True if the member may promise and stand: the state of every reachable node is merged. */
   boolean mayElect() {
-    return pending.isEmpty() || pending.stream().allMatch(this::isAbsent);
+    return pending.isEmpty()
+        || (learner.nextSlot() >= settledBelow && pending.stream().allMatch(this::isAbsent));
   }
 
   private boolean isAbsent(Peer peer) {
@@ -290,6 +298,8 @@ final class Rejoin {
     }
     if (peer.hasAnswered()) {
       member.window().raise(peer.answer.watermark());
+      settledBelow =
+          Math.max(settledBelow, Math.min(peer.answer.watermark(), peer.answer.chosenBelow()));
       catchUp.chosenBelow(peer.answer.chosenBelow(), index);
       leadership.adopt(peer.answer.promised(), out);
     }

@@ -82,6 +82,27 @@ final class DiskStoriesTest {
     assertThat(run.troubles()).singleElement().asString().startsWith("S3: it has lost its disk");
   }
 
+  /**
+   * Only P1 and L1 hold what the copy lacks. They answer L3, and fail before it gets a snapshot,
+   * for it first asks the two silent members for the values.
+   */
+  @Test
+  void anOlderCopyThatHasHeardOfAHigherWatermarkHelpsNobodyToLead() {
+    Fabric fabric = TestFabrics.changed("leaf-spine-five", "paxos:\n", "paxos:\n  window: 4\n");
+
+    scenario(fabric)
+        .asking("clients=1,think=4ms")
+        .at("100ms", "disk-set-back: L3", "for: 30ms")
+        .at("100ms", "partition: {from: [P1, P2, L1, L3], to: [L2], one-way: yes}", "for: 70ms")
+        .at("100ms", "partition: {from: [P1, L1, L2, L3], to: [P2], one-way: yes}", "for: 70ms")
+        .at("129ms", "crash: P1", "for: 3ms")
+        .at("129ms", "crash: L1", "for: 3ms")
+        .at("170ms", "crash: P1", "for: 600ms")
+        .at("170ms", "crash: L1", "for: 600ms")
+        .lasting("0.8s")
+        .isFine();
+  }
+
   @Test
   void manyRecordsShareASync() {
     RunResult run = scenario(DURABLE).at("10ms", "slow-disk: {on: S1, times: 20}").isFine();
