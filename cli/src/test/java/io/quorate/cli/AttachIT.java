@@ -65,6 +65,7 @@ final class AttachIT {
   }
 
   @Test
+  @Tag("long")
   void aWrongServerGetsExitCodeOne() throws IOException, InterruptedException {
     python(CASES.resolve("test_attach.py"), "InAScript.test_wrong_server");
   }

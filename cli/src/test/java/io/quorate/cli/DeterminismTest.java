@@ -18,6 +18,7 @@ final class DeterminismTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
+  @Tag("long")
   void freshJvmsDoTheSameOnTheDefaultFabric() throws IOException, InterruptedException {
     freshJvmsDoTheSame("wan-three");
   }

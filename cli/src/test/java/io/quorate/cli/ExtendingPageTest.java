@@ -40,6 +40,7 @@ final class ExtendingPageTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("changes")
+  @Tag("long")
   void theChangeFitsAndCompiles(String change) throws IOException {
     List<Path> sources = new ArrayList<>();
     Map<String, List<String>> files = files(change);

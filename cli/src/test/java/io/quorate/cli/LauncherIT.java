@@ -175,6 +175,7 @@ final class LauncherIT {
   }
 
   @Test
+  @Tag("long")
   void aHeapTooSmallForAnythingIsNoViolation() throws IOException, InterruptedException {
     Invocation call =
         Invocation.of(

@@ -219,6 +219,7 @@ final class RunVerbTest {
   }
 
   @Test
+  @Tag("long")
   void runsAtTheSameTimeDoNotStandInEachOthersWay() throws Exception {
     List<Process> runs = new ArrayList<>();
     for (int i = 0; i < 2; i++) {

@@ -45,7 +45,7 @@ final class NodesPageTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void theMapSurvivesAKilledProcess() throws Exception {
     assertThat(block("java").lines()).hasSizeLessThanOrEqualTo(30);

@@ -224,6 +224,7 @@ class HtmlReportTest {
   }
 
   @Test
+  @Tag("long")
   void ofAHundredThousandOperationsThoseInSightAreDrawn() {
     Shape shape = new Shape(30, 100_000).withKeys(1_000).withCrashes(0.001);
     History history = GeneratedHistories.casRegister(shape, new Random(9));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ final class PromiseTest {
           class A {}                                | class A extends Hidden {}                  | internal paxos.Hidden
           class A {}                                | class A { public B f; } class B {}         | internal paxos.B
           """)
+  @Tag("long")
   void aBreakIsReportedAlsoAfterAnUpdate(String before, String after, String message)
       throws IOException {
     release("A", before);

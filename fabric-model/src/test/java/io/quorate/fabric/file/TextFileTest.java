@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,7 @@ class TextFileTest {
   }
 
   @Test
+  @Tag("long")
   void filesMadeToTakeLongAreRefusedSoon() {
     String depth = "[".repeat(TextFile.BYTES_MAX);
     String keys = "{a: ".repeat(TextFile.BYTES_MAX / 4);

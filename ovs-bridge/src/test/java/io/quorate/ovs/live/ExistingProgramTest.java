@@ -93,6 +93,7 @@ final class ExistingProgramTest {
 
   @Test
   @Live(openVSwitch = true)
+  @Tag("long")
   void aServerThatEndsIsToldWithItsLastWords() {
     assertThatThrownBy(
             () ->

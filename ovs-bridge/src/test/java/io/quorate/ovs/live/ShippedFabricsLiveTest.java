@@ -45,6 +45,7 @@ final class ShippedFabricsLiveTest {
 
   @ParameterizedTest
   @ValueSource(strings = "two-groups.yaml")
+  @Tag("long")
   void severalGroupsOrderPacketsOnRealSwitches(String file) throws IOException {
     ordersPackets(file);
   }

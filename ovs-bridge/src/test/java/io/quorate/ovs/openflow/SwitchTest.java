@@ -281,6 +281,7 @@ class SwitchTest extends OneBridge {
   }
 
   @Test
+  @Tag("long")
   void fiveThousandFlowsComeInManyParts() {
     List<SwitchFlow> flows = new ArrayList<>();
     for (int i = 0; i < 5000; i++) {
