@@ -32,8 +32,10 @@ import io.quorate.check.txn.Workload;
 import io.quorate.check.txn.WorkloadMismatch;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.app.ServiceSource;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Nearest;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +55,7 @@ final class HistoryCheck {
   private static final List<String> WITHOUT_READING = List.of("mutex", "counter");
 
   private @Nullable String modelName;
+  private @Nullable Model<?> ownModel;
   private @Nullable String initialText;
   private @Nullable String readingName;
   private final List<String> answerRules = new ArrayList<>();
@@ -67,8 +70,8 @@ final class HistoryCheck {
                 "--model",
                 "NAME",
                 String.class,
-                "What the history is of; see docs/checkers.md. Default: what has all of its calls,"
-                    + " if it is but one.",
+                "What the history is of: a name from docs/checkers.md, or PATH:CLASS of a"
+                    + " ServiceModel. Default: the only model that has all of its calls.",
                 given -> modelName = given))
         .addOption(
             DeclaredOptions.value(
@@ -128,7 +131,9 @@ final class HistoryCheck {
     terms.terms();
     answers();
     fields();
-    if (modelName != null && !names().contains(modelName)) {
+    if (modelName != null && modelName.contains(File.pathSeparator)) {
+      ownModel = ServiceSource.loadModel(modelName);
+    } else if (modelName != null && !names().contains(modelName)) {
       throw BadFile.whole(
           "--model " + modelName, "no such model", Nearest.advice(modelName, names(), "there are"));
     }
@@ -142,15 +147,15 @@ final class HistoryCheck {
 
   private void requireUsableFor(String model, String why) {
     Workload named = Workload.named(model);
-    boolean workload = named != null;
-    if (named == null || named.acceptsInitial()) {
-      model(workload ? "kv" : model, null);
+    boolean object = named == null && ownModel == null;
+    if (object || (named != null && named.acceptsInitial())) {
+      model(object ? model : "kv", null);
     } else if (!initial().equals("nil")) {
       throw BadFile.whole(
           "--initial " + initial(), "a " + model + " has none" + why, "leave it out");
     }
     List<String> idle = new ArrayList<>(terms.idle(model));
-    if (readingName != null && (workload || WITHOUT_READING.contains(model))) {
+    if (readingName != null && (!object || WITHOUT_READING.contains(model))) {
       idle.add("--reading " + readingName);
     }
     if (!idle.isEmpty()) {
@@ -238,14 +243,14 @@ final class HistoryCheck {
   }
 
   private CheckResult judgeObject(History history, String name) {
-    Model<?> model = model(name, history);
+    Model<?> model = ownModel == null ? model(name, history) : ownModel;
     Budget budget = budget();
     long beganNs = budget.clockNs().getAsLong();
     Answer answer = Checker.judge(history, model, engine(), budget);
     if (!(answer.verdict() instanceof Verdict.Invalid invalid)) {
       return CheckResult.ofModel(history, name, answer, null, ModelHint.ofIgnored(history, name));
     }
-    String hint = hint(history, name, half(budget.since(beganNs)));
+    String hint = ownModel != null ? null : hint(history, name, half(budget.since(beganNs)));
     FailingStretch stretch = FailingStretch.of(history, model, invalid, budget.since(beganNs));
     return CheckResult.ofModel(history, name, answer, stretch, hint);
   }

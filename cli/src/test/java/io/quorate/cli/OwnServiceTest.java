@@ -111,6 +111,14 @@ final class OwnServiceTest {
 
     assertThat(again.exitCode()).as(again.err()).isZero();
     assertThat(again.field("digest")).isEqualTo(run.field("digest"));
+
+    String models = classes() + ":" + NAME;
+    Invocation right = Invocation.of("check", place, "--model", models + "$TicketModel");
+    Invocation wrong = Invocation.of("check", place, "--model", models + "$OtherModel");
+
+    assertThat(right.exitCode()).as(right.err()).isZero();
+    assertThat(wrong.exitCode()).as(wrong.err()).isEqualTo(ExitCode.VIOLATION);
+    assertThat(wrong.out()).contains("the right answer is \"0\"");
   }
 
   @Test
