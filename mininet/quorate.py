@@ -128,17 +128,15 @@ def _read_verdict(directory: Path) -> Verdict:
 
 
 _CLIENT = """
-import socket, sys
+import select, socket, sys
 request = sys.stdin.buffer.read()
-client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-client.settimeout(float(sys.argv[3]))
+sockets = []  # One for each attempt, so that the history can tell which was answered.
 for attempt in range(int(sys.argv[4])):
-    client.sendto(request, (sys.argv[1], int(sys.argv[2])))
-    try:
-        sys.stdout.buffer.write(client.recv(65535))
+    sockets.append(socket.socket(socket.AF_INET, socket.SOCK_DGRAM))
+    sockets[-1].sendto(request, (sys.argv[1], int(sys.argv[2])))
+    for answered in select.select(sockets, [], [], float(sys.argv[3]))[0]:
+        sys.stdout.buffer.write(answered.recv(65535))
         sys.exit()
-    except socket.timeout:
-        pass
 sys.exit("no reply")
 """
 
@@ -230,17 +228,19 @@ def attach(
             raise AttachError(f"cannot start {command[0]}: {error.strerror}; set QUORATE to its path") from error
         assert process.stdout is not None
         run = None
+        lines: list[bytes] = []
         try:
             if not any(line.startswith(b"Ctrl-C") for line in process.stdout):
                 raise _failure(process, errors)
             run = Run(net, service)
             yield run
             if options.get("duration") is not None:
-                process.wait()
+                lines += process.stdout  # Waiting without reading would block on a long summary.
         finally:
             process.terminate()
             with process.stdout:
-                places = [line[len(b"run directory"):] for line in process.stdout if line.startswith(b"run directory ")]
+                lines += process.stdout
+            places = [line[len(b"run directory"):] for line in lines if line.startswith(b"run directory ")]
             process.wait()
             if run is not None and places:
                 run._verdict = _read_verdict(Path(os.fsdecode(places[-1].strip())))

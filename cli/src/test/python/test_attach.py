@@ -33,6 +33,23 @@ while True:
     server.sendto(" ".join(words[:2] + [answer]).encode(), client)
 """
 
+# Stores correctly, but answers an append with the old value.
+OLD_VALUE_SERVER = """
+import socket
+server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+server.bind(("", 7000))
+print("listening", flush=True)
+values, replies = {}, {}
+while True:
+    request, client = server.recvfrom(2000)
+    name, number, verb, key, *value = request.decode().split()
+    if request not in replies:
+        replies[request] = "ok " + values[key] if key in values else "nil" if verb == "get" else "ok"
+        if verb == "append":
+            values[key] = values.get(key, "") + value[0]
+    server.sendto(f"{name} {number} {replies[request]}".encode(), client)
+"""
+
 BUSY_CLIENT = """
 import itertools, socket
 client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -182,6 +199,22 @@ class InAScript(Case):
             pass
         self.assertEqual(run.verdict.outcome, "violation")
         self.assertIn("service hosts answered", run.verdict.violations[0])
+
+    def test_wrong_reply_to_a_write(self):
+        for host in self.net.get("h2", "h3"):
+            self.read_until(self.start([sys.executable, "-c", OLD_VALUE_SERVER], host.popen), "listening")
+        workload = "kv:keys=1,puts=0,cas=0,deletes=0,requests=30"
+        with quorate.attach(self.net, own_servers=True, duration=120, workload=workload) as run:
+            pass
+        self.assertEqual(run.verdict.violations, ["the history is not linearizable"], run.verdict)
+        self.assert_readable(run.verdict.directory, check=1)
+
+    def test_failure_keeps_the_recordings(self):
+        with self.assertRaisesRegex(quorate.AttachError, "no verdict"), quorate.attach(self.net, out="run") as run:
+            run.ask("h1", "me 1 put x 5")
+            Path("live-attached/mininet/hosts/h2.packets").unlink()
+        for kept in ("logs/switch-s1.log", "clients/traffic.pcapng", "hosts/h3.packets", "inputs"):
+            self.assertTrue(Path("run", kept).exists(), kept)
 
     def test_what_is_not_checked(self):
         self.serve(h2="5", h3="5")

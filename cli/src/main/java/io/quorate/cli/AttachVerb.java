@@ -140,7 +140,7 @@ final class AttachVerb implements Callable<Integer> {
     if (!mininet || switches.isEmpty()) {
       throw BadFile.whole(
           "attach",
-          "to what is not said",
+          "--mininet and --switches are required",
           ShellText.asCalled(
               console, "write quorate attach --mininet --switches s1,s2,s3, or --clean"));
     }

@@ -79,6 +79,8 @@ final class AttachIT {
         "AtThePrompt.test_switch_stops_and_mininet_exits",
         "AtThePrompt.test_clean_restores_a_link",
         "InAScript.test_one_wrong_server",
+        "InAScript.test_wrong_reply_to_a_write",
+        "InAScript.test_failure_keeps_the_recordings",
         "InAScript.test_what_is_not_checked",
         "InAScript.test_memcached",
         "InAScript.test_client_that_never_stops",

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class ReplyNormalizer {
   private static final Set<Object> NO_VALUES = Set.of(false, -1L, List.of(), Set.of(), Map.of());
 
+  /** The tags with which a reply states its meaning, as the models expect it. */
+  private static final Set<String> MEANINGS = Set.of("old", "new", "existed");
+
   /** The written values that could also be sentinels, which natural numbers cannot. */
   private final Set<Object> written = new HashSet<>();
 
@@ -114,7 +117,8 @@ final class ReplyNormalizer {
     }
     boolean repeats = answer != null && (answer.equals(call.input()) || echoesKey(call, answer));
     boolean changes = Functions.isChange(f) || (f.equals("txn") && !(answer instanceof List));
-    return repeats || !changes ? call : changed(call, answer);
+    boolean explicit = answer instanceof Tagged tagged && MEANINGS.contains(tagged.tag());
+    return repeats || explicit || !changes ? call : changed(call, answer);
   }
 
   /** A number may equal the key by chance, as when a cas of key 0 returns 0 for a mismatch. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +27,13 @@ record Exchange(Datagram request, @Nullable Datagram reply) {
    * since it was last idle.
    *
    * @param channelOf what a request shares with its reply
+   * @param unattributed gets a reply that may belong to several requests
    * @param surplus gets an answered exchange and a further, different reply to it
    */
   static List<Exchange> pair(
       List<Datagram> datagrams,
       Function<Datagram, String> channelOf,
+      Consumer<Datagram> unattributed,
       BiConsumer<Exchange, Datagram> surplus) {
     List<Exchange> exchanges = new ArrayList<>();
     Map<String, Channel> channels = new LinkedHashMap<>();
@@ -45,6 +48,8 @@ record Exchange(Datagram request, @Nullable Datagram reply) {
         Exchange latest = exchanges.get(channel.latest);
         if (channel.outstanding == 1 && !channel.ambiguous) {
           exchanges.set(channel.latest, new Exchange(latest.request, each));
+        } else if (channel.ambiguous) {
+          unattributed.accept(each);
         } else if (latest.reply != null && !latest.reply.payload().equals(each.payload())) {
           surplus.accept(latest, each);
         }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.traffic;
 
+import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
 import io.quorate.fabric.app.KeyValueService;
@@ -119,7 +120,11 @@ final class KeyValueTraffic {
     }
     String answer = line.body().stripTrailing();
     // A stale retry says nothing about whether its original was executed.
-    if (asked.reused || answer.equals(STALE)) {
+    if (answer.equals(STALE)) {
+      return;
+    }
+    if (asked.reused) {
+      transcript.skip("to a request id that was used twice");
       return;
     }
     foreign |= call(asked.line) == null && !isError(answer);
@@ -172,11 +177,9 @@ final class KeyValueTraffic {
     switch (form) {
       case "get: ok VALUE" -> transcript.saw(exchange, call, value);
       case "get: nil" -> transcript.saw(exchange, call, null);
-      case "put: ok", "cas: ok", "append: ok", "delete: ok" -> transcript.ok(exchange, call);
-      case "append: ok VALUE" -> {
-        transcript.ok(exchange, call);
-        transcript.saw(exchange, call, value);
-      }
+      case "put: ok", "cas: ok", "append: ok" -> transcript.ok(exchange, call);
+      case "append: ok VALUE" -> transcript.ok(exchange, call, new Tagged("new", value));
+      case "delete: ok" -> transcript.deleted(exchange, call);
       case "cas: nil", "delete: nil" -> {
         transcript.refused(exchange, call, answer);
         transcript.saw(exchange, call, null);

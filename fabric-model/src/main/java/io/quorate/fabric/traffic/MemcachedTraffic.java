@@ -71,6 +71,7 @@ final class MemcachedTraffic {
     Exchange.pair(
             framed,
             each -> each.socket() + " " + each.payload().substring(0, ID_BYTES),
+            _ -> reader.transcript.skip("to a socket with several unanswered requests of one id"),
             surplus::putIfAbsent)
         .forEach(reader::record);
     surplus.forEach(reader::compare);
@@ -105,6 +106,9 @@ final class MemcachedTraffic {
   private void record(Exchange exchange) {
     String request = exchange.request().payload().substring(HEADER_BYTES);
     String reply = text(exchange.reply());
+    if (reply == null && exchange.reply() != null) {
+      transcript.skip("that span several datagrams");
+    }
     Matcher get = GET.matcher(request);
     Matcher store = STORE.matcher(request);
     Matcher delete = DELETE.matcher(request);
@@ -119,6 +123,8 @@ final class MemcachedTraffic {
       exclude(unmodelled.group(2), unmodelled.group(1), unmodelled.group(1).equals("touch"));
     } else if (!KEYLESS.matcher(request).matches() && !isRejected(request, reply)) {
       transcript.abandon("the model has no memcached request " + Datagram.quoted(request));
+      // Without this entry, `quorate check` would take the rest for the whole history.
+      transcript.unknown(exchange.request(), Invocation.opaque(request));
     }
   }
 
@@ -178,11 +184,16 @@ final class MemcachedTraffic {
     }
     Invocation call =
         switch (command) {
-          case "add" -> new Invocation("cas", key, Arrays.asList(null, value));
+          case "add" -> add(key, value);
           case "append", "prepend" -> new Invocation("append", key, value);
           default -> new Invocation("put", key, value);
         };
     write(exchange, command, call, reply);
+  }
+
+  /** A write on condition that the key is absent; the result false says that it is present. */
+  private static Invocation add(String key, @Nullable Object value) {
+    return new Invocation("cas", key, Arrays.asList(null, value));
   }
 
   /** Without a reply, a conditional write counts as an unconditional one that may not happen. */
@@ -201,18 +212,16 @@ final class MemcachedTraffic {
           "replace STORED",
           "append STORED",
           "prepend STORED",
-          "cas STORED",
-          "delete DELETED" ->
+          "cas STORED" ->
           transcript.ok(exchange, call);
+      case "delete DELETED" -> transcript.deleted(exchange, call);
+      case "add NOT_STORED" -> transcript.ok(exchange, call, false);
+      case "cas EXISTS" -> transcript.ok(exchange, add(key, call.input()), false);
       case "replace NOT_STORED", "cas NOT_FOUND", "delete NOT_FOUND" -> {
         transcript.refused(exchange, call, reply.strip());
         transcript.saw(exchange, call, null);
       }
-      case "set NOT_STORED",
-          "add NOT_STORED",
-          "append NOT_STORED",
-          "prepend NOT_STORED",
-          "cas EXISTS" ->
+      case "set NOT_STORED", "append NOT_STORED", "prepend NOT_STORED" ->
           transcript.refused(exchange, call, reply.strip());
       default -> {
         transcript.impossibleReply(command + " " + key, reply);

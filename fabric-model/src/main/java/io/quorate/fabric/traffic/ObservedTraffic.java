@@ -2,7 +2,6 @@ package io.quorate.fabric.traffic;
 
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
-import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.traffic.Transcript.Invocation;
 import java.util.List;
@@ -62,6 +61,7 @@ public record ObservedTraffic(
         Exchange.pair(
             datagrams,
             Datagram::socket,
+            _ -> transcript.skip("to a socket with several unanswered requests"),
             (first, second) ->
                 transcript.differentReplies(
                     first.request().text(),
@@ -75,13 +75,13 @@ public record ObservedTraffic(
   public static ObservedTraffic unchecked(List<Datagram> datagrams, String reason) {
     Transcript transcript = new Transcript();
     transcript.abandon(reason);
-    record(Exchange.pair(datagrams, Datagram::socket, (_, _) -> {}), transcript);
+    record(Exchange.pair(datagrams, Datagram::socket, _ -> {}, (_, _) -> {}), transcript);
     return transcript.finish("other", null);
   }
 
   private static void record(List<Exchange> exchanges, Transcript transcript) {
     for (Exchange each : exchanges) {
-      Invocation call = new Invocation(OwnService.REQUEST, null, each.request().text());
+      Invocation call = Invocation.opaque(each.request().text());
       if (each.reply() == null) {
         transcript.unknown(each.request(), call);
       } else {

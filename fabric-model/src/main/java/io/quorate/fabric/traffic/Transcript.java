@@ -3,12 +3,16 @@ package io.quorate.fabric.traffic;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.Outcome;
+import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Model;
+import io.quorate.fabric.app.OwnService;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,7 +24,12 @@ final class Transcript {
   private static final int KEYS_SHOWN_MAX = 5;
 
   /** The call that a request stands for. */
-  record Invocation(String f, @Nullable String key, @Nullable Object input) {}
+  record Invocation(String f, @Nullable String key, @Nullable Object input) {
+    /** A request that no built-in model describes. */
+    static Invocation opaque(String request) {
+      return new Invocation(OwnService.REQUEST, null, request);
+    }
+  }
 
   private record Entry(
       Invocation call,
@@ -35,6 +44,7 @@ final class Transcript {
   private final List<String> violations = new ArrayList<>();
   private final Set<String> excludedKeys = new LinkedHashSet<>();
   private final Set<String> reasons = new LinkedHashSet<>();
+  private final Map<String, Integer> skipped = new LinkedHashMap<>();
   private String unreadable = "";
 
   void ok(Exchange exchange, Invocation call, @Nullable Object output) {
@@ -48,6 +58,11 @@ final class Transcript {
   /** The reply shows what the call's key held, which counts as a read during the exchange. */
   void saw(Exchange exchange, Invocation call, @Nullable String value) {
     ok(exchange, new Invocation("get", call.key(), null), value);
+  }
+
+  /** The reply says that the delete found its key. */
+  void deleted(Exchange exchange, Invocation call) {
+    ok(exchange, call, new Tagged("existed", true));
   }
 
   void refused(Exchange exchange, Invocation call, String reply) {
@@ -81,6 +96,11 @@ final class Transcript {
     if (violations.size() < VIOLATIONS_MAX) {
       violations.add(what);
     }
+  }
+
+  /** Counts a reply that is not in the history; {@code kind} completes "replies ...". */
+  void skip(String kind) {
+    skipped.merge(kind, 1, Integer::sum);
   }
 
   /** Leaves a key out of the history, because the model lacks something that was done to it. */
@@ -118,6 +138,7 @@ final class Transcript {
     if (entries.stream().noneMatch(each -> each.outcome == Outcome.OK)) {
       abandon("no request was seen to succeed");
     }
+    skipped.forEach((kind, count) -> unchecked.add("replies %s (%d)".formatted(kind, count)));
     if (!unreadable.isEmpty()) {
       unchecked.add("the history: " + unreadable);
     }

@@ -1,7 +1,7 @@
 package io.quorate.fabric.traffic;
 
 import io.quorate.check.history.Call;
-import io.quorate.check.history.Keyword;
+import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Held;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  * began. A key is unknown until an operation reveals or overwrites it.
  */
 public final class UnknownStart implements Model<Held> {
-  private static final Held UNKNOWN = new Held(new Keyword("unknown"));
+
+  /** An unknown value, or none, with {@code suffix} appended. */
+  private record Unknown(String suffix) {
+    boolean mayBe(@Nullable Object value) {
+      return suffix.isEmpty() || (value instanceof String text && text.endsWith(suffix));
+    }
+  }
 
   private final Model<Held> store = Models.keyValue(null, Reading.DEFAULT);
 
@@ -26,7 +32,7 @@ public final class UnknownStart implements Model<Held> {
 
   @Override
   public Held init() {
-    return UNKNOWN;
+    return new Held(new Unknown(""));
   }
 
   /** Even a read may change the state, by revealing it. */
@@ -38,15 +44,26 @@ public final class UnknownStart implements Model<Held> {
 
   @Override
   public @Nullable Held step(Held state, Call call) {
-    return state.equals(UNKNOWN) ? revealed(call) : store.step(state, call);
+    return state.value() instanceof Unknown unknown ? step(unknown, call) : store.step(state, call);
   }
 
-  private static Held revealed(Call call) {
+  private static @Nullable Held step(Unknown before, Call call) {
     return switch (call.f()) {
-      case "get" -> new Held(call.output());
-      case "put", "delete" -> new Held(call.input());
-      case "cas" -> call.input() instanceof List<?> pair ? new Held(pair.getLast()) : UNKNOWN;
-      default -> UNKNOWN;
+      case "get" -> before.mayBe(call.output()) ? new Held(call.output()) : null;
+      case "append" -> {
+        Unknown after = new Unknown(before.suffix + call.input());
+        if (call.output() instanceof Tagged(String _, Object value)) {
+          yield after.mayBe(value) ? new Held(value) : null;
+        }
+        yield new Held(after);
+      }
+      case "cas" -> {
+        if (call.input() instanceof List<?> pair && !Boolean.FALSE.equals(call.output())) {
+          yield before.mayBe(pair.getFirst()) ? new Held(pair.getLast()) : null;
+        }
+        yield new Held(before);
+      }
+      default -> new Held(call.input());
     };
   }
 }

@@ -81,6 +81,47 @@ final class ObservedTrafficTest {
   }
 
   @Test
+  void wrongRepliesToWritesAreFoundInTheSavedHistoryToo(@TempDir Path directory) {
+    String[][] captures = {
+      {"a> me 1 put x 5", "a< me 1 ok", "a> me 2 append x 6", "a< me 2 ok 5"},
+      {"a> me 1 append x 5", "b> you 1 append x 6", "a< me 1 ok 56", "b< you 1 ok 56"},
+      {"a> me 1 get x", "a< me 1 nil", "a> me 2 del x", "a< me 2 ok"},
+      {"a> " + frame(1, "delete x\r\n"), "a< " + frame(1, "DELETED\r\n")},
+      {"a> " + frame(1, "add x 0 0 1\r\n5\r\n"), "a< " + frame(1, "NOT_STORED\r\n")},
+      {"a> " + frame(1, "cas x 0 0 1 1\r\n5\r\n"), "a< " + frame(1, "EXISTS\r\n")}
+    };
+    for (String[] lines : captures) {
+      ObservedTraffic traffic = ObservedTraffic.recognise(capture(lines));
+      assertThat(verdict(traffic)).as("%s", capture).isEqualTo("Invalid");
+      Path file = directory.resolve("history.edn");
+      HistoryWriter.writeEdn(traffic.history(), file);
+      assertThat(Checker.check(HistoryReader.read(file), Models.named("kv"), BUDGET))
+          .as("%s", capture)
+          .isInstanceOf(Verdict.Invalid.class);
+    }
+  }
+
+  @Test
+  void repliesThatAreLeftOutAreCounted() {
+    Model<?> model = ServiceSource.loadModel(".:" + Tickets.class.getName());
+    capture("a> take", "a< 1", "a> take", "a> take", "a< 1", "a> take", "a< 1");
+    assertThat(ObservedTraffic.of(capture, model).unchecked())
+        .containsExactly("replies to a socket with several unanswered requests (2)");
+
+    capture("a> me 1 put x 5", "a< me 1 ok", "a> me 1 get x", "a< me 1 ok");
+    assertThat(ObservedTraffic.recognise(capture).unchecked())
+        .containsExactly("replies to a request id that was used twice (1)");
+
+    String get = "a> " + frame(0, "get x\r\n");
+    String nothing = "a< " + frame(0, "END\r\n");
+    capture(get, nothing, get, "a< \0\0\0\0\0\2\0\0VALUE x 0 2000\r\n", get, get, nothing);
+    assertThat(ObservedTraffic.recognise(capture).unchecked())
+        .containsExactlyInAnyOrder(
+            "replies to a socket with several unanswered requests of one id (1)",
+            "replies that span several datagrams (1)");
+  }
+
+  @Test
   void hostsThatDisagreeAreFoundAlthoughTheFirstReplyIsRight() {
     assertThat(
             ObservedTraffic.recognise(capture("a> me 1 get x", "a< me 1 nil", "a< me 1 ok \033[2J"))
@@ -142,6 +183,8 @@ final class ObservedTrafficTest {
         .isEqualTo("unchecked");
     String[] set = {"a> " + frame(1, "set x 0 0 1\r\n5\r\n"), "a< " + frame(1, "STORED\r\n")};
     assertThat(verdict(set[0], set[1], "a> " + frame(2, "flush_all\r\n"))).isEqualTo("unchecked");
+    assertThat(ObservedTraffic.recognise(capture).history().calls())
+        .anyMatch(call -> "flush_all\r\n".equals(call.input()));
     ObservedTraffic expiring =
         ObservedTraffic.recognise(
             capture(
@@ -162,12 +205,17 @@ final class ObservedTrafficTest {
                 capture("a> me 1 get x", "a< me 1 ok 4", "a> me 2 append x 5", "a< me 2 ok 45"))
             .history();
     assertThat(Checker.check(held, new UnknownStart(), BUDGET)).isInstanceOf(Verdict.Valid.class);
-    History wrong =
-        ObservedTraffic.recognise(
-                capture("a> me 1 get x", "a< me 1 ok 4", "a> me 2 get x", "a< me 2 ok 5"))
-            .history();
-    assertThat(Checker.check(wrong, new UnknownStart(), BUDGET))
-        .isInstanceOf(Verdict.Invalid.class);
+    String[][] wrong = {
+      {"a> me 1 get x", "a< me 1 ok 4", "a> me 2 get x", "a< me 2 ok 5"},
+      {"a> me 1 append x 5", "a< me 1 ok 4"},
+      {"a> me 1 append x 5", "a< me 1 ok", "a> me 2 get x", "a< me 2 nil"}
+    };
+    for (String[] lines : wrong) {
+      History history = ObservedTraffic.recognise(capture(lines)).history();
+      assertThat(Checker.check(history, new UnknownStart(), BUDGET))
+          .as("%s", capture)
+          .isInstanceOf(Verdict.Invalid.class);
+    }
   }
 
   /** Answers every request with the number of requests so far. */
@@ -207,6 +255,9 @@ final class ObservedTrafficTest {
       assertThat(verdict).as("seed %d: %s", seed, capture).isIn("Valid", "unchecked");
       checked += verdict.equals("Valid") ? 1 : 0;
       if (seed < 40) {
+        assertThat(Checker.check(traffic.history(), new UnknownStart(), BUDGET))
+            .as("seed %d", seed)
+            .isInstanceOf(Verdict.Valid.class);
         Path file = directory.resolve(seed + ".edn");
         HistoryWriter.writeEdn(traffic.history(), file);
         Answer read =

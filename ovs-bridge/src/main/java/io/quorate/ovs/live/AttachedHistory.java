@@ -5,6 +5,7 @@ import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.app.ClientProcesses;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
@@ -37,16 +38,13 @@ final class AttachedHistory {
     problems.addAll(traffic.violations());
     keyValue = !traffic.protocol().equals("other");
     operations =
-        "%d requests and %d replies observed, %d outcomes unknown; protocol %s"
+        "%d sent, %d received, %d with unknown outcome; protocol %s"
             .formatted(
                 requests,
                 recorded.datagrams().size() - requests,
                 traffic.unknown(),
                 traffic.protocol());
-    // If other clients took part, the built-in clients' own history lacks writes.
-    if (load != null
-        && workload != null
-        && recorded.datagrams().stream().allMatch(each -> isBuiltIn(each, workload))) {
+    if (load != null && workload != null && isClientsHistoryBetter(recorded, workload)) {
       histories = load.histories(0);
       model = workload.protocol().model();
       return;
@@ -59,6 +57,16 @@ final class AttachedHistory {
           "datagrams after the first %d: %s"
               .formatted(recorded.datagrams().size(), recorded.cut()));
     }
+  }
+
+  /**
+   * The built-in clients' own history is never cut short. But it lacks the writes of other clients,
+   * and what a kv server replies to writes, which matters if the server is the user's.
+   */
+  private boolean isClientsHistoryBetter(PortRecorder.Recorded recorded, Workload workload) {
+    boolean doubted = plan.ownServers() && workload.protocol() == Protocol.KEY_VALUE;
+    return !(doubted && recorded.cut().isEmpty())
+        && recorded.datagrams().stream().allMatch(each -> isBuiltIn(each, workload));
   }
 
   private static boolean isBuiltIn(Datagram datagram, Workload workload) {
@@ -79,7 +87,7 @@ final class AttachedHistory {
     Verdict verdict;
     try {
       verdict = Checker.check(history, model, plan.budget());
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
       if (keyValue) {
         throw e;
       }

@@ -85,33 +85,51 @@ public final class AttachedRun {
 
   /**
    * Starts the attachment's processes, runs the plan and finishes the directory. If the run cannot
-   * be completed, the directory keeps the logs.
+   * be completed, the directory keeps the logs and recordings.
    */
   public static Finished execute(
       Attachment attachment, AttachPlan plan, LiveRunDirectory directory, Observer observer) {
-    Path draft = directory.draft();
     try {
-      Finished finished;
+      Finished finished = record(attachment, plan, observer, directory.draft());
+      directory.finish(finished.heading, finished.result);
+      return finished;
+    } catch (RuntimeException | Error e) {
+      if (attachment.attached().hasStarted()) {
+        keepUnfinished(attachment.attached(), directory, observer);
+      }
+      throw e;
+    }
+  }
+
+  private static Finished record(
+      Attachment attachment, AttachPlan plan, Observer observer, Path draft) {
+    try {
       Path capture = Files.createDirectory(draft.resolve("clients")).resolve("traffic.pcapng");
       try (PortRecorder ports =
           new PortRecorder(attachment.attached(), capture, plan.ownServers())) {
         start(attachment, plan);
-        finished = new AttachedRun(attachment, plan, observer, draft, ports).run();
-      } catch (TopologyException e) {
-        if (!attachment.attached().hasStarted()) {
-          throw e;
-        }
+        Finished finished = new AttachedRun(attachment, plan, observer, draft, ports).run();
         Recordings.copy(attachment.attached(), RunFile.LOGS, draft);
-        directory.keep();
-        observer.tell("the logs are in " + RunFile.LOGS.in(directory.place()));
-        throw e;
+        return finished;
       }
-      Recordings.copy(attachment.attached(), RunFile.LOGS, draft);
-      directory.finish(finished.heading, finished.result);
-      return finished;
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + draft + ": " + e.getMessage(), e);
     }
+  }
+
+  private static void keepUnfinished(
+      AttachedFabric attached, LiveRunDirectory directory, Observer observer) {
+    for (RunFile each : List.of(RunFile.LOGS, RunFile.HOSTS, RunFile.INPUTS)) {
+      try {
+        if (!Files.exists(each.in(directory.draft()))) {
+          Recordings.copy(attached, each, directory.draft());
+        }
+      } catch (IOException e) {
+        observer.tell("cannot keep " + each.in(attached.runDirectory()) + ": " + e.getMessage());
+      }
+    }
+    directory.keep();
+    observer.tell("there is no verdict; the logs and recordings are in " + directory.place());
   }
 
   private static void start(Attachment attachment, AttachPlan plan) {
@@ -196,7 +214,9 @@ public final class AttachedRun {
         () -> progress.haveReached(slot))) {
       unchecked.add(
           "whether all members catch up: "
-              + (obstacle.isEmpty() ? "some did not in time" : obstacle));
+              + (obstacle.isEmpty()
+                  ? "some were still behind after " + CATCH_UP_TIMEOUT.toSeconds() + " s"
+                  : obstacle));
     }
   }
 
@@ -251,7 +271,7 @@ public final class AttachedRun {
   private String members(ReplayedRun replayed) {
     int members = attached.fabric().group().members().size();
     long slots = replayed.instances().stream().mapToLong(ReplayReport::nextSlot).max().orElse(0);
-    return "%d %s on the %d recorded slots"
+    return "%d %s on the recorded slots (%d)"
         .formatted(members, replayed.violations().isEmpty() ? "agree" : "DO NOT agree", slots);
   }
 }
