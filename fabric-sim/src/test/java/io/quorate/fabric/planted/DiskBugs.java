@@ -22,7 +22,8 @@ final class DiskBugs {
                   "older-copy-not-recognised",
                   "Nobody minds that a member has less on its disk than it had.")
               .in("paxos/StoreCheck", "if (heard.exceeds(describe())) {", "if (false) {")
-              .in("paxos/StoreCheck", "if (history.provesRollback(join)) {", "if (false) {"),
+              .in("paxos/StoreCheck", "if (history.provesRollback(join)) {", "if (false) {")
+              .in("paxos/Rejoin", "learner.nextSlot() >= settledBelow &&", ""),
           named(
                   "restart-trusts-its-store",
                   "A member that restarts takes part in elections before it has merged the state of the others.")
