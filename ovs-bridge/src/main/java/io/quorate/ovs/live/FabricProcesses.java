@@ -30,6 +30,10 @@ public final class FabricProcesses {
 
   private static final String SWITCH = Deployment.SWITCH_PROCESS_PREFIX;
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A user's server runs under a JVM on each host, and all start at once, at normal priority. */
+  private static final Duration SERVERS_TIMEOUT = Duration.ofMinutes(2);
+
   private static final long RECORDED_BYTES_MAX = 64 << 20;
 
   private final Deployment live;
@@ -86,7 +90,7 @@ public final class FabricProcesses {
     startNewSwitches();
     Servers servers = new Servers(live, launch.server(), launch.service());
     servers.start();
-    Wait.until("a server does not take datagrams", servers::areReady);
+    Wait.until(SERVERS_TIMEOUT, "a server does not take datagrams", servers::areReady);
     Wait.until("no leader has been elected", this::isLed);
     launch.write(live.runDirectory());
   }

@@ -27,7 +27,12 @@ public final class Wait {
 
   /** Waits up to 30 seconds, then throws a {@link TopologyException} with the given message. */
   public static void until(String failure, BooleanSupplier condition) {
-    if (!atMost(TIMEOUT, condition)) {
+    until(TIMEOUT, failure, condition);
+  }
+
+  /** The same with another timeout. */
+  public static void until(Duration timeout, String failure, BooleanSupplier condition) {
+    if (!atMost(timeout, condition)) {
       throw new TopologyException(failure + "; the logs in the run directory tell why");
     }
   }
