@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>base</module>
     <module>paxos-core</module>
     <module>checkers</module>
     <module>fabric-model</module>

@@ -60,6 +60,11 @@
         <artifactId>ovs-bridge</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -15,6 +15,11 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>base</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>paxos-core</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -15,12 +15,12 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>paxos-core</artifactId>
+      <artifactId>base</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>fabric-model</artifactId>
+      <artifactId>paxos-core</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -45,6 +45,13 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Tests check histories, and read switches' logs as switches do. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>fabric-model</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -62,25 +69,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- A build that skips tests makes no jar of them. -->
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>fabric-model</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

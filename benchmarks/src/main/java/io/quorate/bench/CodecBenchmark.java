@@ -1,6 +1,6 @@
 package io.quorate.bench;
 
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;

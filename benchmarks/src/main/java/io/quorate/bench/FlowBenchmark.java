@@ -14,7 +14,7 @@ import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;

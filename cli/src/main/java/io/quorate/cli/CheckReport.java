@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.ovs.json.JsonText;
+import io.quorate.base.json.JsonText;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

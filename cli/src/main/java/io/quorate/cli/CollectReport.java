@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.collector.Estimate;
 import io.quorate.fabric.export.Decoder;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.export.Statistic;
-import io.quorate.ovs.json.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.tally.Comparison;
 import io.quorate.fabric.tally.Counting;
-import io.quorate.ovs.json.JsonText;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

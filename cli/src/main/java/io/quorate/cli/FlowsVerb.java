@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
@@ -13,7 +14,6 @@ import io.quorate.fabric.flow.Meter;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.plan.Routes;
-import io.quorate.ovs.json.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.check.text.Obstacle;
+import io.quorate.base.text.Obstacle;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;

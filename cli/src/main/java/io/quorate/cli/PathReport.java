@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Lookup;
 import io.quorate.fabric.flow.Names;
@@ -7,7 +8,6 @@ import io.quorate.fabric.network.PacketPath;
 import io.quorate.fabric.network.PacketPath.Hop;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.pipeline.PipelineDesign;
-import io.quorate.ovs.json.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.pipeline.App;
@@ -9,7 +10,6 @@ import io.quorate.fabric.pipeline.PipelinePicture;
 import io.quorate.fabric.pipeline.PipelineSource;
 import io.quorate.fabric.plan.PaxosApps;
 import io.quorate.fabric.switchapp.AppPipeline;
-import io.quorate.ovs.json.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

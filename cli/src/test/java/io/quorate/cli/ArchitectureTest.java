@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,31 +38,11 @@ final class ArchitectureTest {
   private static final String OVS = "io.quorate.ovs..";
   private static final String CLI = "io.quorate.cli..";
 
-  private static final List<String> MODULES =
-      List.of(
-          "paxos-core",
-          "checkers",
-          "fabric-model",
-          "fabric-sim",
-          "trunk",
-          "paxos-node",
-          "testkit",
-          "ovs-bridge",
-          "cli");
+  private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
 
-  /** The arrows of the diagram in ARCHITECTURE.md. */
-  private static final Map<String, List<String>> ARROWS =
-      Map.of(
-          "benchmarks", List.of("cli"),
-          "cli", List.of("ovs-bridge", "fabric-sim"),
-          "ovs-bridge", List.of("paxos-node"),
-          "testkit", List.of("paxos-node", "fabric-sim"),
-          "paxos-node", List.of("trunk", "fabric-model"),
-          "fabric-sim", List.of("fabric-model"),
-          "fabric-model", List.of("paxos-core", "checkers"),
-          "trunk", List.of(),
-          "paxos-core", List.of(),
-          "checkers", List.of());
+  /** A line of the diagram: a module, and those that it depends on. */
+  private static final Pattern ARROW =
+      Pattern.compile("^    ([a-z-]+)(?: +──► ([a-z, -]*[a-z]))?(?:   |$)", Pattern.MULTILINE);
 
   private static final Pattern OWN_DEPENDENCY =
       Pattern.compile(
@@ -106,27 +87,57 @@ final class ArchitectureTest {
 
   @Test
   void modulesDependOnEachOtherAsTheDiagramSays() throws IOException {
-    Path root = Path.of(System.getProperty("quorate.root", ".."));
-    String diagram = Files.readString(root.resolve("ARCHITECTURE.md")).split("\n[|] module ", 2)[0];
+    Map<String, List<String>> arrows = new TreeMap<>();
+    for (Matcher line = ARROW.matcher(Files.readString(ROOT.resolve("ARCHITECTURE.md")));
+        line.find(); ) {
+      String targets = line.group(2);
+      arrows.put(line.group(1), targets == null ? List.of() : List.of(targets.split(", ")));
+    }
 
-    assertThat(ARROWS.keySet()).containsAll(MODULES);
-    for (Map.Entry<String, List<String>> module : ARROWS.entrySet()) {
+    assertThat(arrows).containsOnlyKeys(modules());
+    for (Map.Entry<String, List<String>> module : arrows.entrySet()) {
       List<String> declared =
           OWN_DEPENDENCY
-              .matcher(Files.readString(root.resolve(module.getKey()).resolve("pom.xml")))
+              .matcher(Files.readString(ROOT.resolve(module.getKey()).resolve("pom.xml")))
               .results()
               .filter(each -> !each.group(2).contains("<scope>test</scope>"))
+              .filter(each -> !each.group(2).contains("<optional>true</optional>"))
               .map(each -> each.group(1))
               .toList();
       assertThat(module.getValue()).as(module.getKey()).isSubsetOf(declared);
-      assertThat(declared).as(module.getKey()).isSubsetOf(below(module.getKey()).toList());
-      assertThat(diagram).contains(" " + module.getKey());
+      assertThat(declared).as(module.getKey()).isSubsetOf(below(module.getKey(), arrows).toList());
     }
   }
 
-  private static Stream<String> below(String module) {
-    return ARROWS.getOrDefault(module, List.of()).stream()
-        .flatMap(next -> Stream.concat(Stream.of(next), below(next)));
+  private static Stream<String> below(String module, Map<String, List<String>> arrows) {
+    return arrows.getOrDefault(module, List.of()).stream()
+        .flatMap(next -> Stream.concat(Stream.of(next), below(next, arrows)));
+  }
+
+  private static List<String> modules() throws IOException {
+    try (Stream<Path> folders = Files.list(ROOT)) {
+      return folders
+          .filter(each -> Files.isDirectory(each.resolve("src/main/java")))
+          .map(each -> each.getFileName().toString())
+          .toList();
+    }
+  }
+
+  /** The module path refuses two jars that share a package. */
+  @Test
+  void noPackageIsSplitBetweenModules() throws IOException {
+    List<Path> packages = new ArrayList<>();
+    for (String module : modules()) {
+      Path sources = ROOT.resolve(module).resolve("src/main/java");
+      try (Stream<Path> files = Files.walk(sources)) {
+        files
+            .filter(Files::isRegularFile)
+            .map(each -> sources.relativize(each).getParent())
+            .distinct()
+            .forEach(packages::add);
+      }
+    }
+    assertThat(packages).doesNotHaveDuplicates();
   }
 
   @Test
@@ -182,18 +193,6 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theTrunkKnowsNoOtherModule() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.quorate.trunk..")
-        .should()
-        .dependOnClassesThat(
-            resideInAPackage("io.quorate..")
-                .and(DescribedPredicate.not(resideInAPackage("io.quorate.trunk.."))))
-        .check(OURS);
-  }
-
-  @Test
   void theFabricKnowsNeitherTheBridgeNorTheCommandLine() {
     noClasses()
         .that()
@@ -243,7 +242,7 @@ final class ArchitectureTest {
             "io.quorate.fabric.operate..",
             "io.quorate.fabric.packet..",
             "io.quorate.fabric.plan..",
-            "io.quorate.fabric.program..")
+            "io.quorate.fabric.switchprogram..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
@@ -262,7 +261,7 @@ final class ArchitectureTest {
             "io.quorate.fabric.flow..",
             "io.quorate.fabric.packet..",
             "io.quorate.fabric.plan..",
-            "io.quorate.fabric.program..")
+            "io.quorate.fabric.switchprogram..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.quorate.fabric.trace..")
@@ -449,10 +448,9 @@ final class ArchitectureTest {
   /** What passed once passes always: new schedules are for campaigns, not for whoever builds. */
   @Test
   void everyPropertyIsSeeded() throws IOException {
-    Path root = Path.of(System.getProperty("quorate.root", ".."));
     List<String> unseeded = new ArrayList<>();
-    for (String module : MODULES) {
-      try (Stream<Path> files = Files.walk(root.resolve(module).resolve("src/test/java"))) {
+    for (String module : modules()) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
         for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
           Matcher properties = PROPERTY.matcher(Files.readString(file));
           while (properties.find()) {
@@ -468,9 +466,11 @@ final class ArchitectureTest {
 
   @Test
   void everyPackageSaysWhetherItIsOfferedToPrograms() throws IOException {
-    Path root = Path.of(System.getProperty("quorate.root", ".."));
-    for (String module : MODULES) {
-      try (Stream<Path> files = Files.walk(root.resolve(module).resolve("src/main/java"))) {
+    for (String module : modules()) {
+      if (module.equals("benchmarks")) {
+        continue;
+      }
+      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
         assertThat(files.filter(each -> each.endsWith("package-info.java")))
             .isNotEmpty()
             .allSatisfy(

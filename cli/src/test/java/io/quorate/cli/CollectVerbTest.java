@@ -2,13 +2,13 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.sampling.SampleCapture;
 import io.quorate.fabric.sampling.SamplerResults;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.JsonText;
 import io.quorate.ovs.sampling.CollectorSocket;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -51,14 +51,14 @@ final class CollectVerbTest {
                   .field("digest"))
           .startsWith(run.field("digest").substring(0, 16));
 
-      Fields read =
+      JsonObject read =
           JsonText.object(
               Invocation.of("collect", "--read", directory.resolve("run/samples.pcapng"), "--json")
                   .out());
       assertThat(read.number("datagrams")).isEqualTo(datagrams);
       assertThat(read.number("unknown-records") + read.number("lost-datagrams")).isZero();
-      Fields toS1 = read.object("counters").object("198.18.0.1 source 0:1");
-      Fields toWan = read.object("counters").object("198.18.0.2 source 0:1");
+      JsonObject toS1 = read.object("counters").object("198.18.0.1 source 0:1");
+      JsonObject toWan = read.object("counters").object("198.18.0.2 source 0:1");
       assertThat(toS1.text("portName")).isEqualTo("S1");
       assertThat(toS1.number("ifOutOctets")).isPositive().isEqualTo(toWan.number("ifInOctets"));
       assertThat(read.object("counters").object("198.18.0.2 source 2:1000").text("hostname"))

@@ -3,7 +3,7 @@ package io.quorate.node;
 import static io.quorate.node.VirtualCluster.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.Rounds;
+import io.quorate.build.Rounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,6 +1,6 @@
 package io.quorate.bench.live;
 
-import io.quorate.ovs.json.Fields;
+import io.quorate.base.json.JsonObject;
 import io.quorate.ovs.live.FabricProcesses;
 import io.quorate.ovs.live.LaunchOptions;
 import io.quorate.ovs.port.PortKind;
@@ -87,7 +87,7 @@ final class FailoverTrial {
 
   /** True if all members answer, one leads and none lags. */
   private boolean isWhole() {
-    Map<String, Fields> statuses = testbed.statuses();
+    Map<String, JsonObject> statuses = testbed.statuses();
     long most =
         statuses.values().stream().mapToLong(each -> each.number("next-slot")).max().orElse(0);
     return statuses.size() == testbed.live.fabric().group().members().size()

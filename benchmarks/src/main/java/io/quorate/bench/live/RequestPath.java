@@ -1,6 +1,6 @@
 package io.quorate.bench.live;
 
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputLogReader;
 import io.quorate.ovs.topology.RunFile;

@@ -1,10 +1,10 @@
 package io.quorate.bench.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.bench.Command;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.live.FabricProcesses;
 import io.quorate.ovs.live.LaunchOptions;
 import io.quorate.ovs.port.PortKind;
@@ -128,14 +128,14 @@ final class Testbed implements AutoCloseable {
     Wait.until(
         first + " does not lead",
         () -> {
-          Map<String, Fields> statuses = statuses();
+          Map<String, JsonObject> statuses = statuses();
           statuses.forEach(
               (member, status) -> {
                 if (status.flag("leads") && !member.equals(first)) {
                   processes.tell(member, Map.of("do", "hand-over", "to", first));
                 }
               });
-          Fields wanted = statuses.get(first);
+          JsonObject wanted = statuses.get(first);
           return wanted != null && wanted.flag("leads");
         });
   }
@@ -154,8 +154,8 @@ final class Testbed implements AutoCloseable {
   }
 
   /** The status of each member whose process answers. */
-  Map<String, Fields> statuses() {
-    Map<String, Fields> statuses = new LinkedHashMap<>();
+  Map<String, JsonObject> statuses() {
+    Map<String, JsonObject> statuses = new LinkedHashMap<>();
     for (String member : live.fabric().group().members()) {
       try {
         statuses.put(member, processes.status(member).objects("instances").getFirst());

@@ -1,8 +1,8 @@
 package io.quorate.bench.pipeline;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.bench.Command;
 import io.quorate.fabric.Switch;
-import io.quorate.ovs.json.JsonText;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.topology.SystemPrograms;

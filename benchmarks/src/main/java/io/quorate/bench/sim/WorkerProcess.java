@@ -15,7 +15,7 @@ final class WorkerProcess implements AutoCloseable {
   static final Path THIS_CHECKOUT = Path.of(System.getProperty("quorate.root", ""));
 
   private static final List<String> MODULES =
-      List.of("paxos-core", "checkers", "fabric-model", "fabric-sim");
+      List.of("base", "paxos-core", "checkers", "fabric-model", "fabric-sim");
 
   private final Process process;
 

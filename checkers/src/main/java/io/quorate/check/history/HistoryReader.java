@@ -1,8 +1,8 @@
 package io.quorate.check.history;
 
-import io.quorate.check.text.Obstacle;
-import io.quorate.check.text.PackedText;
-import io.quorate.check.text.TextBytes;
+import io.quorate.base.text.Obstacle;
+import io.quorate.base.text.PackedText;
+import io.quorate.base.text.TextBytes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

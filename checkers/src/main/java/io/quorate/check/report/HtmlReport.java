@@ -1,7 +1,7 @@
 package io.quorate.check.report;
 
+import io.quorate.base.text.AtomicFile;
 import io.quorate.check.history.History;
-import io.quorate.check.text.AtomicFile;
 import io.quorate.check.txn.Judgement;
 import io.quorate.check.verdict.Verdict;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.app;
 
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.program.PaxosFrame;
-import io.quorate.fabric.program.SessionId;
+import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;

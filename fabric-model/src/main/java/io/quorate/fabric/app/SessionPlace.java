@@ -1,6 +1,6 @@
 package io.quorate.fabric.app;
 
-import io.quorate.fabric.program.SessionId;
+import io.quorate.fabric.switchprogram.SessionId;
 
 /**
  * A client process's share of a session: the sequence numbers equal to {@code index} modulo {@code

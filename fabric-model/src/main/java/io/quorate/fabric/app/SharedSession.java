@@ -1,6 +1,6 @@
 package io.quorate.fabric.app;
 
-import io.quorate.fabric.program.SessionId;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Refusal.Reason;

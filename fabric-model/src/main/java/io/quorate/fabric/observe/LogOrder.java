@@ -3,7 +3,7 @@ package io.quorate.fabric.observe;
 import io.quorate.fabric.app.SessionPlace;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.index.SequenceMap;
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.tally;
 
-import io.quorate.check.text.Obstacle;
+import io.quorate.base.text.Obstacle;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import java.io.BufferedReader;

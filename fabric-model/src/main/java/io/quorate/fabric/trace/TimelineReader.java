@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.quorate.check.text.Obstacle;
+import io.quorate.base.text.Obstacle;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import java.io.BufferedReader;

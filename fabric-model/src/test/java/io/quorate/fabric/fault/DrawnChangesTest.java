@@ -2,9 +2,9 @@ package io.quorate.fabric.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.Rounds;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.observe;
 
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution.Outcome;

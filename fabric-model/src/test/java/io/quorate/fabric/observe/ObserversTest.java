@@ -2,7 +2,7 @@ package io.quorate.fabric.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.trace.PcapngWriter.Direction;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Incarnations;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.campaign;
 
-import io.quorate.fabric.program.ProgramCounters.Reason;
 import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import java.util.Locale;
 
 /**

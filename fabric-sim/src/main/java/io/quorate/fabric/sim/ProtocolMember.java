@@ -1,6 +1,6 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.program.ProtocolProcess;
+import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.paxos.Event;
 
 /** A member that runs a user's protocol. */

@@ -1,8 +1,8 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.program.Journal;
-import io.quorate.fabric.program.PaxosProcess;
-import io.quorate.fabric.program.SwitchPrograms;
+import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.PaxosProcess;
+import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Counters;
 import io.quorate.paxos.Event;

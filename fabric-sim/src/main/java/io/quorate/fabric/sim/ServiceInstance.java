@@ -1,14 +1,14 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.program.Directory;
-import io.quorate.fabric.program.Journal;
-import io.quorate.fabric.program.MemberProgram;
-import io.quorate.fabric.program.PaxosProcess;
-import io.quorate.fabric.program.ProgramHost;
-import io.quorate.fabric.program.ProtocolProcess;
-import io.quorate.fabric.program.Registers;
-import io.quorate.fabric.program.SwitchPrograms;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.MemberProgram;
+import io.quorate.fabric.switchprogram.PaxosProcess;
+import io.quorate.fabric.switchprogram.ProgramHost;
+import io.quorate.fabric.switchprogram.ProtocolProcess;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.fabric.time.EventTarget;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Counters;

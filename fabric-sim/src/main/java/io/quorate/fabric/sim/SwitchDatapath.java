@@ -5,7 +5,7 @@ import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.program.Classifier;
+import io.quorate.fabric.switchprogram.Classifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.program.PaxosFrame;
-import io.quorate.fabric.program.SessionId;
 import io.quorate.fabric.sim.HostCount;
 import io.quorate.fabric.sim.TestLan;
+import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;

@@ -2,8 +2,8 @@ package io.quorate.fabric.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.program.PaxosFrame;
 import io.quorate.fabric.sim.TestLan;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;

@@ -2,9 +2,9 @@ package io.quorate.fabric.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.Rounds;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.TextFile;

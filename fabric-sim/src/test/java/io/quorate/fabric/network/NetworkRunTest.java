@@ -3,9 +3,9 @@ package io.quorate.fabric.network;
 import static io.quorate.fabric.network.Campus.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.build.Rounds;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Rounds;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;

@@ -32,14 +32,14 @@ final class DiskBugs {
                   "replay-after-a-lost-disk-unreported",
                   "A member that lost its disk and crashes while catching up skips the stored slots that its hosts already have.")
               .in(
-                  "fabric/program/DeliveryProgress",
+                  "fabric/switchprogram/DeliveryProgress",
                   "if (!reported.isPast(before) && !isForeign()) {",
                   "if (!served().isPast(before) && !isForeign()) {"),
           named(
                   "hosts-served-again-after-a-lost-disk",
                   "A member that lost its disk sends its service hosts the packets that it fetches again.")
               .in(
-                  "fabric/program/DeliveryProgress",
+                  "fabric/switchprogram/DeliveryProgress",
                   "if (served().isPast(deliver) || isForeign()) {",
                   "if (isForeign()) {"));
 

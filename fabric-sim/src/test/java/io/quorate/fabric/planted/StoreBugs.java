@@ -27,7 +27,10 @@ final class StoreBugs {
           named(
                   "sync-taken-for-all-that-waits",
                   "What was written while a sync was under way is let out with what it was for.")
-              .in("fabric/program/Journal", "syncs++;", "syncs++; covered = waiting; until = end;"),
+              .in(
+                  "fabric/switchprogram/Journal",
+                  "syncs++;",
+                  "syncs++; covered = waiting; until = end;"),
           named(
                   "torn-end-accepted",
                   "The last record of a log is read although its end is missing.")
@@ -51,10 +54,10 @@ final class StoreBugs {
           named(
                   "torn-end-left-in-place",
                   "What is written after a start stands behind the torn record of the time before.")
-              .in("fabric/program/Journal", "disk.cut(sound);", "disk.cut(sound + torn);")
-              .in("fabric/program/Journal", "front = sound;", "front = sound + torn;")
-              .in("fabric/program/Journal", "end = sound;", "end = sound + torn;")
-              .in("fabric/program/Journal", "durable = sound;", "durable = sound + torn;"),
+              .in("fabric/switchprogram/Journal", "disk.cut(sound);", "disk.cut(sound + torn);")
+              .in("fabric/switchprogram/Journal", "front = sound;", "front = sound + torn;")
+              .in("fabric/switchprogram/Journal", "end = sound;", "end = sound + torn;")
+              .in("fabric/switchprogram/Journal", "durable = sound;", "durable = sound + torn;"),
           named(
                   "checkpoint-without-the-votes-above",
                   "A checkpoint keeps only the votes for what is delivered.")

@@ -1,5 +1,6 @@
 package io.quorate.ovs.host;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
@@ -10,7 +11,6 @@ import io.quorate.fabric.app.ClientCounts;
 import io.quorate.fabric.app.ClientProcesses;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.trace.TraceLog;
-import io.quorate.ovs.json.JsonText;
 import io.quorate.ovs.topology.LiveNames;
 import java.io.IOException;
 import java.nio.file.Path;

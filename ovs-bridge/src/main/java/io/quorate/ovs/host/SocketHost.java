@@ -6,7 +6,7 @@ import io.quorate.fabric.app.DatagramHandler;
 import io.quorate.fabric.app.ReplyHandler;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.port.PortOptions;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
 import io.quorate.fabric.link.DropReason;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.Records;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +49,7 @@ public record LaneFigures(
   }
 
   Map<String, @Nullable Object> document() {
-    Map<String, @Nullable Object> document = Records.fields(this);
+    Map<String, @Nullable Object> document = JsonRecords.fields(this);
     Map<String, Object> drops = new LinkedHashMap<>();
     for (DropReason reason : DropReason.values()) {
       drops.put(key(reason), dropped(reason));
@@ -59,9 +59,9 @@ public record LaneFigures(
     return document;
   }
 
-  static LaneFigures of(Fields fields) {
+  static LaneFigures of(JsonObject fields) {
     Map<DropReason, Long> drops = new LinkedHashMap<>();
-    Fields dropped = fields.object("dropped");
+    JsonObject dropped = fields.object("dropped");
     for (DropReason reason : DropReason.values()) {
       drops.put(reason, dropped.number(key(reason)));
     }

@@ -1,10 +1,10 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.peer.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ public final class LinkControl implements AutoCloseable {
   /** The faults that act, by number, in words. */
   public Map<Long, String> active() {
     Map<Long, String> faults = new LinkedHashMap<>();
-    for (Fields each : ask(Map.of("do", "active")).objects("faults")) {
+    for (JsonObject each : ask(Map.of("do", "active")).objects("faults")) {
       faults.put(each.number("number"), each.text("what"));
     }
     return faults;
@@ -73,9 +73,9 @@ public final class LinkControl implements AutoCloseable {
     return ask(Map.of("do", "figures")).objects("lanes").stream().map(LaneFigures::of).toList();
   }
 
-  private Fields ask(Map<String, Object> request) {
+  private JsonObject ask(Map<String, Object> request) {
     try {
-      Fields answer = client.ask(request, TIMEOUT);
+      JsonObject answer = client.ask(request, TIMEOUT);
       if (!answer.flag("ok")) {
         throw new LinkException(answer.text("error"));
       }

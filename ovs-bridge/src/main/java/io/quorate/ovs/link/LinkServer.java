@@ -1,11 +1,11 @@
 package io.quorate.ovs.link;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.ovs.json.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.Map;
  */
 record LinkServer(Fabric fabric, LinkRelay relay, LinkFaults faults) {
 
-  Map<String, Object> answer(Fields request) {
+  Map<String, Object> answer(JsonObject request) {
     String what = request.text("do");
     switch (what) {
       case "begin" -> {

@@ -1,9 +1,9 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.RunningProcess;
@@ -137,8 +137,8 @@ public final class Attachment implements AutoCloseable {
     long repairs = 0;
     for (Switch each : attached.fabric().switches()) {
       try {
-        Fields status = processes.status(each.name());
-        Fields instance = status.objects("instances").getFirst();
+        JsonObject status = processes.status(each.name());
+        JsonObject instance = status.objects("instances").getFirst();
         leader = instance.flag("leads") ? each.name() : leader;
         slots = Math.max(slots, instance.number("next-slot"));
         repairs += status.number("flow-repairs");

@@ -1,10 +1,10 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.controller.OpenFlowController;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.peer.ControlSocket;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
@@ -41,7 +41,7 @@ final class ControllerMain {
   }
 
   private static Map<String, Object> execute(
-      OpenFlowController controller, Path directory, Fields request) {
+      OpenFlowController controller, Path directory, JsonObject request) {
     return switch (request.text("do")) {
       case "status" -> Map.of("switches", controller.status());
       case "problems" ->

@@ -1,11 +1,11 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.ovs.controller.SwitchStatus;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.Records;
 import io.quorate.ovs.peer.ControlSocket;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
@@ -101,7 +101,7 @@ public final class ControllerProcess {
 
   List<SwitchStatus> status() {
     return ask(Map.of("do", "status")).objects("switches").stream()
-        .map(each -> Records.of(SwitchStatus.class, each))
+        .map(each -> JsonRecords.of(SwitchStatus.class, each))
         .toList();
   }
 
@@ -144,9 +144,9 @@ public final class ControllerProcess {
     var _ = ask(Map.of("do", "impair", "switch", switchName, "cut", cut, "delay-ns", delayNs));
   }
 
-  Fields ask(Map<String, Object> request) {
+  JsonObject ask(Map<String, Object> request) {
     try (ControlSocket.Client client = ControlSocket.Client.connect(socket(live.runDirectory()))) {
-      Fields answer = client.ask(request, TIMEOUT);
+      JsonObject answer = client.ask(request, TIMEOUT);
       if (!answer.flag("ok")) {
         throw new TopologyException(answer.text("error"));
       }

@@ -1,8 +1,8 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.peer.ControlSocket;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.FileTrees;
@@ -240,10 +240,10 @@ public final class FabricProcesses {
   }
 
   /** Sends one of the {@link SwitchCommands}. */
-  public Fields tell(String switchName, Map<String, Object> what) {
+  public JsonObject tell(String switchName, Map<String, Object> what) {
     Path socket = new SwitchFiles(live.runDirectory(), switchName).control();
     try (ControlSocket.Client client = ControlSocket.Client.connect(socket)) {
-      Fields answer = client.ask(what, ANSWER_TIMEOUT);
+      JsonObject answer = client.ask(what, ANSWER_TIMEOUT);
       if (answer.has("error")) {
         throw new TopologyException(socket + ": " + answer.text("error"));
       }
@@ -253,7 +253,7 @@ public final class FabricProcesses {
     }
   }
 
-  public Fields status(String switchName) {
+  public JsonObject status(String switchName) {
     return tell(switchName, Map.of("do", "status"));
   }
 
@@ -263,7 +263,7 @@ public final class FabricProcesses {
     for (Switch each : live.fabric().switches()) {
       StringBuilder line = new StringBuilder(each.name()).append(':');
       try {
-        for (Fields instance : status(each.name()).objects("instances")) {
+        for (JsonObject instance : status(each.name()).objects("instances")) {
           line.append(describe(instance));
         }
       } catch (TopologyException silent) {
@@ -274,7 +274,7 @@ public final class FabricProcesses {
     return lines;
   }
 
-  private static String describe(Fields instance) {
+  private static String describe(JsonObject instance) {
     if (instance.number("node") == 0) {
       return " no replica, " + instance.number("stamped") + " packets stamped";
     }
@@ -294,7 +294,7 @@ public final class FabricProcesses {
 
   /** True if every group has a leader that all members trust and all switches' flows point to. */
   public boolean isLed() {
-    List<Fields> all = new ArrayList<>();
+    List<JsonObject> all = new ArrayList<>();
     for (Switch each : live.fabric().switches()) {
       try {
         all.add(status(each.name()));
@@ -310,8 +310,8 @@ public final class FabricProcesses {
   }
 
   /** A leader that is handing over does not count. */
-  private static boolean isLed(List<Fields> instances) {
-    Fields leader =
+  private static boolean isLed(List<JsonObject> instances) {
+    JsonObject leader =
         instances.stream()
             .filter(instance -> instance.flag("leads") && !instance.flag("hands-over"))
             .findFirst()

@@ -1,10 +1,10 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import java.util.ArrayList;
@@ -29,10 +29,10 @@ final class GroupProgress {
   /** Ignores nodes outside the configuration, which receive nothing. */
   boolean haveCaughtUp() {
     try {
-      List<Fields> all = statuses();
+      List<JsonObject> all = statuses();
       for (int place = 0; place < live.fabric().tenants().size(); place++) {
         int at = place;
-        List<Fields> members =
+        List<JsonObject> members =
             all.stream()
                 .map(each -> each.objects("instances").get(at))
                 .filter(instance -> operators.isMember(at, (int) instance.number("node")))
@@ -57,7 +57,7 @@ final class GroupProgress {
 
   /** True if all members of the first group have delivered the slots below {@code slot}. */
   boolean haveReached(long slot) {
-    List<Fields> all = answering();
+    List<JsonObject> all = answering();
     return all.size() == live.fabric().switches().size()
         && all.stream()
             .map(each -> each.objects("instances").getFirst())
@@ -68,8 +68,8 @@ final class GroupProgress {
   /** The highest next slot of each group. */
   Map<Integer, Long> nextSlots() {
     Map<Integer, Long> next = new TreeMap<>();
-    for (Fields status : answering()) {
-      for (Fields instance : status.objects("instances")) {
+    for (JsonObject status : answering()) {
+      for (JsonObject instance : status.objects("instances")) {
         int group = live.fabric().views().get((int) instance.number("place")).group().id();
         next.merge(group, instance.number("next-slot"), Math::max);
       }
@@ -82,7 +82,7 @@ final class GroupProgress {
     StringJoiner text = new StringJoiner(", ");
     for (Switch each : live.fabric().switches()) {
       try {
-        for (Fields member : processes.status(each.name()).objects("instances")) {
+        for (JsonObject member : processes.status(each.name()).objects("instances")) {
           if (member.number("node") > 0) {
             String leads = member.flag("leads") ? " (leads)" : "";
             text.add(each.name() + " " + member.number("next-slot") + leads);
@@ -120,12 +120,12 @@ final class GroupProgress {
     return operators.hostsNotServed(place);
   }
 
-  private List<Fields> statuses() {
+  private List<JsonObject> statuses() {
     return live.fabric().switches().stream().map(each -> processes.status(each.name())).toList();
   }
 
-  private List<Fields> answering() {
-    List<Fields> statuses = new ArrayList<>();
+  private List<JsonObject> answering() {
+    List<JsonObject> statuses = new ArrayList<>();
     for (Switch each : live.fabric().switches()) {
       try {
         statuses.add(processes.status(each.name()));

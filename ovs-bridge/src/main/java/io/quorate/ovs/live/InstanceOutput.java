@@ -5,7 +5,7 @@ import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import java.util.List;
 
-/** Receives the effects of an instance; see {@link io.quorate.fabric.program.ProgramHost}. */
+/** Receives the effects of an instance; see {@link io.quorate.fabric.switchprogram.ProgramHost}. */
 interface InstanceOutput {
 
   void emit(byte[] frame);

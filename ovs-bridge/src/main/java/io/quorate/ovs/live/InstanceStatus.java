@@ -1,7 +1,7 @@
 package io.quorate.ovs.live;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.program.SwitchPrograms;
+import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Message;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
 import io.quorate.node.log.LogOptions;
-import io.quorate.ovs.json.JsonText;
-import io.quorate.ovs.json.Records;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
@@ -54,7 +54,7 @@ public record LaunchOptions(
   }
 
   static LaunchOptions parse(String json) {
-    return Records.of(LaunchOptions.class, JsonText.object(json));
+    return JsonRecords.of(LaunchOptions.class, JsonText.object(json));
   }
 
   /** Written once all processes are up, so the file marks a complete fabric. */
@@ -69,7 +69,7 @@ public record LaunchOptions(
   /** Reads the options of a running fabric; throws if it never came up. */
   public static LaunchOptions of(Deployment live) {
     try {
-      return Records.of(
+      return JsonRecords.of(
           LaunchOptions.class, JsonText.read(RunFile.LAUNCH_OPTIONS.in(live.runDirectory())));
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
       throw new TopologyException(

@@ -1,9 +1,9 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.JsonText;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -59,11 +59,11 @@ final class LiveClients implements AutoCloseable {
   }
 
   /** Sends a command and returns the status of each client host. */
-  List<Fields> all(String command) {
+  List<JsonObject> all(String command) {
     try {
       commands.write(command + "\n");
       commands.flush();
-      List<Fields> said = new ArrayList<>();
+      List<JsonObject> said = new ArrayList<>();
       while (said.size() < hosts) {
         String line = answers.readLine();
         if (line == null) {
@@ -83,7 +83,7 @@ final class LiveClients implements AutoCloseable {
     return all("status").stream().allMatch(each -> each.flag("done"));
   }
 
-  static long sum(List<Fields> answers, String figure) {
+  static long sum(List<JsonObject> answers, String figure) {
     return answers.stream().mapToLong(each -> each.number(figure)).sum();
   }
 

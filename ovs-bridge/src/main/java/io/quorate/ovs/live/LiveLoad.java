@@ -1,8 +1,8 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.check.history.History;
 import io.quorate.fabric.Host;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ final class LiveLoad {
   private final Supplier<String> obstacle;
   private final List<String> problems = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
-  private List<Fields> answers = List.of();
+  private List<JsonObject> answers = List.of();
   private long healedNs;
   private long drainedNs;
   private int looks;
@@ -112,7 +112,7 @@ final class LiveLoad {
     long until = System.nanoTime() + TIMEOUT_NS + scenario.patienceNs();
     long answeredNs = 0;
     while (true) {
-      List<Fields> status = clients.all("status");
+      List<JsonObject> status = clients.all("status");
       if (answeredNs == 0 && LiveClients.sum(status, "pending") == 0) {
         answeredNs = System.nanoTime();
       }
@@ -216,7 +216,7 @@ final class LiveLoad {
     return figures;
   }
 
-  private static double most(List<Fields> answers, String figure) {
+  private static double most(List<JsonObject> answers, String figure) {
     return answers.stream().mapToLong(each -> each.number(figure)).max().orElse(0) / 1e6;
   }
 }

@@ -1,10 +1,10 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.ovs.json.JsonText;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
@@ -7,7 +8,6 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.operate.Operator;
 import io.quorate.fabric.operate.Rollout;
 import io.quorate.fabric.plan.Participants;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class LiveOperators {
     if (groups.stream().noneMatch(GroupOperator::isBusy)) {
       return;
     }
-    Map<String, Fields> statuses = switches.statuses();
+    Map<String, JsonObject> statuses = switches.statuses();
     for (int place = 0; place < groups.size(); place++) {
       groups.get(place).see(members(statuses, place));
     }
@@ -67,7 +67,7 @@ final class LiveOperators {
     groups.forEach(GroupOperator::ask);
   }
 
-  private List<MemberView> members(Map<String, Fields> statuses, int place) {
+  private List<MemberView> members(Map<String, JsonObject> statuses, int place) {
     List<MemberView> members = new ArrayList<>();
     statuses.forEach(
         (name, status) -> {

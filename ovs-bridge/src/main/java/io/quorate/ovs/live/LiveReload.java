@@ -1,11 +1,11 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -48,7 +48,7 @@ public final class LiveReload {
       Files.writeString(candidate, FabricFile.write(changed));
       Files.setPosixFilePermissions(candidate, PosixFilePermissions.fromString("rw-r--r--"));
       try {
-        Fields changes = controller.ask(Map.of("do", "reload")).object("changes");
+        JsonObject changes = controller.ask(Map.of("do", "reload")).object("changes");
         var _ = live.describeAs(changed);
         return changed.switches().stream().map(each -> line(each.name(), changes)).toList();
       } finally {
@@ -59,7 +59,7 @@ public final class LiveReload {
     }
   }
 
-  private static String line(String name, Fields changes) {
+  private static String line(String name, JsonObject changes) {
     if (!changes.has(name)) {
       return name + ": unreachable, is updated when it reconnects";
     }

@@ -1,5 +1,7 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
 import io.quorate.check.history.HistoryWriter;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
@@ -10,8 +12,6 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.JsonText;
 import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -125,7 +125,7 @@ public final class LiveRunDirectory implements AutoCloseable {
   public static String version(Path directory) {
     Path file = directory.resolve(LIVE);
     try {
-      Fields fields = JsonText.object(TextFile.read(file).text());
+      JsonObject fields = JsonText.object(TextFile.read(file).text());
       return fields.has("version") ? fields.text("version") : ProgramVersion.FIRST;
     } catch (IllegalArgumentException e) {
       throw BadFile.whole(

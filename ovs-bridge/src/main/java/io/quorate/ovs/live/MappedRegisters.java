@@ -1,7 +1,7 @@
 package io.quorate.ovs.live;
 
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.program.Registers;
+import io.quorate.fabric.switchprogram.Registers;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.operate.Operator;
-import io.quorate.ovs.json.Fields;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message.Refusal;
@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's view of a live member, based on the latest status of its switch process. */
-record MemberView(SwitchFaultInjector switches, String switchName, Fields instance)
+record MemberView(SwitchFaultInjector switches, String switchName, JsonObject instance)
     implements Operator.Leader {
 
   int node() {
@@ -62,7 +62,7 @@ record MemberView(SwitchFaultInjector switches, String switchName, Fields instan
 
   @Override
   public @Nullable String objection(Configuration next) {
-    Fields answer = ask("objection", next, Map.of());
+    JsonObject answer = ask("objection", next, Map.of());
     return answer != null && answer.has("objection") ? answer.text("objection") : null;
   }
 
@@ -72,7 +72,7 @@ record MemberView(SwitchFaultInjector switches, String switchName, Fields instan
     var _ = ask("reconfigure", next, Map.of("sequence", change.sequence()));
   }
 
-  private @Nullable Fields ask(String what, Configuration next, Map<String, Object> more) {
+  private @Nullable JsonObject ask(String what, Configuration next, Map<String, Object> more) {
     Map<String, Object> question = new LinkedHashMap<>(more);
     question.put("do", what);
     question.put("place", instance.number("place"));

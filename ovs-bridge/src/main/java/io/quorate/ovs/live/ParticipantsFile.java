@@ -1,7 +1,7 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.plan.Participants;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class ParticipantsFile {
         RunFile.PARTICIPANTS.in(live.runDirectory()),
         initial,
         fields -> {
-          List<Fields> groups = fields.objects("groups");
+          List<JsonObject> groups = fields.objects("groups");
           return IntStream.range(0, initial.size())
               .mapToObj(
                   place ->
@@ -36,7 +36,7 @@ final class ParticipantsFile {
         });
   }
 
-  private static boolean isOf(Fields group, Deployment live, int place) {
+  private static boolean isOf(JsonObject group, Deployment live, int place) {
     return !group.has(GROUP) || group.number(GROUP) == id(live, place);
   }
 
@@ -44,7 +44,7 @@ final class ParticipantsFile {
     return live.fabric().tenants().get(place).group().id();
   }
 
-  private static Participants participants(Fields group) {
+  private static Participants participants(JsonObject group) {
     return new Participants(group.texts("members"), group.texts("learners"));
   }
 

@@ -1,6 +1,6 @@
 package io.quorate.ovs.live;
 
-import io.quorate.ovs.json.JsonText;
+import io.quorate.base.json.JsonText;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.topology.Shell;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.quorate.ovs.live;
 
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
-import io.quorate.fabric.program.Journal;
 import io.quorate.fabric.program.LogDisk;
+import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputHeader;

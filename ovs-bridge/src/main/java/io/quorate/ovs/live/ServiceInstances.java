@@ -1,7 +1,7 @@
 package io.quorate.ovs.live;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.program.SessionId;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;

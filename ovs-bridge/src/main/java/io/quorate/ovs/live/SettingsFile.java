@@ -1,8 +1,8 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ final class SettingsFile {
 
   private SettingsFile() {}
 
-  static <T> T read(Path file, T otherwise, Function<Fields, T> reader) {
+  static <T> T read(Path file, T otherwise, Function<JsonObject, T> reader) {
     try {
       return Files.exists(file) ? reader.apply(JsonText.read(file)) : otherwise;
     } catch (IOException | IllegalArgumentException e) {

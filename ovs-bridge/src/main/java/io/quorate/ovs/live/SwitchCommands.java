@@ -1,6 +1,6 @@
 package io.quorate.ovs.live;
 
-import io.quorate.ovs.json.Fields;
+import io.quorate.base.json.JsonObject;
 import io.quorate.paxos.Configuration;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -33,7 +33,7 @@ final class SwitchCommands {
     this.notice = notice;
   }
 
-  Map<String, Object> execute(Fields asked) {
+  Map<String, Object> execute(JsonObject asked) {
     String what = asked.text("do");
     return switch (what) {
       case "status" -> status.get();

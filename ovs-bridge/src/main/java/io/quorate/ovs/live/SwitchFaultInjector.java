@@ -1,10 +1,10 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
@@ -91,11 +91,11 @@ final class SwitchFaultInjector {
   }
 
   /** The status of each process that answers. */
-  Map<String, Fields> statuses() {
-    Map<String, Fields> statuses = new LinkedHashMap<>();
+  Map<String, JsonObject> statuses() {
+    Map<String, JsonObject> statuses = new LinkedHashMap<>();
     switches.forEach(
         (name, each) -> {
-          Fields status = each.ask(Map.of("do", "status"));
+          JsonObject status = each.ask(Map.of("do", "status"));
           if (status != null) {
             statuses.put(name, status);
           }
@@ -104,7 +104,7 @@ final class SwitchFaultInjector {
   }
 
   /** Asks the process behind a switch something; null if it does not answer. */
-  @Nullable Fields ask(String node, Map<String, Object> what) {
+  @Nullable JsonObject ask(String node, Map<String, Object> what) {
     return at(node).ask(what);
   }
 

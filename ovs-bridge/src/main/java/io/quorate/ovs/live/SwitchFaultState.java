@@ -1,8 +1,8 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.node.log.LogDamage;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
@@ -96,7 +96,7 @@ final class SwitchFaultState {
   }
 
   private boolean refusesItsLog() {
-    Fields status = ask(Map.of("do", "status"));
+    JsonObject status = ask(Map.of("do", "status"));
     return status != null
         && status.objects("instances").stream()
             .anyMatch(instance -> !instance.text("refused").isEmpty());
@@ -153,7 +153,7 @@ final class SwitchFaultState {
   }
 
   /** Returns null if the process is down, stopped or still starting. */
-  @Nullable Fields ask(Map<String, Object> what) {
+  @Nullable JsonObject ask(Map<String, Object> what) {
     try {
       return isUp() ? processes.tell(name, what) : null;
     } catch (TopologyException notYet) {

@@ -1,13 +1,13 @@
 package io.quorate.ovs.live;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.program.Classifier;
-import io.quorate.ovs.json.Fields;
+import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.peer.ControlSocket;
 import io.quorate.ovs.port.FrameHandler;
@@ -334,7 +334,7 @@ public final class SwitchProcess implements AutoCloseable {
 
   // ---------------------------------------------------------------- commands
 
-  private Map<String, Object> command(Fields asked) {
+  private Map<String, Object> command(JsonObject asked) {
     if (!serving) {
       throw new IllegalStateException("it is being started");
     }

@@ -11,7 +11,7 @@ import io.netty.handler.codec.json.JsonObjectDecoder;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.quorate.ovs.json.JsonText;
+import io.quorate.base.json.JsonText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

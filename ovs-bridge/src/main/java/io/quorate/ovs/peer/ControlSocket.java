@@ -1,7 +1,7 @@
 package io.quorate.ovs.peer;
 
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.JsonText;
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -30,17 +30,17 @@ public final class ControlSocket implements AutoCloseable {
 
   private final Path path;
   private final ServerSocketChannel server;
-  private final Function<Fields, Map<String, Object>> handler;
+  private final Function<JsonObject, Map<String, Object>> handler;
 
   private ControlSocket(
-      Path path, ServerSocketChannel server, Function<Fields, Map<String, Object>> handler) {
+      Path path, ServerSocketChannel server, Function<JsonObject, Map<String, Object>> handler) {
     this.path = path;
     this.server = server;
     this.handler = handler;
   }
 
   /** Listens, replacing a stale socket file. */
-  public static ControlSocket listen(Path path, Function<Fields, Map<String, Object>> handler)
+  public static ControlSocket listen(Path path, Function<JsonObject, Map<String, Object>> handler)
       throws IOException {
     Files.createDirectories(path.getParent());
     // Bound under another name: nobody finds the socket before it is guarded and listening.
@@ -121,7 +121,7 @@ public final class ControlSocket implements AutoCloseable {
     }
 
     /** Returns the answer, which may be an error. The time-out covers a stopped process. */
-    public synchronized Fields ask(Map<String, Object> request, Duration timeout)
+    public synchronized JsonObject ask(Map<String, Object> request, Duration timeout)
         throws IOException {
       Thread watchdog = Thread.ofPlatform().daemon().start(() -> closeAfter(timeout));
       try {

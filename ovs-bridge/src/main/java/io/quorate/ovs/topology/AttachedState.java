@@ -1,7 +1,7 @@
 package io.quorate.ovs.topology;
 
-import io.quorate.ovs.json.JsonText;
-import io.quorate.ovs.json.Records;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ record AttachedState(
   static AttachedState read(Path directory) {
     Path file = directory.resolve(FILE);
     try {
-      return Records.of(AttachedState.class, JsonText.read(file));
+      return JsonRecords.of(AttachedState.class, JsonText.read(file));
     } catch (IOException e) {
       throw new TopologyException("nothing is attached in " + directory, e);
     } catch (IllegalArgumentException e) {

@@ -1,8 +1,8 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.JsonText;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -38,10 +38,11 @@ public record NetworkInterface(
             .toList();
   }
 
-  private static NetworkInterface read(Fields fields) {
+  private static NetworkInterface read(JsonObject fields) {
     String ipv4 = "";
     int prefixBits = 0;
-    for (Fields each : fields.has("addr_info") ? fields.objects("addr_info") : List.<Fields>of()) {
+    for (JsonObject each :
+        fields.has("addr_info") ? fields.objects("addr_info") : List.<JsonObject>of()) {
       if (ipv4.isEmpty() && each.has("family") && each.text("family").equals("inet")) {
         ipv4 = each.text("local");
         prefixBits = Math.toIntExact(each.number("prefixlen"));

@@ -1,9 +1,9 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Fabric;
-import io.quorate.ovs.json.Fields;
-import io.quorate.ovs.json.JsonText;
-import io.quorate.ovs.json.Records;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ record RunState(
 
   void write(Path directory) {
     Map<String, @Nullable Object> document = new LinkedHashMap<>(Map.of("format", FORMAT));
-    document.putAll(Records.fields(this));
+    document.putAll(JsonRecords.fields(this));
     try {
       JsonText.write(RunFile.STATE.in(directory), document);
     } catch (IOException e) {
@@ -105,13 +105,13 @@ record RunState(
   static RunState read(Path directory) {
     Path file = RunFile.STATE.in(directory);
     try {
-      Fields fields = JsonText.read(file);
+      JsonObject fields = JsonText.read(file);
       long format = fields.number("format");
       if (format != FORMAT) {
         throw new IllegalArgumentException(
             "format %d, this version knows %d".formatted(format, FORMAT));
       }
-      return Records.of(RunState.class, fields);
+      return JsonRecords.of(RunState.class, fields);
     } catch (IOException e) {
       throw new TopologyException(
           "no live fabric in " + directory + "; quorate live up FABRIC builds one", e);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ethernet;
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.Value;

@@ -1,6 +1,6 @@
 package io.quorate.ovs.doctor;
 
-import io.quorate.ovs.json.JsonText;
+import io.quorate.base.json.JsonText;
 import io.quorate.ovs.topology.SystemPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

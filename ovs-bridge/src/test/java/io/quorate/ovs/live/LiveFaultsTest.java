@@ -2,6 +2,7 @@ package io.quorate.ovs.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
@@ -10,7 +11,6 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.node.log.LogDamage;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.Live;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchFlow;
@@ -222,7 +222,7 @@ final class LiveFaultsTest {
     return instance(standing, switchName).flag("leads");
   }
 
-  private static Fields instance(TestFabric standing, String switchName) {
+  private static JsonObject instance(TestFabric standing, String switchName) {
     return standing.processes.status(switchName).objects("instances").getFirst();
   }
 

@@ -4,18 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.program.Directory;
-import io.quorate.fabric.program.Registers;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.node.log.LogDamage;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.Live;
-import io.quorate.ovs.json.Fields;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Wait;
@@ -269,7 +269,7 @@ final class LiveRebuildTest {
         TestFabric.killable("wan-three-kv.yaml", LinkMode.DIRECT, "S1", "S2", "S3")) {
       standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
       Wait.until("S2 is behind", () -> standing.nextSlot("S2") == standing.nextSlot("S1"));
-      Fields before = standing.processes.status("S2").objects("instances").getFirst();
+      JsonObject before = standing.processes.status("S2").objects("instances").getFirst();
       for (String each : List.of("S1", "S3")) {
         standing.processes.kill(each);
         new LogDamage(new SwitchFiles(standing.live, each).log(0), new Random(1)).delete();
@@ -282,7 +282,7 @@ final class LiveRebuildTest {
       FabricProcesses processes = new FabricProcesses(now, LaunchOptions.of(now));
       assertThat(now.fabric().group().id()).isEqualTo(2);
       for (String each : List.of("S1", "S2", "S3")) {
-        Fields instance = processes.status(each).objects("instances").getFirst();
+        JsonObject instance = processes.status(each).objects("instances").getFirst();
         assertThat(instance.number("next-slot")).isGreaterThanOrEqualTo(before.number("next-slot"));
         assertThat(instance.number("state-digest")).isEqualTo(before.number("state-digest"));
         assertThat(instance.text("needs-help")).isEmpty();

@@ -9,7 +9,7 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.program.PaxosFrame;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;

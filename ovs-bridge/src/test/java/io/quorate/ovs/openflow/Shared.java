@@ -2,7 +2,7 @@ package io.quorate.ovs.openflow;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.ovs.json.JsonText;
+import io.quorate.base.json.JsonText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

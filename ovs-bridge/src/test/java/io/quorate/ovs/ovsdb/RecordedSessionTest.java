@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.json.JsonObjectDecoder;
-import io.quorate.ovs.json.JsonText;
+import io.quorate.base.json.JsonText;
 import io.quorate.ovs.openflow.Shared;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.program.Journal;
+import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.store.RecordCodec;
 import io.quorate.paxos.store.StoreRecord;

@@ -1,0 +1,82 @@
+package io.quorate.base.json;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records as JSON objects and back: a field for each component, called like it. Components are
+ * texts, numbers, truth values, paths, enums, further records, and lists of these; null where the
+ * field is missing.
+ */
+public final class JsonRecords {
+
+  private JsonRecords() {}
+
+  /** The fields of a record, in the order of its components. */
+  public static Map<String, @Nullable Object> fields(Record record) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    for (RecordComponent each : record.getClass().getRecordComponents()) {
+      try {
+        each.getAccessor().setAccessible(true);
+        fields.put(each.getName(), each.getAccessor().invoke(record));
+      } catch (ReflectiveOperationException e) {
+        throw new LinkageError(e.getMessage(), e);
+      }
+    }
+    return fields;
+  }
+
+  /**
+   * The record that an object stands for.
+   *
+   * @throws IllegalArgumentException if a field has another type, or the record refuses its value
+   */
+  public static <T extends Record> T of(Class<T> type, JsonObject fields) {
+    RecordComponent[] components = type.getRecordComponents();
+    Class<?>[] types =
+        Arrays.stream(components).map(RecordComponent::getType).toArray(Class[]::new);
+    Object[] values =
+        Arrays.stream(components)
+            .map(each -> value(each.getGenericType(), fields.get(each.getName()), each.getName()))
+            .toArray();
+    try {
+      var constructor = type.getDeclaredConstructor(types);
+      constructor.setAccessible(true);
+      return constructor.newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(
+          "no " + type.getSimpleName() + ": " + (e.getCause() == null ? e : e.getCause()), e);
+    }
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // The component's type says which enum or record.
+  private static @Nullable Object value(Type type, @Nullable Object value, String name) {
+    if (type instanceof ParameterizedType list && value instanceof List<?> all) {
+      Type element = list.getActualTypeArguments()[0];
+      return all.stream().map(each -> value(element, each, name)).toList();
+    }
+    if (type == int.class && value instanceof Long number) {
+      return Math.toIntExact(number);
+    }
+    if (value instanceof String text && type instanceof Class<?> named) {
+      if (named.isEnum()) {
+        return Enum.valueOf((Class<Enum>) named, text);
+      }
+      return named == Path.class ? Path.of(text) : text;
+    }
+    if (value instanceof Map<?, ?> && type instanceof Class<?> named && named.isRecord()) {
+      return of((Class<Record>) named, new JsonObject(value));
+    }
+    if (value == null && type instanceof Class<?> named && named.isPrimitive()) {
+      throw new IllegalArgumentException("\"" + name + "\" is missing");
+    }
+    return value;
+  }
+}

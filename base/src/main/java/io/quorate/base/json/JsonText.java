@@ -1,0 +1,174 @@
+package io.quorate.base.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.PrettyPrinter;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * JSON as plain values: {@code Map}, {@code List}, {@code String}, {@code Long}, {@code Double},
+ * {@code Boolean} and null. A document from a peer is bounded in depth, names and strings before
+ * anything of it is believed. May be used from any thread.
+ */
+public final class JsonText {
+
+  private static final int DEPTH_MAX = 32;
+
+  /** The longest document, and the longest string in one. */
+  public static final int CHARS_MAX = 16 << 20;
+
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(DEPTH_MAX)
+                  .maxDocumentLength(CHARS_MAX)
+                  .maxStringLength(CHARS_MAX)
+                  .maxNumberLength(64)
+                  .build())
+          .build();
+
+  private JsonText() {}
+
+  /**
+   * Reads one document.
+   *
+   * @throws IllegalArgumentException with one line, when it is none or more than one
+   */
+  public static @Nullable Object parse(String text) {
+    try (JsonParser parser = FACTORY.createParser(text)) {
+      if (parser.nextToken() == null) {
+        throw new IllegalArgumentException("nothing where JSON should be");
+      }
+      Object value = value(parser);
+      if (parser.nextToken() != null) {
+        throw new IllegalArgumentException("something after the JSON's end");
+      }
+      return value;
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Reads one object.
+   *
+   * @throws IllegalArgumentException with one line, when it is something else
+   */
+  public static JsonObject object(String text) {
+    return new JsonObject(parse(text));
+  }
+
+  private static @Nullable Object value(JsonParser parser) throws IOException {
+    return switch (parser.currentToken()) {
+      case START_OBJECT -> map(parser);
+      case START_ARRAY -> list(parser);
+      case VALUE_STRING -> parser.getText();
+      case VALUE_NUMBER_INT -> parser.getLongValue();
+      case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+      case VALUE_TRUE -> true;
+      case VALUE_FALSE -> false;
+      case VALUE_NULL -> null;
+      default -> throw new IllegalArgumentException("not JSON: " + parser.currentToken());
+    };
+  }
+
+  private static Map<String, @Nullable Object> map(JsonParser parser) throws IOException {
+    Map<String, @Nullable Object> map = new LinkedHashMap<>();
+    while (parser.nextToken() != JsonToken.END_OBJECT) {
+      String name = parser.currentName();
+      parser.nextToken();
+      map.put(name, value(parser));
+    }
+    return map;
+  }
+
+  private static List<@Nullable Object> list(JsonParser parser) throws IOException {
+    List<@Nullable Object> list = new ArrayList<>();
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      list.add(value(parser));
+    }
+    return list;
+  }
+
+  public static JsonObject read(Path file) throws IOException {
+    return object(Files.readString(file));
+  }
+
+  /** Replaces a file in one step: whoever reads it sees the old document or the new one. */
+  public static void write(Path file, Object document) throws IOException {
+    Path next = file.resolveSibling(file.getFileName() + ".next");
+    Files.writeString(next, write(document) + "\n");
+    Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  public static String write(@Nullable Object value) {
+    return write(value, null);
+  }
+
+  /** Writes a document for people, over several lines. */
+  public static String writeIndented(Object value) {
+    return write(value, new DefaultPrettyPrinter());
+  }
+
+  private static String write(@Nullable Object value, @Nullable PrettyPrinter printer) {
+    StringWriter out = new StringWriter();
+    try (JsonGenerator generator = FACTORY.createGenerator(out)) {
+      generator.setPrettyPrinter(printer);
+      write(generator, value);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return out.toString();
+  }
+
+  private static void write(JsonGenerator generator, @Nullable Object value) throws IOException {
+    switch (value) {
+      case null -> generator.writeNull();
+      case Map<?, ?> map -> {
+        generator.writeStartObject();
+        for (Map.Entry<?, ?> each : map.entrySet()) {
+          generator.writeFieldName(String.valueOf(each.getKey()));
+          write(generator, each.getValue());
+        }
+        generator.writeEndObject();
+      }
+      case Record record -> write(generator, JsonRecords.fields(record));
+      case Path path -> generator.writeString(path.toString());
+      case Enum<?> word -> generator.writeString(word.name());
+      case Iterable<?> list -> {
+        generator.writeStartArray();
+        for (Object each : list) {
+          write(generator, each);
+        }
+        generator.writeEndArray();
+      }
+      case Boolean flag -> generator.writeBoolean(flag);
+      case Integer number -> generator.writeNumber(number);
+      case Long number -> generator.writeNumber(number);
+      case Double number -> generator.writeNumber(number);
+      default -> generator.writeString(value.toString());
+    }
+  }
+}

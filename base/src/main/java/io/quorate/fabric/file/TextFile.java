@@ -1,0 +1,102 @@
+package io.quorate.fabric.file;
+
+import io.quorate.base.text.Obstacle;
+import io.quorate.base.text.PackedText;
+import io.quorate.base.text.TextBytes;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+
+/**
+ * The contents of a small text file.
+ *
+ * @param name what messages call it: the path as the user gave it
+ * @param text its text, without a byte-order mark; each line ends with a line feed
+ */
+public record TextFile(String name, String text) {
+
+  /** Largest file that is read, in bytes. */
+  public static final int BYTES_MAX = 1 << 20;
+
+  /**
+   * Reads a file.
+   *
+   * @throws BadFile if it is missing, not a regular file, unreadable or larger than {@link
+   *     #BYTES_MAX}
+   */
+  public static TextFile read(Path path) {
+    String name = path.toString();
+    if (name.isEmpty()) {
+      throw BadFile.whole("\"\"", "the name of the file is empty", "name a YAML file");
+    }
+    try {
+      // Check before opening, because opening a pipe blocks until it has a writer.
+      BasicFileAttributes kind = Files.readAttributes(path, BasicFileAttributes.class);
+      if (!kind.isRegularFile()) {
+        String what = kind.isDirectory() ? "is a directory" : "is not a regular file";
+        throw BadFile.whole(name, what, "name a YAML file");
+      }
+      try (InputStream in = Files.newInputStream(path)) {
+        return of(name, in.readNBytes(BYTES_MAX + 1));
+      }
+    } catch (NoSuchFileException e) {
+      throw BadFile.whole(name, Obstacle.of(path, e), "check the path");
+    } catch (IOException e) {
+      throw unreadable(name, Obstacle.of(path, e));
+    }
+  }
+
+  /**
+   * Decodes the bytes, detecting compression and character encoding.
+   *
+   * @throws BadFile if they exceed {@link #BYTES_MAX} before or after decompression, or the
+   *     compression format is unsupported
+   */
+  public static TextFile of(String name, byte[] bytes) {
+    if (bytes.length > BYTES_MAX) {
+      throw tooLarge(name);
+    }
+    try (Reader reader = TextBytes.reader(new ByteArrayInputStream(bytes))) {
+      char[] text = new char[BYTES_MAX + 1];
+      int size = 0;
+      for (int got = 0; got >= 0 && size < text.length; ) {
+        size += got;
+        got = reader.read(text, size, text.length - size);
+      }
+      if (size > BYTES_MAX) {
+        throw tooLarge(name);
+      }
+      return new TextFile(name, new String(text, 0, size));
+    } catch (PackedText e) {
+      throw BadFile.whole(name, String.valueOf(e.getMessage()), "a text is read as it is");
+    } catch (IOException e) {
+      throw unreadable(name, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Opens a file of any size, detecting compression and character encoding. */
+  public static BufferedReader lines(Path path) throws IOException {
+    InputStream in = Files.newInputStream(path);
+    try {
+      return new BufferedReader(TextBytes.reader(in));
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+  }
+
+  private static BadFile unreadable(String name, String why) {
+    return BadFile.whole(name, "cannot be read: " + why, "give a file that can be");
+  }
+
+  private static BadFile tooLarge(String name) {
+    return BadFile.whole(
+        name, "is larger than " + (BYTES_MAX >> 20) + " MiB", "no file of this kind needs that");
+  }
+}

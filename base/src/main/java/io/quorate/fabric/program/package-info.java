@@ -1,0 +1,11 @@
+/**
+ * {@code LogDisk}, the byte log that switch programs write and that nodes implement. It is in
+ * {@code base} so that neither needs the other; the programs are in {@code
+ * io.quorate.fabric.switchprogram}.
+ *
+ * <p>Offered to programs; {@code docs/releases.md} says what is promised.
+ */
+@NullMarked
+package io.quorate.fabric.program;
+
+import org.jspecify.annotations.NullMarked;

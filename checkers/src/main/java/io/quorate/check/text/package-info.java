@@ -1,9 +1,0 @@
-/**
- * Reads text files in any common encoding and writes them atomically. Knows no file format.
- *
- * <p>Internal: may change in any version.
- */
-@NullMarked
-package io.quorate.check.text;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package io.quorate.fabric.switchprogram;
+
+import io.quorate.fabric.Host;
+
+/**
+ * Numbers the replies from each local service host to each edge switch, and counts the requests
+ * delivered from that edge. A service replies at most once per request. Surplus datagrams get no
+ * number, because they would put the host's numbers ahead of the other hosts'.
+ */
+final class AnswerNumbers {
+
+  /** Returned by {@link #next} for a surplus datagram. */
+  static final long NO_ANSWER = -1;
+
+  private final Registers registers;
+  private final int hosts;
+
+  private final int edges;
+  private final Directory directory;
+
+  AnswerNumbers(Directory directory, Registers registers) {
+    this.registers = registers;
+    this.hosts = directory.serviceHosts().size();
+    this.edges = directory.fabric().switches().size();
+    this.directory = directory;
+  }
+
+  /** Counts a request from the client's edge switch that was delivered to the host. */
+  void handed(int host, Host client) {
+    int index = index(host, client) + edges * hosts;
+    registers.set(index, registers.get(index) + 1);
+  }
+
+  /**
+   * Returns the number of the host's next reply to the client's edge, from 1, or {@link #NO_ANSWER}
+   * if it has already sent one reply per request.
+   */
+  long next(int host, Host client) {
+    int index = index(host, client);
+    long number = registers.get(index) + 1;
+    if (number > registers.get(index + edges * hosts)) {
+      return NO_ANSWER;
+    }
+    registers.set(index, number);
+    return number;
+  }
+
+  private int index(int host, Host client) {
+    return Registers.Places.ANSWERS + directory.switchNumber(client) * hosts + host;
+  }
+}

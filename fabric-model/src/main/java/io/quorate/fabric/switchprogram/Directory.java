@@ -1,0 +1,80 @@
+package io.quorate.fabric.switchprogram;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.index.LongMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up a fabric's hosts by address. All switches have the same directory. */
+public final class Directory {
+
+  private final Fabric fabric;
+  private final Map<String, Integer> switches = new LinkedHashMap<>();
+  private final LongMap<Host> byIpv4 = new LongMap<>();
+  private final LongMap<Integer> serviceNumbers = new LongMap<>();
+  private final LongMap<Integer> switchNumbers = new LongMap<>();
+  private final List<Host> serviceHosts = new ArrayList<>();
+
+  public Directory(Fabric fabric) {
+    this.fabric = fabric;
+    fabric.switches().forEach(each -> switches.put(each.name(), switches.size()));
+    for (Host host : fabric.hosts()) {
+      switchNumbers.put(host.ipv4(), switchNumber(host.attachedTo()));
+      byIpv4.put(host.ipv4(), host);
+      if (fabric.serves(host)) {
+        serviceNumbers.put(host.ipv4(), serviceHosts.size());
+        serviceHosts.add(host);
+      }
+    }
+  }
+
+  public Fabric fabric() {
+    return fabric;
+  }
+
+  /** All service hosts in file order. A host's index is its number in REPLY messages. */
+  public List<Host> serviceHosts() {
+    return serviceHosts;
+  }
+
+  /** The host with the address, or null. */
+  public @Nullable Host host(int ipv4) {
+    return byIpv4.get(ipv4);
+  }
+
+  /** The index in {@link #serviceHosts} of the host with this address, or -1. */
+  public int serviceNumber(int ipv4) {
+    Integer number = serviceNumbers.get(ipv4);
+    return number == null ? -1 : number;
+  }
+
+  /** The index of a switch in the fabric, or -1. */
+  int switchNumber(String name) {
+    return switches.getOrDefault(name, -1);
+  }
+
+  /** The index of the switch that a host of the fabric is attached to. */
+  int switchNumber(Host host) {
+    return Objects.requireNonNull(switchNumbers.get(host.ipv4()));
+  }
+
+  /** MAC address behind an IPv4 address of the fabric, the service's included; -1 if unknown. */
+  public long mac(int ipv4) {
+    if (ipv4 == fabric.service().ipv4()) {
+      return fabric.service().mac();
+    }
+    Host host = byIpv4.get(ipv4);
+    return host == null ? -1 : host.mac();
+  }
+
+  /** The client with the address, or null. */
+  public @Nullable Host client(int ipv4) {
+    Host host = byIpv4.get(ipv4);
+    return host != null && host.role() == Host.Role.CLIENT ? host : null;
+  }
+}

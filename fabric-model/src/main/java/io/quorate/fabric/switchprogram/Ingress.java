@@ -1,0 +1,219 @@
+package io.quorate.fabric.switchprogram;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.packet.Icmp;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.wire.Decoded;
+import io.quorate.paxos.wire.EtherType;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+
+/**
+ * Runs at the client's edge switch. It assigns a session and sequence number to each UDP packet for
+ * the service address and wraps the packet in a CLIENT message for the leader.
+ *
+ * <p>Other packets get an ICMP error: "protocol unreachable" for TCP and other protocols, "port
+ * unreachable" for other ports, and "fragmentation needed" for packets too long for a message.
+ * Pings to the service address are answered.
+ */
+public final class Ingress {
+
+  private static final int SESSIONS_MAX = 1 << 16;
+
+  private final Directory directory;
+  private final String switchName;
+  private final ProgramHost host;
+  private final ProgramCounters counters;
+  private final int valueBytesMax;
+
+  /** The last sequence number of each session, least recently used first. */
+  private final LinkedHashMap<Long, Long> sequences = new LinkedHashMap<>();
+
+  private final LinkedHashMap<Integer, RecentPackets> recent = new LinkedHashMap<>();
+
+  private final Registers registers;
+
+  private long stamped;
+
+  /**
+   * @param registers hold an upper bound on all sequence numbers issued and horizons received
+   * @param valueBytesMax longest packet, IPv4 header included, that a message can carry
+   */
+  public Ingress(
+      Directory directory,
+      String switchName,
+      ProgramHost host,
+      ProgramCounters counters,
+      Registers registers,
+      int valueBytesMax) {
+    this.directory = directory;
+    this.switchName = switchName;
+    this.registers = registers;
+    this.host = host;
+    this.counters = counters;
+    this.valueBytesMax = valueBytesMax;
+  }
+
+  /** Packets stamped and wrapped so far. */
+  public long stamped() {
+    return stamped;
+  }
+
+  Verdict run(Frame frame) {
+    byte[] bytes = frame.bytes();
+    if (Ethernet.isWhole(bytes) && Ethernet.type(bytes) == EtherType.REFUSAL.code()) {
+      return expired(bytes);
+    }
+    int ip = Ipv4.at(bytes);
+    if (ip < 0 || !Ipv4.checksumVerifies(bytes, ip)) {
+      return drop(Reason.BAD_PACKET);
+    }
+    Host client = directory.client(Ipv4.source(bytes, ip));
+    // Only one edge may number a session. A source address from another edge is spoofed.
+    if (client == null || !client.attachedTo().equals(switchName)) {
+      return drop(Reason.BAD_PACKET);
+    }
+    if (Ipv4.isFragment(bytes, ip)) {
+      return drop(Reason.FRAGMENT);
+    }
+    return switch (Ipv4.protocol(bytes, ip)) {
+      case Ipv4.PROTOCOL_UDP -> datagram(frame, ip, client);
+      case Ipv4.PROTOCOL_ICMP -> ping(bytes, ip);
+      default -> refuse(bytes, ip, Icmp.CODE_PROTOCOL, Reason.NOT_UDP);
+    };
+  }
+
+  private Verdict datagram(Frame frame, int ip, Host client) {
+    byte[] bytes = frame.bytes();
+    int udp = Udp.at(bytes, ip);
+    if (udp < 0 || !Udp.isIntact(bytes, ip, udp)) {
+      return drop(Reason.BAD_PACKET);
+    }
+    if (Udp.destinationPort(bytes, udp) != directory.fabric().service().udpPort()) {
+      return refuse(bytes, ip, Icmp.CODE_PORT, Reason.NOT_UDP);
+    }
+    if (Ipv4.totalBytes(bytes, ip) > valueBytesMax) {
+      return refuse(bytes, ip, Icmp.CODE_FRAGMENTATION_NEEDED, Reason.PACKET_TOO_LONG);
+    }
+    if (isCopy(bytes, ip, udp, client)) {
+      return drop(Reason.DUPLICATE_PACKET);
+    }
+    long session = SessionId.ofPacket(client.ipv4(), Udp.sourcePort(bytes, udp));
+    byte[] packet = Arrays.copyOfRange(bytes, ip, Ipv4.end(bytes, ip));
+    Value value = Value.of(session, stamp(session), packet);
+    host.submitted(value);
+    frame.replace(wrap(value));
+    return Verdict.GO_ON;
+  }
+
+  private boolean isCopy(byte[] bytes, int ip, int udp, Host client) {
+    int identification = Ipv4.identification(bytes, ip);
+    if (!Ipv4.allowsFragments(bytes, ip) || identification == 0) {
+      return false; // Senders that do not number their packets write 0.
+    }
+    RecentPackets window = recent.computeIfAbsent(client.ipv4(), address -> new RecentPackets());
+    int ports = Udp.sourcePort(bytes, udp) << 16 | Udp.destinationPort(bytes, udp);
+    return !window.add(identification, ports, checksum(bytes, ip, udp));
+  }
+
+  /** Computes an absent checksum: one flipped bit can zero it in an otherwise intact duplicate. */
+  private static int checksum(byte[] bytes, int ip, int udp) {
+    if (Udp.checksum(bytes, udp) != 0) {
+      return Udp.checksum(bytes, udp);
+    }
+    byte[] copy = bytes.clone();
+    Udp.fillChecksum(copy, ip, udp);
+    return Udp.checksum(copy, udp);
+  }
+
+  /**
+   * Returns a session's next sequence number. A new or evicted session starts above all numbers
+   * issued so far, so it never reuses one.
+   */
+  private long stamp(long session) {
+    Long last = sequences.remove(session);
+    stamped++;
+    long highest = registers.get(Registers.Places.STAMPED) + 1;
+    registers.set(Registers.Places.STAMPED, highest);
+    long sequence = last == null ? highest : last + 1;
+    sequences.put(session, sequence);
+    if (sequences.size() > SESSIONS_MAX) {
+      sequences.pollFirstEntry();
+    }
+    return sequence;
+  }
+
+  /**
+   * Handles an EXPIRED refusal. The refused packet is lost, and the session starts anew with its
+   * next packet. The horizon in the refusal would be out of date by then, because other clients
+   * keep raising it.
+   */
+  private Verdict expired(byte[] frame) {
+    if (!(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
+      return drop(Reason.MALFORMED_FRAME);
+    }
+    if (!(read.envelope().message() instanceof Message.Refusal refusal)
+        || refusal.reason() != Message.Refusal.Reason.EXPIRED) {
+      return drop(Reason.WRONG_PROGRAM);
+    }
+    long horizon = refusal.horizon();
+    if (horizon - registers.get(Registers.Places.STAMPED) > 0) {
+      registers.set(Registers.Places.STAMPED, horizon);
+    }
+    Long last = sequences.get(refusal.session());
+    if (last != null && (last == refusal.sequence() || !isAdmitted(last + 1, horizon))) {
+      if (isAdmitted(registers.get(Registers.Places.STAMPED) + 1, horizon)) {
+        sequences.remove(refusal.session());
+      } else {
+        sequences.put(refusal.session(), horizon); // This edge's numbers are too far ahead.
+      }
+      counters.count(Reason.SESSION_EXPIRED);
+    }
+    return Verdict.STOP;
+  }
+
+  private static boolean isAdmitted(long sequence, long horizon) {
+    return SessionId.goOn(sequence, horizon) == sequence;
+  }
+
+  private byte[] wrap(Value value) {
+    int group = directory.fabric().group().id();
+    Envelope envelope = new Envelope(group, 0, 0, new Message.Client(value));
+    return PaxosFrame.of(Addressing.ofLeader(group), directory.fabric().service().mac(), envelope);
+  }
+
+  private Verdict ping(byte[] bytes, int ip) {
+    int icmp = Icmp.at(bytes, ip);
+    if (icmp < 0
+        || !Icmp.checksumVerifies(bytes, ip, icmp)
+        || Icmp.type(bytes, icmp) != Icmp.ECHO_REQUEST) {
+      return drop(Reason.BAD_PACKET);
+    }
+    byte[] answer = Icmp.echoReply(bytes, ip, icmp);
+    Ethernet.setSource(answer, directory.fabric().service().mac());
+    host.emit(answer);
+    return Verdict.STOP;
+  }
+
+  private Verdict refuse(byte[] bytes, int ip, int code, Reason reason) {
+    int mtuBytes = code == Icmp.CODE_FRAGMENTATION_NEEDED ? valueBytesMax : 0;
+    byte[] answer = Icmp.unreachable(bytes, ip, code, mtuBytes);
+    Ethernet.setSource(answer, directory.fabric().service().mac());
+    host.emit(answer);
+    return drop(reason);
+  }
+
+  private Verdict drop(Reason reason) {
+    counters.count(reason);
+    return Verdict.STOP;
+  }
+}

@@ -1,0 +1,288 @@
+package io.quorate.fabric.switchprogram;
+
+import io.quorate.fabric.program.LogDisk;
+import io.quorate.paxos.Bootstrap;
+import io.quorate.paxos.Effect;
+import io.quorate.paxos.store.LogReader;
+import io.quorate.paxos.store.RecordCodec;
+import io.quorate.paxos.store.Recovered;
+import io.quorate.paxos.store.StoreRecord;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enforces the write-ahead rule of {@link Effect}: effects after a record wait until the record is
+ * durable.
+ *
+ * <p>One sync runs at a time. Records appended meanwhile share the next sync (group commit).
+ *
+ * <p>A replica that restarts from a checkpoint does not repeat the deliveries before it. If
+ * deliveries have external consumers, a checkpoint and all later effects are therefore deferred
+ * while a delivery is held. Otherwise a crash just after the checkpoint reached the disk would lose
+ * that delivery.
+ */
+public final class Journal {
+
+  private final LogDisk disk;
+  private final boolean actedOn;
+  private final Consumer<Effect> release;
+  private final ArrayDeque<Effect> held = new ArrayDeque<>();
+
+  /** A deferred checkpoint and the effects after it; usually empty. */
+  private final ArrayDeque<Effect> deferred = new ArrayDeque<>();
+
+  /** Log offsets: the first held record, the end of the log, and the end of its durable part. */
+  private long front;
+
+  private long end;
+  private long durable;
+
+  /** The number of held records; {@code covered} counts those in the running sync. */
+  private int waiting;
+
+  private int covered;
+
+  private boolean full;
+  private boolean syncsOnRequest;
+
+  private String damage = "";
+
+  /** Counts restarts, so that the completion of a sync from before a crash is ignored. */
+  private int start;
+
+  private long syncs;
+  private long records;
+  private long checkpoints;
+  private long tornBytes;
+
+  /**
+   * @param actedOn whether deliveries have a consumer outside the replica
+   * @param release executes an effect that was held
+   */
+  public Journal(LogDisk disk, boolean actedOn, Consumer<Effect> release) {
+    this.disk = disk;
+    this.actedOn = actedOn;
+    this.release = release;
+  }
+
+  /**
+   * Submits an effect.
+   *
+   * @return true if the caller should execute it now
+   */
+  boolean pass(Effect effect) {
+    if (isOut()) {
+      return false;
+    }
+    if (!deferred.isEmpty() || mustDefer(effect)) {
+      deferred.add(effect);
+      return false;
+    }
+    return take(effect);
+  }
+
+  private boolean mustDefer(Effect effect) {
+    return actedOn
+        && effect instanceof Effect.Store(StoreRecord.Checkpoint _)
+        && held.stream().anyMatch(Journal::isDelivery);
+  }
+
+  private static boolean isDelivery(Effect effect) {
+    return effect instanceof Effect.Deliver || effect instanceof Effect.Redelivered;
+  }
+
+  private boolean take(Effect effect) {
+    if (effect instanceof Effect.Store(StoreRecord record)) {
+      store(record);
+      if (full) {
+        return false;
+      }
+    } else if (held.isEmpty()) {
+      return true;
+    }
+    held.add(effect);
+    return false;
+  }
+
+  private void store(StoreRecord record) {
+    byte[] bytes = RecordCodec.encode(record, durable, disk.salt());
+    if (disk.append(bytes)) {
+      end += bytes.length;
+      waiting++;
+    } else {
+      full = true;
+    }
+  }
+
+  /** Starts a sync if one is needed. Call after submitting all effects of a step. */
+  void sync() {
+    if (!syncsOnRequest) {
+      startSync();
+    }
+  }
+
+  /** From now on only {@link #startSync} starts a sync, so that one can cover many steps. */
+  public void syncOnRequest() {
+    syncsOnRequest = true;
+  }
+
+  /**
+   * True if no sync is running and something waits for one. Deliveries without an external consumer
+   * do not count: they stay held, and share the sync of the next vote or message.
+   */
+  public boolean needsSync() {
+    if (covered > 0) {
+      return false;
+    }
+    for (Effect effect : held) {
+      if (actedOn || !(isDelivery(effect) || isDeliveryRecord(effect))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isDeliveryRecord(Effect effect) {
+    return effect instanceof Effect.Store(StoreRecord.Delivered _);
+  }
+
+  /** Starts a sync of all records so far, unless one is running or all are durable. */
+  public void startSync() {
+    if (covered == 0 && waiting > 0) {
+      covered = waiting;
+      long until = end;
+      int of = start;
+      disk.sync(() -> synced(of, until));
+    }
+  }
+
+  private void synced(int of, long until) {
+    if (of != start) {
+      return;
+    }
+    syncs++;
+    records += covered;
+    durable = until;
+    while (!held.isEmpty() && (covered > 0 || !(held.peek() instanceof Effect.Store))) {
+      Effect effect = held.remove();
+      if (effect instanceof Effect.Store(StoreRecord record)) {
+        durable(record);
+      } else {
+        release.accept(effect);
+      }
+    }
+    while (!deferred.isEmpty() && !isOut() && !mustDefer(deferred.getFirst())) {
+      Effect next = deferred.removeFirst();
+      if (take(next)) {
+        release.accept(next);
+      }
+    }
+    sync();
+  }
+
+  private void durable(StoreRecord record) {
+    covered--;
+    waiting--;
+    if (record instanceof StoreRecord.Checkpoint) {
+      disk.trim(front);
+      checkpoints++;
+    }
+    front += RecordCodec.length(record);
+  }
+
+  /**
+   * True if the disk had no room for a record. That record and all later effects are lost, and the
+   * replica must not be stepped again. Earlier effects are still released.
+   */
+  public boolean isFull() {
+    return full;
+  }
+
+  /** Why the log is unusable; empty if it is usable. */
+  public String damage() {
+    return damage;
+  }
+
+  /** True if the replica must not be stepped because its log is full or damaged. */
+  public boolean isOut() {
+    return full || !damage.isEmpty();
+  }
+
+  /** Discards all held effects after a crash. */
+  public void crash() {
+    start++;
+    held.clear();
+    deferred.clear();
+    waiting = 0;
+    covered = 0;
+  }
+
+  /**
+   * Reads the log at startup and truncates a torn tail.
+   *
+   * @return null if durable data is damaged or missing; see {@link #damage}. The log is then left
+   *     unchanged and the replica must not start: it has lost promises and votes that others rely
+   *     on, and members of a durable group do not recover them from peers.
+   */
+  public @Nullable Recovered read() {
+    long durableBefore = disk.durable();
+    switch (LogReader.read(disk.start(), disk.read(), disk.salt())) {
+      case LogReader.Intact(Recovered _, long sound, int _) when sound < durableBefore -> {
+        damage =
+            "the log is whole up to byte %d, and was durable up to byte %d"
+                .formatted(sound, durableBefore);
+        return null;
+      }
+      case LogReader.Intact(Recovered recovered, long sound, int torn) -> {
+        damage = "";
+        disk.cut(sound);
+        tornBytes += torn;
+        front = sound;
+        end = sound;
+        durable = sound;
+        full = false;
+        return recovered;
+      }
+      case LogReader.Damaged(long at, String why) -> {
+        damage = "the log is damaged at byte " + at + ": " + why;
+        return null;
+      }
+    }
+  }
+
+  /**
+   * Like {@link #read()}, but initializes an empty log.
+   *
+   * @param first the record from {@link Bootstrap} for the current group
+   */
+  public @Nullable Recovered read(StoreRecord.Checkpoint first) {
+    Recovered found = read();
+    if (found == null || !found.records().isEmpty()) {
+      return found;
+    }
+    boolean hasRoom = disk.append(RecordCodec.encode(first, durable, disk.salt()));
+    return hasRoom ? read() : new Recovered(List.of(first));
+  }
+
+  /** Completed syncs. */
+  public long syncs() {
+    return syncs;
+  }
+
+  /** Records made durable. */
+  public long records() {
+    return records;
+  }
+
+  /** Checkpoints made durable. */
+  public long checkpoints() {
+    return checkpoints;
+  }
+
+  /** Bytes of torn records truncated at startup. */
+  public long tornBytes() {
+    return tornBytes;
+  }
+}

@@ -1,0 +1,30 @@
+package io.quorate.fabric.switchprogram;
+
+import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.paxos.wire.EtherType;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The program that orders requests on a group member: Paxos or a user's protocol. */
+public sealed interface MemberProgram permits PaxosProcess, ProtocolProcess {
+
+  /** Processes a frame, or drops it if its type is not among those expected. */
+  Verdict run(Frame frame, Set<EtherType> expected);
+
+  @FunctionalInterface
+  interface Factory {
+
+    /**
+     * Creates the program for a starting member.
+     *
+     * @param registers record delivery progress
+     * @param delivery sends ordered packets to the local hosts; null with state-machine delivery
+     */
+    MemberProgram make(
+        ProgramHost host,
+        ProgramCounters counters,
+        Registers registers,
+        @Nullable Delivery delivery);
+  }
+}

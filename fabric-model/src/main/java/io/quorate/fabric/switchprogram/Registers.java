@@ -1,0 +1,94 @@
+package io.quorate.fabric.switchprogram;
+
+/**
+ * The state of a switch's programs that survives a restart: delivery progress and the last numbers
+ * assigned to packets and replies. Each service has its own registers, initially 0.
+ *
+ * <p>Simulated registers last as long as their switch. Live ones outlast the switch's process.
+ */
+public interface Registers {
+
+  long get(int place);
+
+  /** Writes the register at an index from 0 to {@link Places#count} - 1. */
+  void set(int place, long value);
+
+  /** Marks all local service hosts as diverged, so that they get no more packets. */
+  static void giveHostsUp(Registers registers) {
+    registers.set(Places.GIVEN_UP, -1);
+  }
+
+  /** True if the local service hosts have had the packets of another cluster than this one. */
+  static boolean areOfAnotherCluster(Registers registers, int clusterId) {
+    long own = registers.get(Places.CLUSTER);
+    return own != 0 && own != clusterId;
+  }
+
+  /** Sets the cluster whose packets the local service hosts get from now on. */
+  static void joinCluster(Registers registers, int clusterId) {
+    registers.set(Places.CLUSTER, clusterId);
+  }
+
+  /** Makes an edge switch accept replies whose numbers it has seen from other hosts before. */
+  static void forgetReplies(Registers registers) {
+    registers.set(Places.ANSWERED, 0);
+  }
+
+  /** True if the local service hosts have been given a packet of this slot, or of a later one. */
+  static boolean haveHostsReached(Registers registers, long slot) {
+    long next = registers.get(Places.NEXT_SLOT);
+    return next > slot || (next == slot && registers.get(Places.NEXT_INDEX) > 0);
+  }
+
+  static Registers inMemory(int count) {
+    long[] values = new long[count];
+    return new Registers() {
+      @Override
+      public long get(int place) {
+        return values[place];
+      }
+
+      @Override
+      public void set(int place, long value) {
+        values[place] = value;
+      }
+    };
+  }
+
+  /** The register layout. */
+  final class Places {
+
+    /** Highest sequence stamped on a client's packet. */
+    static final int STAMPED = 0;
+
+    /** The next slot to hand to service hosts, and the next value in it. */
+    static final int NEXT_SLOT = 1;
+
+    static final int NEXT_INDEX = 2;
+
+    /** Nonzero while delivered packets may not have left the switch. */
+    static final int HANDING_OVER = 3;
+
+    /** Bit set of the local service hosts that were given up. */
+    static final int GIVEN_UP = 4;
+
+    /** Highest reply number received at this edge. */
+    static final int ANSWERED = 5;
+
+    /** The cluster id of the group whose slots are counted here; 0 if it is unknown. */
+    static final int CLUSTER = 6;
+
+    /**
+     * Start of two arrays indexed by edge switch and service host: replies sent, then requests
+     * delivered.
+     */
+    static final int ANSWERS = 8;
+
+    private Places() {}
+
+    /** How many registers the programs of a switch need for one service of a fabric. */
+    public static int count(Directory directory) {
+      return ANSWERS + 2 * directory.fabric().switches().size() * directory.serviceHosts().size();
+    }
+  }
+}

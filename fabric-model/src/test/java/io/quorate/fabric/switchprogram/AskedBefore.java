@@ -1,0 +1,17 @@
+package io.quorate.fabric.switchprogram;
+
+/** Registers of a switch whose service hosts were handed packets before a test begins. */
+public final class AskedBefore {
+
+  private AskedBefore() {}
+
+  /** Each host was handed so many packets from each edge, and has answered none. */
+  public static Registers times(long packets, Directory directory) {
+    int count = Registers.Places.count(directory);
+    Registers registers = Registers.inMemory(count);
+    for (int place = (count + Registers.Places.ANSWERS) / 2; place < count; place++) {
+      registers.set(place, packets);
+    }
+    return registers;
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * Reads and writes small JSON documents: state files, requests and answers, findings.
- *
- * <p>Internal: may change in any version.
- */
-@NullMarked
-package io.quorate.ovs.json;
-
-import org.jspecify.annotations.NullMarked;
