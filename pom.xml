@@ -21,11 +21,14 @@
     <module>base</module>
     <module>paxos-core</module>
     <module>checkers</module>
+    <module>fabric-flow</module>
+    <module>telemetry</module>
     <module>fabric-model</module>
     <module>trunk</module>
     <module>paxos-node</module>
     <module>fabric-sim</module>
     <module>testkit</module>
+    <module>openflow</module>
     <module>ovs-bridge</module>
     <module>cli</module>
     <module>benchmarks</module>

@@ -10,9 +10,19 @@
   </parent>
   <artifactId>fabric-model</artifactId>
   <name>Quorate: fabric-model</name>
-  <description>What a fabric is and does: description, flow tables, packets, programs, faults, observers, traces.</description>
+  <description>What a fabric is and does: description, switch apps, programs, control logic, faults, observers, traces.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>fabric-flow</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>telemetry</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>base</artifactId>
@@ -87,4 +97,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A build that skips tests makes no jar of them. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>fabric-flow</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -10,9 +10,14 @@
   </parent>
   <artifactId>ovs-bridge</artifactId>
   <name>Quorate: ovs-bridge</name>
-  <description>The same fabric on real Open vSwitch: raw ports, OpenFlow, OVSDB, live runs.</description>
+  <description>The same fabric on real Open vSwitch: raw ports, live fabrics, recordings.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>openflow</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>fabric-model</artifactId>
@@ -67,16 +72,6 @@
       <artifactId>pcap4j-packetfactory-static</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.projectfloodlight</groupId>
-      <artifactId>openflowj</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -108,4 +103,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A build that skips tests makes no jar of them. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>openflow</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

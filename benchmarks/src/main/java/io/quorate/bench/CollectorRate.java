@@ -4,6 +4,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.collector.Collector;
+import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -12,7 +13,6 @@ import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.sampling.Receiver;
 import io.quorate.ovs.sampling.CollectorSocket;
 import io.quorate.ovs.sampling.ExportSocket;
 import io.quorate.ovs.topology.FileTrees;
@@ -65,7 +65,7 @@ public final class CollectorRate {
         Budget.unlimitedTime());
     Collector counter = new Collector(Collector.Grouping.FLOW);
     for (int i = 0; i < BURSTS * BURST_DATAGRAMS; i++) {
-      counter.accept(0, Receiver.IPFIX_EXPORTER, datagram(i));
+      counter.accept(0, CollectorChannel.IPFIX_EXPORTER, datagram(i));
     }
     samplesPerRound = counter.decoder().statistics().get(Statistic.FLOW_SAMPLES);
     System.err.println(

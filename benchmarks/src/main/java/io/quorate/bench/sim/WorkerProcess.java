@@ -7,15 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@link Worker} in a JVM of its own. It stays warm between tasks. */
 final class WorkerProcess implements AutoCloseable {
 
   static final Path THIS_CHECKOUT = Path.of(System.getProperty("quorate.root", ""));
-
-  private static final List<String> MODULES =
-      List.of("base", "paxos-core", "checkers", "fabric-model", "fabric-sim");
 
   private final Process process;
 
@@ -38,17 +36,23 @@ final class WorkerProcess implements AutoCloseable {
     }
   }
 
+  /** Versions differ in their modules, so this takes all that the checkout has built. */
   private static String classPath(Path checkout) {
-    List<String> entries = new ArrayList<>();
-    for (String module : MODULES) {
-      Path classes = checkout.resolve(module, "target", "classes");
-      if (!Files.isDirectory(classes)) {
-        throw new IllegalArgumentException(classes + " is missing; build that checkout first");
-      }
-      entries.add(classes.toString());
+    if (!Files.isDirectory(checkout.resolve("fabric-sim", "target", "classes"))) {
+      throw new IllegalArgumentException(checkout + " has no simulator classes; build it first");
     }
-    entries.add(System.getProperty("java.class.path"));
-    return String.join(File.pathSeparator, entries);
+    try (Stream<Path> modules = Files.list(checkout)) {
+      Stream<String> theirs =
+          modules
+              .filter(module -> !module.endsWith("benchmarks"))
+              .map(module -> module.resolve("target", "classes"))
+              .filter(Files::isDirectory)
+              .map(Path::toString);
+      return Stream.concat(theirs, Stream.of(System.getProperty("java.class.path")))
+          .collect(Collectors.joining(File.pathSeparator));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   long[] measure(String task) {

@@ -1,6 +1,7 @@
 package io.quorate.fabric.sampling;
 
 import io.quorate.fabric.Sampling;
+import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.Discard;
 import io.quorate.fabric.export.Sflow;
 import io.quorate.fabric.export.SflowEncoder;
@@ -28,7 +29,7 @@ public final class Agent implements FrameObserver {
   private final List<Sampler> samplers;
   private final List<Poller> pollers = new ArrayList<>();
   private final int headerBytes;
-  private final Receiver receiver;
+  private final CollectorChannel receiver;
   private final SeededRandom random;
   private final LongSupplier clock;
 
@@ -39,7 +40,7 @@ public final class Agent implements FrameObserver {
   public Agent(
       List<Selection> selections,
       int headerBytes,
-      Receiver receiver,
+      CollectorChannel receiver,
       SeededRandom random,
       LongSupplier clock) {
     this.samplers =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.Decoder;
 import io.quorate.fabric.export.IpfixEncoder;
 import io.quorate.fabric.export.Sample;
@@ -11,7 +12,6 @@ import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sampling.Agent;
-import io.quorate.fabric.sampling.Receiver;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.sampling.Selection;
 import java.util.ArrayList;
@@ -38,8 +38,8 @@ final class SampledPipelineTest {
   }
 
   private Agent observe(RecordingSwitch at, List<Selection> selections) {
-    Receiver receiver =
-        new Receiver(
+    CollectorChannel receiver =
+        new CollectorChannel(
             1,
             new IpfixEncoder(),
             (_, sender, datagram) -> {

@@ -2,6 +2,7 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.collector.Collector;
+import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.CounterRecord;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.export.IpfixEncoder;
@@ -10,7 +11,6 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sampling.Agent;
 import io.quorate.fabric.sampling.Poller;
-import io.quorate.fabric.sampling.Receiver;
 import io.quorate.fabric.sampling.SamplerResult;
 import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.sampling.SamplerTables;
@@ -53,7 +53,7 @@ public final class SimulatedSampling {
           new Agent(
               samplers.selections(),
               settings.headerBytes(),
-              new Receiver(samplers.agentIpv4(), ipfix, collector.andThen(output)),
+              new CollectorChannel(samplers.agentIpv4(), ipfix, collector.andThen(output)),
               random.split("switch/" + node.name() + "/sampling"),
               simulator::nowNs);
       agents.add(agent);

@@ -5,7 +5,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.ovs.peer.ControlSocket;
+import io.quorate.ovs.process.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

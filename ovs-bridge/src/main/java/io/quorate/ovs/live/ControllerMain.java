@@ -5,7 +5,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.controller.OpenFlowController;
-import io.quorate.ovs.peer.ControlSocket;
+import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;

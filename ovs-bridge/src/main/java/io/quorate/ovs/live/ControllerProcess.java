@@ -6,7 +6,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.ovs.controller.SwitchStatus;
-import io.quorate.ovs.peer.ControlSocket;
+import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;

@@ -3,7 +3,7 @@ package io.quorate.ovs.live;
 import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.ovs.peer.ControlSocket;
+import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.RunFile;

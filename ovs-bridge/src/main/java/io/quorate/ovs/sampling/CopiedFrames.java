@@ -1,10 +1,10 @@
 package io.quorate.ovs.sampling;
 
+import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.export.IpfixEncoder;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sampling.Agent;
-import io.quorate.fabric.sampling.Receiver;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
@@ -47,7 +47,7 @@ final class CopiedFrames implements SwitchListener, AutoCloseable {
         new Agent(
             samplers.selections(),
             headerBytes,
-            new Receiver(samplers.agentIpv4(), new IpfixEncoder(), withWallTime),
+            new CollectorChannel(samplers.agentIpv4(), new IpfixEncoder(), withWallTime),
             new SeededRandom(originNs),
             () -> System.nanoTime() - originNs);
     connection.listen(this);

@@ -3,6 +3,7 @@ package io.quorate.ovs.sampling;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.export.Discard;
 import io.quorate.fabric.export.IpfixEncoder;
@@ -10,7 +11,6 @@ import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.plan.FlowBook;
-import io.quorate.fabric.sampling.Receiver;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.sampling.Selection;
 import java.util.HashMap;
@@ -78,7 +78,8 @@ final class SampleRelay implements Consumer<Sample> {
         (old, _) ->
             old.equals(point)
                 ? old
-                : new Point(Receiver.IPFIX_EXPORTER.address(), old.name, old.drops, old.action));
+                : new Point(
+                    CollectorChannel.IPFIX_EXPORTER.address(), old.name, old.drops, old.action));
   }
 
   @Override
@@ -103,6 +104,7 @@ final class SampleRelay implements Consumer<Sample> {
 
   private void send(long domain, long point, Sample sample) {
     long nowNs = System.currentTimeMillis() * 1_000_000;
-    sink.accept(nowNs, Receiver.IPFIX_EXPORTER, encoder.message(domain, point, sample, nowNs));
+    sink.accept(
+        nowNs, CollectorChannel.IPFIX_EXPORTER, encoder.message(domain, point, sample, nowNs));
   }
 }

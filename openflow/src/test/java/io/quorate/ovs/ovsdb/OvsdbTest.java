@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.ovs.DummyOvs;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,7 +151,7 @@ class OvsdbTest {
     // The same short time-out applies to the database, which a busy machine may keep from
     // answering.
     AtomicInteger number = new AtomicInteger();
-    Wait.until(
+    DummyOvs.await(
         "no change is reported as undone",
         () -> failureOfAdding(number.incrementAndGet()).contains("ovs-vswitchd has not done it"));
   }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -191,10 +192,15 @@ public final class DummyOvs implements AutoCloseable {
 
   /** A socket's file is there a moment before anybody listens on it. */
   private static void await(Path socket) throws IOException {
+    await("nobody listens on " + socket, () -> isListening(socket));
+  }
+
+  /** Waits for what a daemon brings about. */
+  public static void await(String failure, BooleanSupplier condition) throws IOException {
     long deadline = System.nanoTime() + START_NS;
-    while (!isListening(socket)) {
+    while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new IOException("nobody listens on " + socket);
+        throw new IOException(failure);
       }
       LockSupport.parkNanos(2_000_000);
     }

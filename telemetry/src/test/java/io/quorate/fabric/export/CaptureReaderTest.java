@@ -1,6 +1,5 @@
 package io.quorate.fabric.export;
 
-import static io.quorate.fabric.export.Collected.EXPORTER;
 import static io.quorate.fabric.export.Messages.FRAME;
 import static io.quorate.fabric.export.Messages.FRAME_TEXT;
 import static io.quorate.fabric.export.Messages.hex;
@@ -12,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fabric.collector.Estimate;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sampling.SampleCapture;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,15 +77,15 @@ final class CaptureReaderTest {
     return out.toByteArray();
   }
 
-  private byte[] pcapng() throws IOException {
-    Path file = directory.resolve("samples");
-    try (SampleCapture capture = new SampleCapture(file)) {
-      for (int i = 1; i <= 3; i++) {
-        capture.accept(i, EXPORTER, sflow(i, 1, FRAME));
-      }
-      capture.observed(0, 5_000_000_000L);
+  /** Three samples, and interface statistics that span five seconds. */
+  private static byte[] pcapng() {
+    StringBuilder file = new StringBuilder(block(0x0a0d0d0a, "1a2b3c4d 00010000 ffffffffffffffff"));
+    file.append(block(1, "00e40000 00040000"));
+    for (int i = 1; i <= 3; i++) {
+      file.append(packetBlock(0, i, sample(i)));
     }
-    return Files.readAllBytes(file);
+    String times = "00020008 %016x 00030008 %016x 00000000".formatted(0, 5_000_000);
+    return hex(file + block(5, "00000000 %016x %s".formatted(5_000_000, times)));
   }
 
   private Collected read(byte[] capture) throws IOException {

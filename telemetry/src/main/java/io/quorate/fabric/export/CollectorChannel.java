@@ -1,20 +1,12 @@
-package io.quorate.fabric.sampling;
+package io.quorate.fabric.export;
 
-import io.quorate.fabric.export.DatagramSink;
-import io.quorate.fabric.export.Endpoint;
-import io.quorate.fabric.export.FlowId;
-import io.quorate.fabric.export.Ipfix;
-import io.quorate.fabric.export.IpfixEncoder;
-import io.quorate.fabric.export.Sample;
-import io.quorate.fabric.export.Sflow;
-import io.quorate.fabric.export.SflowEncoder;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.packet.Ipv4Address;
 import java.util.ArrayList;
 import java.util.List;
 
 /** An agent's channel to the collector: packs sFlow samples into numbered datagrams. */
-public final class Receiver {
+public final class CollectorChannel {
   private static final int DATAGRAM_BYTES_MAX = 1_400;
 
   /** Switches may share an observation domain, so they share one IPFIX exporter. */
@@ -31,29 +23,29 @@ public final class Receiver {
 
   private int sequence;
 
-  public Receiver(int agentIpv4, IpfixEncoder ipfix, DatagramSink sink) {
+  public CollectorChannel(int agentIpv4, IpfixEncoder ipfix, DatagramSink sink) {
     this.agentIpv4 = agentIpv4;
     this.agent = new Endpoint(Ipv4Address.format(agentIpv4), Sflow.UDP_PORT);
     this.ipfix = ipfix;
     this.sink = sink;
   }
 
-  void add(byte[] sample, long nowNs) {
+  public void add(byte[] sample, long nowNs) {
     queue(samples, sample, nowNs);
   }
 
-  void addDiscard(byte[] sample, long nowNs) {
+  public void addDiscard(byte[] sample, long nowNs) {
     queue(discards, sample, nowNs);
   }
 
-  void export(Action.Sample action, byte[] frame, long nowNs) {
+  public void export(Action.Sample action, byte[] frame, long nowNs) {
     Sample.Key key = new Sample.Key(agent.address(), "", FlowId.of(frame), "", Sample.Layer.FRAME);
     Sample sample = new Sample(key, 1, frame.length, action.oneIn());
     sink.accept(
         nowNs, IPFIX_EXPORTER, ipfix.message(action.domain(), action.point(), sample, nowNs));
   }
 
-  void flush(long nowNs) {
+  public void flush(long nowNs) {
     send(samples, nowNs);
     send(discards, nowNs);
   }

@@ -4,7 +4,6 @@ import static io.quorate.fabric.export.Messages.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Bits128;
 import io.quorate.fabric.packet.Udp;
@@ -72,7 +71,8 @@ final class DecoderTest {
   @CsvSource({"sflow5-ovs310-a, 34, 6, 92, 7", "ipfix-ovs310-flow-sample-a, 51, 0, 51, 50"})
   void everyRecordOfOpenVSwitchIsDecoded(
       String name, int flows, int counters, int records, int lost) {
-    Path file = TestFabrics.root().resolve("../shared/captures/" + name + ".pcap");
+    Path file =
+        Path.of(System.getProperty("quorate.root", ".."), "../shared/captures/" + name + ".pcap");
     assumeTrue(Files.exists(file), "no recordings of Open vSwitch at " + file);
     CaptureReader.read(file, (_, _, datagram) -> decode(datagram));
 

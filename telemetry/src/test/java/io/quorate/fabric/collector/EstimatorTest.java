@@ -2,11 +2,11 @@ package io.quorate.fabric.collector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.FlowId;
 import io.quorate.fabric.export.IpfixEncoder;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.sampling.Receiver;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ final class EstimatorTest {
     Sample sample =
         new Sample(new Sample.Key("10.0.0.1", "", FlowId.ANY, "", Sample.Layer.FRAME), 1, 60, 1);
     for (int point = 0; point < FlowTable.FLOWS_MAX + 5; point++) {
-      collector.accept(0, Receiver.IPFIX_EXPORTER, encoder.message(1, point, sample, 0));
+      collector.accept(0, CollectorChannel.IPFIX_EXPORTER, encoder.message(1, point, sample, 0));
     }
     List<Collector.Row> rows = collector.endInterval();
     assertThat(rows.size()).isEqualTo(FlowTable.FLOWS_MAX + 1);

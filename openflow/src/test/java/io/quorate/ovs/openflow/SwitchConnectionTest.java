@@ -4,7 +4,7 @@ import static io.quorate.ovs.openflow.OpenFlowVersion.V13;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.ovs.topology.Wait;
+import io.quorate.ovs.DummyOvs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -88,7 +88,7 @@ final class SwitchConnectionTest extends OneBridge {
       ovs.pauseVswitchd();
       assertThat(told.poll(20, TimeUnit.SECONDS)).contains("fallen silent");
       ovs.resumeVswitchd();
-      Wait.until("the switch is not found again", () -> hasItsPorts(connected));
+      DummyOvs.await("the switch is not found again", () -> hasItsPorts(connected));
     }
   }
 

@@ -1,4 +1,4 @@
-package io.quorate.ovs.peer;
+package io.quorate.ovs.process;
 
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
