@@ -3,10 +3,10 @@ package io.quorate.cli;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.ovs.live.AttachPlan;
-import io.quorate.ovs.live.AttachedRun;
-import io.quorate.ovs.live.Attachment;
-import io.quorate.ovs.live.LiveRunDirectory;
+import io.quorate.ovs.launch.Attachment;
+import io.quorate.ovs.run.AttachPlan;
+import io.quorate.ovs.run.AttachedRun;
+import io.quorate.ovs.run.LiveRunDirectory;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.run.RunResult;
-import io.quorate.ovs.live.LiveResult;
+import io.quorate.ovs.run.LiveResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.ovs.live.LiveRunDirectory;
+import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.live.LiveRebuild;
+import io.quorate.ovs.launch.LiveRebuild;
 import io.quorate.ovs.topology.LiveFabric;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.ovs.live.LiveReload;
+import io.quorate.ovs.launch.LiveReload;
 import io.quorate.ovs.topology.LiveFabric;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

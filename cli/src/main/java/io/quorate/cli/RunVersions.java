@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.ovs.live.LiveRunDirectory;
+import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
 
 /** Handles runs recorded by another version, whose results may legitimately differ. */

@@ -8,7 +8,7 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.Summary;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
-import io.quorate.ovs.live.LiveRunDirectory;
+import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -4,19 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.fault.FaultFile;
-import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.fault.Swarm;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.reach.Difference;
 import io.quorate.fabric.reach.Probe;
 import io.quorate.fabric.reach.Reachability;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,20 +135,6 @@ final class PlainNetworkTest {
     Fabric large = Fabric.builder("large").switches("S1").hosts("S1", names).build();
 
     assertThatThrownBy(() -> Probe.all(large)).hasMessageContaining("more than 100000 probes");
-  }
-
-  @Test
-  void randomFaultsReadBackAndIncludeThoseOfTheController() {
-    Fabric office = parse(OFFICE);
-    Set<String> kinds = new LinkedHashSet<>();
-    for (int seed = 0; seed < 20; seed++) {
-      FaultSchedule drawn = Swarm.draw(office, new SeededRandom(seed), 0, 3_000_000_000L);
-      drawn.faults().forEach(timed -> kinds.add(timed.fault().kind()));
-      assertThat(FaultFile.parse(new TextFile("f", FaultFile.write(drawn)), office))
-          .as("seed " + seed)
-          .isEqualTo(drawn);
-    }
-    assertThat(kinds).contains("controller-cut", "controller-delay", "flow-wipe", "link-down");
   }
 
   @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.quorate.fabric;
 
+import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,6 +35,11 @@ public final class TestFabrics {
   public static Fabric parse(String... lines) {
     String text = String.join("\n", lines) + "\n";
     return FabricFile.parse(TextFile.of("test.yaml", text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The fault schedule that a text describes. */
+  public static FaultSchedule faults(String yaml, Fabric fabric) {
+    return FaultFile.parse(new TextFile("x.yaml", yaml), fabric);
   }
 
   /** A shipped fabric with flows of the user's own; the first of them stands on line 2. */

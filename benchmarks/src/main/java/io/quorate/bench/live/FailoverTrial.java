@@ -1,9 +1,9 @@
 package io.quorate.bench.live;
 
 import io.quorate.base.json.JsonObject;
-import io.quorate.ovs.live.FabricProcesses;
-import io.quorate.ovs.live.LaunchOptions;
+import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Wait;
 import java.util.Arrays;
 import java.util.Locale;

@@ -2,7 +2,13 @@ package io.quorate.fabric.app;
 
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.model.Model;
+import io.quorate.fabric.client.RequestSource;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.server.LoneCopy;
+import io.quorate.fabric.server.RequestModel;
+import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.server.TextStateMachine;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
@@ -35,7 +41,7 @@ public record OwnService(
   public static final String REQUEST = "request";
 
   /** Wraps an instance so that a null reply is reported as a bug of the service. */
-  static UnaryOperator<String> answering(TextService copy) {
+  public static UnaryOperator<String> answering(TextService copy) {
     return request ->
         Objects.requireNonNull(
             copy.answer(request), () -> "the service answered null to '" + request + "'");
@@ -63,7 +69,7 @@ public record OwnService(
   }
 
   /** Creates the request generator of one client process. */
-  RequestSource requests(SeededRandom random) {
+  public RequestSource requests(SeededRandom random) {
     return new RequestSource() {
       @Override
       public Request next() {

@@ -3,6 +3,10 @@ package io.quorate.fabric.app;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
+import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.server.KeyValueService;
+import io.quorate.fabric.server.MemcachedFrame;
+import io.quorate.fabric.server.MemcachedService;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.StateMachine;
 import java.util.Arrays;
@@ -37,12 +41,12 @@ public enum Protocol implements Application {
   }
 
   /** True if a retried write is executed only once. */
-  boolean remembersAnswers() {
+  public boolean remembersAnswers() {
     return remembersAnswers;
   }
 
   /** True if compare-and-set takes the old value, which its writer knows without a read. */
-  boolean comparesValues() {
+  public boolean comparesValues() {
     return comparesValues;
   }
 

@@ -1,6 +1,7 @@
 /**
- * The replicated applications (a key-value service, a memcached emulation and users' services) and
- * the clients that call them and record a history. The caller supplies the network and clock.
+ * What a run tests and with what load. The clients are in {@code io.quorate.fabric.client}, the
+ * servers in {@code io.quorate.fabric.server}; switch apps are another thing, see {@code
+ * io.quorate.fabric.switchapp}.
  *
  * <p>Internal: may change in any version, except for {@code Application}, {@code Protocol}, {@code
  * UdpService} and {@code Workload}, which are offered to programs.

@@ -6,18 +6,18 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The kinds of fault and their keys in fault files. */
-final class FaultKinds {
+public final class FaultKinds {
 
   /**
    * One kind.
    *
    * @param read parses the key's value
    */
-  record Kind(
+  public record Kind(
       String word, Class<? extends Fault> type, BiFunction<FaultNames, Entry, Fault> read) {}
 
   /** In the order in which messages name them; of two words for a type the first is written. */
-  static final List<Kind> ALL =
+  public static final List<Kind> ALL =
       List.of(
           ofSwitch("crash", Fault.Crash.class, Fault.Crash::new),
           ofSwitch("pause", Fault.Pause.class, Fault.Pause::new),

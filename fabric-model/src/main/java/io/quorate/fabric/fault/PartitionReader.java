@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SequencedSet;
 
 /** Reads {@code partition} and {@code isolate}. */
-final class PartitionReader {
+public final class PartitionReader {
 
   private final FaultNames names;
 
@@ -63,7 +63,7 @@ final class PartitionReader {
     return partition;
   }
 
-  static boolean crosses(Link link, Fault.Partition partition) {
+  public static boolean crosses(Link link, Fault.Partition partition) {
     return (partition.from().contains(link.a()) && partition.to().contains(link.b()))
         || (partition.from().contains(link.b()) && partition.to().contains(link.a()));
   }

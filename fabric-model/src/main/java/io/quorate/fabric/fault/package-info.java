@@ -1,7 +1,7 @@
 /**
  * Faults as data: what may go wrong in a fabric and when. A schedule is written by hand in YAML or
- * drawn from a seed. Nothing here injects anything; the simulator (and the live bridge) carry a
- * schedule out.
+ * drawn from a seed ({@code io.quorate.fabric.swarm}). Nothing here injects anything; the simulator
+ * (and the live bridge) carry a schedule out.
  *
  * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code
  * FaultFile}, {@code FaultSchedule}, {@code Moment}, {@code TimedFault} and {@code TimedMoment},

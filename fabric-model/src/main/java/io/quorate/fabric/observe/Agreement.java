@@ -124,7 +124,7 @@ public final class Agreement implements Observer {
 
   /**
    * A snapshot is of the state after the slot before it. One of which only a disk tells cannot be
-   * compared here; {@link EqualCheckpoints} does that.
+   * compared here; {@code EqualCheckpoints} does that.
    */
   @Override
   public void installed(int node, Effect.Installed installed) {

@@ -3,13 +3,13 @@ package io.quorate.fabric.observe;
 import io.quorate.paxos.Effect;
 
 /** Follows a group's log, value by value, by whoever comes to each place in it first. */
-final class LogCursor {
+public final class LogCursor {
 
   private long slot;
   private int index;
 
   /** Goes on if the delivery is of the next place; false if it is not, and so no news. */
-  boolean advance(Effect.Deliver delivery) {
+  public boolean advance(Effect.Deliver delivery) {
     if (delivery.slot() != slot || delivery.index() != index) {
       return false;
     }

@@ -4,16 +4,16 @@ import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.index.SequenceMap;
 
 /** Values by an owner (a session, ballot or node) and a number that the owner counts up. */
-final class SequenceTable<V> {
+public final class SequenceTable<V> {
 
   private final LongMap<SequenceMap<V>> rows = new LongMap<>();
 
   /** The owner's values; empty at first. */
-  SequenceMap<V> of(long owner) {
+  public SequenceMap<V> of(long owner) {
     return rows.computeIfAbsent(owner, _ -> new SequenceMap<>());
   }
 
-  void clear(long owner) {
+  public void clear(long owner) {
     rows.put(owner, new SequenceMap<>());
   }
 }

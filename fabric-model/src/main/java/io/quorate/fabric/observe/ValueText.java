@@ -4,11 +4,11 @@ import io.quorate.paxos.Value;
 import java.nio.charset.StandardCharsets;
 
 /** Values as people know them: a client's datagram by what it says. */
-final class ValueText {
+public final class ValueText {
 
   private ValueText() {}
 
-  static String of(Value value) {
+  public static String of(Value value) {
     byte[] payload = value.isBatch() ? new byte[0] : HostAgreement.payload(value);
     return payload.length == 0
         ? value.toString()

@@ -3,7 +3,7 @@ package io.quorate.fabric.traffic;
 import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
-import io.quorate.fabric.app.KeyValueService;
+import io.quorate.fabric.server.KeyValueService;
 import io.quorate.fabric.traffic.Transcript.Invocation;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the protocol of {@link io.quorate.fabric.app.KeyValueService}. Client name and request id
- * identify an operation, whichever sockets carry its retries and replies.
+ * Reads the protocol of {@link io.quorate.fabric.server.KeyValueService}. Client name and request
+ * id identify an operation, whichever sockets carry its retries and replies.
  */
 final class KeyValueTraffic {
   private static final Pattern LINE =

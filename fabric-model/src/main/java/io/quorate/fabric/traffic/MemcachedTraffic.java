@@ -2,7 +2,7 @@ package io.quorate.fabric.traffic;
 
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
-import io.quorate.fabric.app.MemcachedFrame;
+import io.quorate.fabric.server.MemcachedFrame;
 import io.quorate.fabric.traffic.Transcript.Invocation;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -2,30 +2,30 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Reads;
-import io.quorate.fabric.observe.Activation;
+import io.quorate.fabric.invariant.Activation;
+import io.quorate.fabric.invariant.AnsweredOnce;
+import io.quorate.fabric.invariant.BoundedMemory;
+import io.quorate.fabric.invariant.ChosenValues;
+import io.quorate.fabric.invariant.ConfigurationLog;
+import io.quorate.fabric.invariant.DecisionsKept;
+import io.quorate.fabric.invariant.EqualCheckpoints;
+import io.quorate.fabric.invariant.FreshReads;
+import io.quorate.fabric.invariant.HandOvers;
+import io.quorate.fabric.invariant.LeaseRules;
+import io.quorate.fabric.invariant.LogOrder;
+import io.quorate.fabric.invariant.LostDisks;
+import io.quorate.fabric.invariant.Observers;
+import io.quorate.fabric.invariant.Promises;
+import io.quorate.fabric.invariant.RecoverySilence;
+import io.quorate.fabric.invariant.SessionsKept;
+import io.quorate.fabric.invariant.StaleIncarnationRules;
+import io.quorate.fabric.invariant.StoredFirst;
+import io.quorate.fabric.invariant.Validity;
 import io.quorate.fabric.observe.Agreement;
-import io.quorate.fabric.observe.AnsweredOnce;
-import io.quorate.fabric.observe.BoundedMemory;
-import io.quorate.fabric.observe.Changes;
-import io.quorate.fabric.observe.ChosenValues;
-import io.quorate.fabric.observe.DecisionsKept;
 import io.quorate.fabric.observe.DeliveryOrder;
-import io.quorate.fabric.observe.EqualCheckpoints;
-import io.quorate.fabric.observe.FreshReads;
-import io.quorate.fabric.observe.HandOvers;
 import io.quorate.fabric.observe.HostAgreement;
-import io.quorate.fabric.observe.LeaseRules;
-import io.quorate.fabric.observe.LogOrder;
-import io.quorate.fabric.observe.LostDisks;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Observers;
-import io.quorate.fabric.observe.Promises;
-import io.quorate.fabric.observe.RecoverySilence;
 import io.quorate.fabric.observe.Report;
-import io.quorate.fabric.observe.SessionsKept;
-import io.quorate.fabric.observe.StaleIncarnationRules;
-import io.quorate.fabric.observe.StoredFirst;
-import io.quorate.fabric.observe.Validity;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.machine.Sessions;
@@ -63,7 +63,7 @@ final class Invariants {
       boolean isPaxos) {
     answeredOnce = new AnsweredOnce(report, naming);
     hosts = new HostAgreement(serviceHosts, report);
-    Changes changes = new Changes(group.initial(), group.windowSlots(), report);
+    ConfigurationLog changes = new ConfigurationLog(group.initial(), group.windowSlots(), report);
     recovery = new RecoverySilence(changes, report);
     List<Observer> each =
         new ArrayList<>(
@@ -84,7 +84,7 @@ final class Invariants {
       PaxosGroup group,
       ChosenValues.Listener chosen,
       boolean handOversRequested,
-      Changes changes,
+      ConfigurationLog changes,
       Report report) {
     List<Observer> each =
         new ArrayList<>(

@@ -1,7 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.app.ClientProcesses;
+import io.quorate.fabric.client.ClientProcesses;
 import java.io.UncheckedIOException;
 import java.util.stream.Stream;
 

@@ -4,9 +4,9 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.fault.Swarm;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.LivenessBound;
+import io.quorate.fabric.swarm.Swarm;
 
 /**
  * Everything that decides a run. The same scenario gives the same run, to the last bit, on every

@@ -1,10 +1,10 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.app.ClientHost;
-import io.quorate.fabric.app.DatagramHandler;
-import io.quorate.fabric.app.ReplyHandler;
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.client.ClientHost;
+import io.quorate.fabric.client.DatagramHandler;
+import io.quorate.fabric.client.ReplyHandler;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ethernet;

@@ -3,8 +3,7 @@ package io.quorate.fabric.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.app.DatagramHandler;
-import io.quorate.fabric.app.KeyValueService;
+import io.quorate.fabric.client.DatagramHandler;
 import io.quorate.fabric.link.Impairment;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ethernet;
@@ -13,6 +12,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.server.KeyValueService;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

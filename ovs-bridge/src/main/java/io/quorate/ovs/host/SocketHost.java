@@ -1,9 +1,9 @@
 package io.quorate.ovs.host;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.app.ClientHost;
-import io.quorate.fabric.app.DatagramHandler;
-import io.quorate.fabric.app.ReplyHandler;
+import io.quorate.fabric.client.ClientHost;
+import io.quorate.fabric.client.DatagramHandler;
+import io.quorate.fabric.client.ReplyHandler;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.switchprogram.PaxosFrame;

@@ -1,0 +1,30 @@
+package io.quorate.fabric.client;
+
+/** The network stack that client processes use. */
+public interface ClientHost {
+
+  String name();
+
+  /** MAC address of the host's interface, in the low 48 bits. */
+  long mac();
+
+  /** Registers the handler for datagrams to a UDP port. */
+  void listen(int port, DatagramHandler handler);
+
+  /**
+   * Sends a datagram.
+   *
+   * @return false if it is too long for one packet
+   */
+  boolean send(int sourcePort, int destinationIp, int destinationPort, byte[] payload);
+
+  /** Registers the handler for a native session's REPLY and REFUSAL messages. */
+  void open(long session, ReplyHandler handler);
+
+  /**
+   * Sends a frame of the native protocol.
+   *
+   * @param frame includes the Ethernet header; the host takes ownership
+   */
+  void transmit(byte[] frame);
+}

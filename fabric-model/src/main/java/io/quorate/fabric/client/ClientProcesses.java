@@ -1,0 +1,207 @@
+package io.quorate.fabric.client;
+
+import io.quorate.check.history.HistoryRecorder;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.time.Agenda;
+import io.quorate.fabric.trace.TraceLog;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The closed-loop client processes of one host for one service. They use UDP or sessions of the
+ * native protocol, and record their operations in a history.
+ */
+public final class ClientProcesses {
+
+  /** UDP port of a host's first process; the others follow. */
+  public static final int FIRST_PORT = 40_000;
+
+  private final List<ClosedLoopClient> processes = new ArrayList<>();
+
+  private ClientProcesses(
+      Agenda agenda,
+      SeededRandom random,
+      ClientHost host,
+      IntFunction<RequestChannel> channels,
+      Application application,
+      Workload workload,
+      Records records,
+      int firstProcess,
+      int firstNumber) {
+    boolean onlyReads = firstProcess < workload.readers() * workload.processesPerClient();
+    boolean active = firstProcess < workload.askers() * workload.processesPerClient();
+    for (int i = 0; i < workload.processesPerClient(); i++) {
+      int number = firstNumber + i;
+      String name = processName(host, number);
+      SeededRandom own = random.split("client/" + name);
+      RequestSource requests =
+          switch (application) {
+            case Protocol _ ->
+                new KeyValueRequests(name, workload, onlyReads, own.split("requests"));
+            case OwnService service -> service.requests(own.split("requests"));
+          };
+      processes.add(
+          new ClosedLoopClient(
+              agenda,
+              own.split("pauses"),
+              channels.apply(number),
+              name,
+              host.name(),
+              workload,
+              requests,
+              records,
+              firstProcess + i,
+              active));
+    }
+  }
+
+  /** The name of a process, which is also the prefix of its requests. */
+  public static String processName(ClientHost host, int number) {
+    return host.name() + "." + number;
+  }
+
+  /**
+   * Creates clients that speak the application's protocol over UDP. They open their ports at once
+   * and send nothing before {@link #start}.
+   *
+   * @param random the run's generator; each process splits its own from it
+   * @param records shared by all clients of a run
+   * @param firstProcess number of the first process in the history
+   * @param firstNumber number of the first process on its host
+   */
+  public static ClientProcesses udp(
+      Agenda agenda,
+      SeededRandom random,
+      ClientHost host,
+      ServiceAddress service,
+      Application application,
+      Workload workload,
+      Records records,
+      int firstProcess,
+      int firstNumber) {
+    return new ClientProcesses(
+        agenda,
+        random,
+        host,
+        i ->
+            application == Protocol.MEMCACHED
+                ? new MemcachedChannel(host, FIRST_PORT + i, service)
+                : new UdpChannel(host, FIRST_PORT + i, service, processName(host, i)),
+        application,
+        workload,
+        records,
+        firstProcess,
+        firstNumber);
+  }
+
+  /**
+   * Creates clients that speak the native protocol. The workload sets how many share a session.
+   *
+   * @param group id of the Paxos group
+   * @param readsTakeSlots false to send reads as READ messages, which bypass the log
+   * @see #udp
+   */
+  public static ClientProcesses sessions(
+      Agenda agenda,
+      SeededRandom random,
+      ClientHost host,
+      int group,
+      boolean readsTakeSlots,
+      Application application,
+      Workload workload,
+      Records records,
+      int firstProcess,
+      int firstNumber) {
+    Map<Long, SharedSession> shared = new LinkedHashMap<>();
+    boolean allTakeSlots = readsTakeSlots || !application.hasQuestions();
+    return new ClientProcesses(
+        agenda,
+        random,
+        host,
+        i -> {
+          SessionPlace place = SessionPlace.of(host.mac(), firstNumber, i, workload.sharing());
+          return place.of() == 1
+              ? new SessionChannel(host, group, i, allTakeSlots)
+              : shared
+                  .computeIfAbsent(
+                      place.session(),
+                      session -> new SharedSession(host, group, session, place.of()))
+                  .channel(place.index(), allTakeSlots);
+        },
+        application,
+        workload,
+        records,
+        firstProcess,
+        firstNumber);
+  }
+
+  /** The IPv4 address and UDP port of a service. */
+  public record ServiceAddress(int ipv4, int port) {}
+
+  /**
+   * The outputs of a run's clients.
+   *
+   * @param history receives each operation's invocation and completion
+   * @param latencies receives nanoseconds of virtual time from the first datagram of a request to
+   *     its answer
+   * @param log receives requests, retries and answers
+   */
+  public record Records(HistoryRecorder history, Histogram latencies, TraceLog log) {}
+
+  /**
+   * Adapts the retry timeout to measured round-trip times, for live runs. Call before {@link
+   * #start}.
+   */
+  public void measureTimeouts() {
+    processes.forEach(ClosedLoopClient::measureTimeouts);
+  }
+
+  /** Starts the processes. Each sends its first request within twice the think time. */
+  public void start() {
+    processes.forEach(ClosedLoopClient::start);
+  }
+
+  /** Stops new requests. Pending requests are still retried until they are answered. */
+  public void drain() {
+    processes.forEach(ClosedLoopClient::drain);
+  }
+
+  /**
+   * Stops new requests and retries, for a service that cannot answer. Pending requests stay open.
+   */
+  public void hush() {
+    processes.forEach(ClosedLoopClient::hush);
+  }
+
+  /** True if no process has a request pending or left to send. */
+  public boolean isDone() {
+    return processes.stream().allMatch(ClosedLoopClient::isDone);
+  }
+
+  /** The number of requests that await a reply. */
+  public int pendingCount() {
+    return (int) processes.stream().filter(ClosedLoopClient::isPending).count();
+  }
+
+  public ClientCounts counts() {
+    return processes.stream()
+        .map(ClosedLoopClient::counts)
+        .reduce(ClientCounts.NONE, ClientCounts::plus);
+  }
+
+  /** Describes the pending requests, to explain why a run does not finish. */
+  public List<String> pending() {
+    return processes.stream()
+        .filter(ClosedLoopClient::isPending)
+        .map(ClosedLoopClient::toString)
+        .toList();
+  }
+}

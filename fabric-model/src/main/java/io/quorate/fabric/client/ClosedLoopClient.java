@@ -1,0 +1,266 @@
+package io.quorate.fabric.client;
+
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.time.Agenda;
+import io.quorate.fabric.time.EventTarget;
+import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.fabric.trace.TraceEvent.Kind;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client process with at most one outstanding request. It retries with capped exponential backoff
+ * and jitter, and pauses between requests. A request that is unsafe to retry is abandoned after the
+ * maximum timeout.
+ */
+final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
+
+  private static final long NEXT_REQUEST = -1;
+
+  private final Agenda agenda;
+  private final SeededRandom random;
+  private final RequestChannel channel;
+  private final String host;
+  private final Workload workload;
+  private final RequestSource requests;
+  private final ClientProcesses.Records records;
+  private final int process;
+  private final String name;
+  private final boolean active;
+  private final RetryTimeout retryTimeout;
+
+  private boolean draining;
+  private boolean stopped;
+  private RequestSource.@Nullable Request pending;
+  private long invokedNs;
+  private long timeoutNs;
+
+  /** The latest request's number; the first is 1. */
+  private int requestId;
+
+  /** How often the latest request was sent. */
+  private int sends;
+
+  private boolean answered;
+
+  private long answeredCount;
+  private long refusedCount;
+  private long datagramCount;
+  private long answerCount;
+  private long repeatedAnswerCount;
+  private long unmatchedCount;
+  private long expiredCount;
+  private long givenUpCount;
+
+  /**
+   * @param name name of the process, unique in the run
+   * @param host name of its host, for traces
+   * @param process its number in the history
+   * @param active false for a process that sends no requests
+   */
+  ClosedLoopClient(
+      Agenda agenda,
+      SeededRandom random,
+      RequestChannel channel,
+      String name,
+      String host,
+      Workload workload,
+      RequestSource requests,
+      ClientProcesses.Records records,
+      int process,
+      boolean active) {
+    this.agenda = agenda;
+    this.random = random;
+    this.channel = channel;
+    this.name = name;
+    this.host = host;
+    this.workload = workload;
+    this.requests = requests;
+    this.records = records;
+    this.process = process;
+    this.active = active;
+    this.retryTimeout = new RetryTimeout(workload, random.split("retries"));
+    channel.open(this);
+  }
+
+  void start() {
+    pause();
+  }
+
+  void measureTimeouts() {
+    retryTimeout.measure();
+  }
+
+  boolean isDone() {
+    return pending == null && !hasMoreRequests();
+  }
+
+  private boolean hasMoreRequests() {
+    boolean more = workload.requests() == 0 || requestId < workload.requests();
+    return active && more && !draining;
+  }
+
+  void drain() {
+    draining = true;
+  }
+
+  void hush() {
+    drain();
+    stopped = true;
+  }
+
+  boolean isPending() {
+    return pending != null;
+  }
+
+  /** Schedules the next request, if any, after the think time. */
+  private void pause() {
+    if (!hasMoreRequests()) {
+      return;
+    }
+    long thinkNs = workload.thinkNs();
+    long pauseNs = thinkNs == 0 ? 0 : random.nextLong(2 * thinkNs + 1);
+    agenda.after(pauseNs, this, NEXT_REQUEST, null);
+  }
+
+  /** Handles a timer. The code is {@link #NEXT_REQUEST} or the id of the request that timed out. */
+  @Override
+  public void act(long code, @Nullable Object payload) {
+    if (code == NEXT_REQUEST) {
+      if (hasMoreRequests()) {
+        invoke(requests.next());
+      }
+    } else if (pending == null || stopped || code != requestId) {
+      // The timer is obsolete.
+    } else if (!pending.mayRepeat()) {
+      lost(requestId, "no answer");
+    } else {
+      timeoutNs = retryTimeout.next();
+      log(Kind.RETRY, pending.command());
+      send(pending);
+    }
+  }
+
+  private void invoke(RequestSource.Request request) {
+    pending = request;
+    requestId++;
+    sends = 0;
+    answered = false;
+    invokedNs = agenda.nowNs();
+    timeoutNs = retryTimeout.first(request.mayRepeat());
+    records.history().invoke(process, request.f(), request.key(), request.input(), invokedNs);
+    log(Kind.REQUEST, request.command());
+    send(request);
+  }
+
+  private void send(RequestSource.Request request) {
+    transmit(request);
+    agenda.after(timeoutNs, this, requestId, null);
+  }
+
+  private void transmit(RequestSource.Request request) {
+    sends++;
+    datagramCount++;
+    channel.send(requestId, request.command());
+  }
+
+  @Override
+  public void answered(int id, String answer) {
+    answerCount++;
+    if (id < requestId || answered) {
+      repeatedAnswerCount++;
+      return;
+    }
+    answered = true;
+    if (pending != null) {
+      complete(answer);
+    }
+  }
+
+  @Override
+  public void expired(int id) {
+    if (pending != null && id == requestId) {
+      expiredCount++;
+      log(Kind.REPLY, "expired");
+      giveUp("session expired");
+    }
+  }
+
+  @Override
+  public void lost(int id, String reason) {
+    if (pending != null && id == requestId) {
+      givenUpCount++;
+      log(Kind.REPLY, "given up: " + reason);
+      giveUp(reason);
+    }
+  }
+
+  /** Records the pending request's outcome as unknown. */
+  private void giveUp(String reason) {
+    pending = null;
+    answered = true;
+    records.history().info(process, reason, agenda.nowNs());
+    pause();
+  }
+
+  /** Retries immediately and leaves the running timeout unchanged. */
+  @Override
+  public void abandoned(int id) {
+    if (pending != null && id == requestId) {
+      log(Kind.RETRY, pending.command());
+      transmit(pending);
+    }
+  }
+
+  @Override
+  public void unmatched() {
+    unmatchedCount++;
+  }
+
+  private void complete(String answer) {
+    long nowNs = agenda.nowNs();
+    pending = null;
+    answeredCount++;
+    retryTimeout.answered(nowNs - invokedNs, sends);
+    records.latencies().recordValue(nowNs - invokedNs);
+    log(Kind.REPLY, answer);
+    refusedCount += requests.answered(answer, records.history(), process, nowNs) ? 0 : 1;
+    pause();
+  }
+
+  private void log(Kind kind, String text) {
+    if (records.log().isOn()) {
+      records.log().log(
+          TraceEvent.at(agenda.nowNs(), host, kind, name + " " + requestId + " " + text));
+    }
+  }
+
+  ClientCounts counts() {
+    return new ClientCounts(
+        requestId,
+        answeredCount,
+        refusedCount,
+        datagramCount,
+        datagramCount - requestId,
+        answerCount,
+        repeatedAnswerCount,
+        unmatchedCount,
+        expiredCount,
+        givenUpCount);
+  }
+
+  @Override
+  public String toString() {
+    return pending == null
+        ? name + ": nothing pending"
+        : String.format(
+            Locale.ROOT,
+            "%s: request %d, %s, pending since %.6f s, sent %d times",
+            name,
+            requestId,
+            pending.command(),
+            invokedNs / 1e9,
+            sends);
+  }
+}

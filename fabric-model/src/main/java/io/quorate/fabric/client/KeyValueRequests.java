@@ -1,0 +1,131 @@
+package io.quorate.fabric.client;
+
+import io.quorate.check.history.HistoryRecorder;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.index.LongMap;
+import io.quorate.fabric.random.SeededRandom;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Generates a process's key-value requests. Written values are unique within a run, so a value that
+ * is read identifies its write.
+ */
+final class KeyValueRequests implements RequestSource {
+
+  private final String process;
+  private final Workload workload;
+  private final boolean onlyReads;
+  private final SeededRandom random;
+
+  /** The last value seen for each key number, which the next cas expects. */
+  private final LongMap<String> seen = new LongMap<>();
+
+  private long written;
+  private String latestF = "";
+  private int latestKey;
+
+  /** The value that the latest request's key has if the answer is a bare {@code ok}; or empty. */
+  private String latestValue = "";
+
+  KeyValueRequests(String process, Workload workload, boolean onlyReads, SeededRandom random) {
+    this.process = process;
+    this.onlyReads = onlyReads;
+    this.workload = workload;
+    this.random = random;
+  }
+
+  @Override
+  public Request next() {
+    latestKey = random.nextInt(workload.keys());
+    String key = "k" + latestKey;
+    if (onlyReads || random.nextInt(100) < workload.readPercent()) {
+      return request("get", key, null, "", "get " + key, true);
+    }
+    int drawn =
+        random.nextInt(
+            workload.puts() + workload.appends() + workload.compares() + workload.deletes());
+    if (drawn < workload.puts()) {
+      return put(key);
+    }
+    drawn -= workload.puts();
+    if (drawn < workload.appends()) {
+      String more = fresh();
+      return write("append", key, more, "", "append " + key + " " + more);
+    }
+    drawn -= workload.appends();
+    if (drawn < workload.compares()) {
+      return compareAndSet(key);
+    }
+    return write("delete", key, null, "", "del " + key);
+  }
+
+  private Request write(
+      String f, String key, @Nullable Object input, String value, String command) {
+    return request(f, key, input, value, command, workload.protocol().remembersAnswers());
+  }
+
+  private Request request(
+      String f,
+      String key,
+      @Nullable Object input,
+      String value,
+      String command,
+      boolean mayRepeat) {
+    latestF = f;
+
+    latestValue = value;
+    return new Request(f, key, input, command, mayRepeat);
+  }
+
+  private Request put(String key) {
+    String value = fresh();
+    return write("put", key, value, value, "put " + key + " " + value);
+  }
+
+  private Request compareAndSet(String key) {
+    String old = Objects.requireNonNullElse(seen.get(latestKey), "never-written");
+    String value = fresh();
+    String command = "cas " + key + " " + old + " " + value;
+    return write("cas", key, List.of(old, value), value, command);
+  }
+
+  private String fresh() {
+    String value = process + "/" + ++written;
+    int padding = workload.valueBytes() - value.length();
+    return padding > 0 ? value + ".".repeat(padding) : value;
+  }
+
+  /** Records a failed cas or an error as {@code fail}, because neither changes the store. */
+  @Override
+  public boolean answered(String answer, HistoryRecorder history, int of, long nowNs) {
+    learn(answer);
+    boolean ok = answer.equals("ok") || answer.startsWith("ok ");
+    boolean nil = answer.equals("nil");
+    if (latestF.equals("get") && (ok || nil)) {
+      history.ok(of, nil ? null : valueIn(answer), nowNs);
+    } else if (ok || (nil && latestF.equals("delete"))) {
+      history.ok(of, nowNs);
+    } else {
+      history.fail(of, answer, nowNs);
+      return false;
+    }
+    return true;
+  }
+
+  /** Remembers the key's value for the next cas, if the reply reveals it. */
+  private void learn(String answer) {
+    boolean wrote = answer.equals("ok") && workload.protocol().comparesValues();
+    String value = wrote ? latestValue : valueIn(answer);
+    if (!value.isEmpty()) {
+      seen.put(latestKey, value);
+    }
+  }
+
+  /** The V of {@code ok V} or {@code fail V}; empty for other replies. */
+  private static String valueIn(String answer) {
+    boolean shows = answer.startsWith("ok ") || answer.startsWith("fail ");
+    return shows ? answer.substring(answer.indexOf(' ') + 1) : "";
+  }
+}

@@ -1,0 +1,106 @@
+package io.quorate.fabric.invariant;
+
+import io.quorate.fabric.index.LongMap;
+import io.quorate.fabric.observe.Observer;
+import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.packet.Udp;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fabric never gives a client more answers to a request than the client has sent packets for
+ * it. Counted where the fabric ends: what a client's own link duplicates is not the fabric's doing.
+ *
+ * <p>Requests are told apart by what their protocol says of them, and by the client's address and
+ * port.
+ */
+public final class AnsweredOnce implements Observer {
+
+  private record Asked(String name, int client, int port) {
+    @Override
+    public String toString() {
+      return name + " of " + Ipv4Address.format(client) + ":" + port;
+    }
+  }
+
+  private static final class Count {
+    int asked;
+    int answered;
+  }
+
+  private final Report report;
+  private final Function<byte[], String> naming;
+
+  /** By the client's address and port, then by the request's name. */
+  private final LongMap<Map<String, Count>> counts = new LongMap<>();
+
+  private long answeredTooOften;
+
+  /**
+   * @param naming what the payload of a datagram says of the request that it is, or answers: the
+   *     same text for both; empty if it is neither
+   */
+  public AnsweredOnce(Report report, Function<byte[], String> naming) {
+    this.report = report;
+    this.naming = naming;
+  }
+
+  @Override
+  public void asked(byte[] frame) {
+    Asked request = request(frame, true);
+    if (request != null) {
+      count(request).asked++;
+    }
+  }
+
+  @Override
+  public void answered(byte[] frame) {
+    Asked request = request(frame, false);
+    if (request == null) {
+      return;
+    }
+    Count count = count(request);
+    count.answered++;
+    if (count.answered > count.asked) {
+      answeredTooOften++;
+      report.violation(
+          "answered once",
+          "request "
+              + request
+              + " got "
+              + count.answered
+              + " answers to "
+              + count.asked
+              + " packets");
+    }
+  }
+
+  /** Answers given beyond the number of packets that asked. */
+  public long answeredTooOften() {
+    return answeredTooOften;
+  }
+
+  private Count count(Asked request) {
+    return counts
+        .computeIfAbsent(
+            (long) request.client() << Short.SIZE | request.port(), _ -> new LinkedHashMap<>())
+        .computeIfAbsent(request.name(), _ -> new Count());
+  }
+
+  /** The request that a frame is, or answers; null if it is neither. */
+  private @Nullable Asked request(byte[] frame, boolean asks) {
+    int ip = Ipv4.at(frame);
+    int udp = ip < 0 ? -1 : Udp.at(frame, ip);
+    if (udp < 0 || !Udp.isIntact(frame, ip, udp)) {
+      return null;
+    }
+    String name = naming.apply(Udp.payload(frame, udp));
+    int client = asks ? Ipv4.source(frame, ip) : Ipv4.destination(frame, ip);
+    int port = asks ? Udp.sourcePort(frame, udp) : Udp.destinationPort(frame, udp);
+    return name.isEmpty() ? null : new Asked(name, client, port);
+  }
+}

@@ -1,0 +1,71 @@
+package io.quorate.fabric.invariant;
+
+import io.quorate.fabric.index.SequenceMap;
+import io.quorate.fabric.observe.Observer;
+import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.SequenceTable;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.store.StoreRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What members have written down as delivered is the same value for a slot, whoever wrote it. A
+ * record may say that it is the value of the own vote; what that vote was for is known here, so
+ * that a wrong record is seen when it is written, and not only when a start makes something of it.
+ */
+public final class DecisionsKept implements Observer {
+
+  private final Report report;
+
+  /** By node and slot. */
+  private final SequenceTable<Value> votes = new SequenceTable<>();
+
+  private final SequenceMap<Value> delivered = new SequenceMap<>();
+
+  public DecisionsKept(Report report) {
+    this.report = report;
+  }
+
+  @Override
+  public void diskExchanged(int node, long nextSlot) {
+    votes.clear(node);
+  }
+
+  @Override
+  public void durable(int node, List<StoreRecord> records) {
+    SequenceMap<Value> own = votes.of(node);
+    for (StoreRecord record : records) {
+      if (record instanceof StoreRecord.Voted vote) {
+        own.put(vote.slot(), vote.value());
+      } else if (record instanceof StoreRecord.Delivered done) {
+        Value voted = own.get(done.slot());
+        own.put(done.slot(), null);
+        kept(node, done.slot(), done.value() == null ? voted : done.value());
+      } else if (record instanceof StoreRecord.Checkpoint checkpoint) {
+        checkpoint.held().stream()
+            .filter(each -> each.slot() >= checkpoint.nextSlot())
+            .forEach(each -> held(node, each));
+      }
+    }
+  }
+
+  /**
+   * A member that has just begun has votes of others for its own, which no other record tells; also
+   * where it knows what is chosen, and cannot deliver it yet.
+   */
+  private void held(int node, StoreRecord.Held held) {
+    if (held.voted() != null) {
+      votes.of(node).put(held.slot(), held.voted());
+    }
+  }
+
+  private void kept(int node, long slot, @Nullable Value value) {
+    Value before = value == null ? null : delivered.putIfAbsent(slot, value);
+    if (value == null || (before != null && !before.equals(value))) {
+      report.violation(
+          "stored what was delivered",
+          "node " + node + " has " + value + " on its disk for slot " + slot + ", not " + before);
+    }
+  }
+}

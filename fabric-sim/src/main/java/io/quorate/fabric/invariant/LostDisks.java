@@ -1,0 +1,139 @@
+package io.quorate.fabric.invariant;
+
+import io.quorate.fabric.observe.Observer;
+import io.quorate.fabric.observe.Report;
+import io.quorate.paxos.Effect;
+import io.quorate.paxos.Incarnations;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.message.Message.Recovered;
+import io.quorate.paxos.store.StoreRecord;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Whoever has lost its disk, and is told so by somebody who remembers it, has lost what it had
+ * promised: it follows the log and neither promises, votes nor stands, until a change of the group
+ * has taken its vote away. This sees it at once, and need not wait until one of the lost promises
+ * would have mattered.
+ */
+public final class LostDisks implements Observer {
+
+  /** What a member has been told in its present life. */
+  private static final class Asker {
+    /** One that finds an empty disk counts its starts anew. */
+    int incarnation = 1;
+
+    /** From its last RECOVER; answers echo it. */
+    int nonce;
+
+    /** By others; or by its store, which says that it had another. */
+    boolean isRemembered;
+
+    Asker(boolean isRemembered) {
+      this.isRemembered = isRemembered;
+    }
+
+    void take(int node, Recovered page) {
+      if (page.incarnation() != (nonce == 0 ? incarnation : nonce)
+          || page.fromSlot() == Recovered.TO_JOIN) {
+        return;
+      }
+      int last = page.known().of(node);
+      isRemembered |= last != 1;
+      incarnation = Incarnations.isLater(incarnation, last) ? last : incarnation;
+    }
+  }
+
+  private final ConfigurationLog changes;
+  private final Report report;
+  private final NextSlots next = new NextSlots();
+
+  /** Members whose store was empty, though they had been given another before. */
+  private final BitSet lost = new BitSet();
+
+  /** Members whose disk was exchanged, and whose vote has not been taken away since. */
+  private final Map<Integer, Asker> askers = new LinkedHashMap<>();
+
+  /**
+   * @param changes of the group; hears of deliveries before this
+   */
+  public LostDisks(ConfigurationLog changes, Report report) {
+    this.changes = changes;
+    this.report = report;
+  }
+
+  @Override
+  public void diskExchanged(int node, long nextSlot) {
+    next.goesOn(node, nextSlot);
+    askers.put(node, new Asker(lost.get(node)));
+  }
+
+  /** Whoever is started again asks anew, and counts on what it hears from then on. */
+  @Override
+  public void durable(int node, List<StoreRecord> records) {
+    for (StoreRecord record : records) {
+      if (record instanceof StoreRecord.Checkpoint checkpoint && checkpoint.isBootstrap()) {
+        lost.set(node, checkpoint.promised().node() == 0 && checkpoint.group().names(node));
+      }
+      Asker asker = askers.get(node);
+      if (asker != null
+          && record instanceof StoreRecord.Started(int incarnation)
+          && incarnation != asker.incarnation) {
+        Asker anew = new Asker(lost.get(node));
+        anew.incarnation = incarnation;
+        askers.put(node, anew);
+      }
+    }
+  }
+
+  @Override
+  public void received(int node, int from, Message message) {
+    Asker asker = askers.get(node);
+    if (asker != null && message instanceof Recovered page) {
+      asker.take(node, page);
+    }
+  }
+
+  @Override
+  public void delivered(int node, Effect.Deliver delivery) {
+    next.delivered(node, delivery);
+    forgetIfFree(node);
+  }
+
+  @Override
+  public void installed(int node, Effect.Installed installed) {
+    next.installed(node, installed);
+    forgetIfFree(node);
+  }
+
+  private void forgetIfFree(int node) {
+    if (askers.containsKey(node) && !changes.knownAt(next.of(node)).isAcceptor(node)) {
+      askers.remove(node);
+    }
+  }
+
+  @Override
+  public void sent(int node, int to, Message message) {
+    Asker asker = askers.get(node);
+    if (asker != null && message instanceof Message.Recover recover && recover.fromSlot() == 0) {
+      asker.nonce = recover.nonce();
+    }
+    if (asker != null && asker.isRemembered && isOfOneThatVotes(message)) {
+      report.violation(
+          "no vote after a lost disk",
+          "node %d has lost what it had promised, was told so, and says %s"
+              .formatted(node, message));
+    }
+  }
+
+  private static boolean isOfOneThatVotes(Message message) {
+    return message instanceof Message.Promise
+        || message instanceof Message.Learn
+        || message instanceof Message.Support
+        || message instanceof Message.Canvass
+        || message instanceof Message.Prepare
+        || message instanceof Message.Trust;
+  }
+}

@@ -1,0 +1,152 @@
+package io.quorate.fabric.invariant;
+
+import io.quorate.fabric.invariant.ConfigurationLog.Term;
+import io.quorate.fabric.observe.Observer;
+import io.quorate.fabric.observe.Report;
+import io.quorate.paxos.Configuration;
+import io.quorate.paxos.Effect;
+import io.quorate.paxos.message.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Whoever has lost its memory does nothing but ask, until enough others have told it, in its
+ * present incarnation, all that they know: it does not promise, vote, acknowledge, support, lead or
+ * answer. Also knows who is without memory now, and so whether anybody can still win it back.
+ */
+public final class RecoverySilence implements Observer {
+
+  /** What one has been told since it lost its memory. */
+  private static final class Recovering {
+    final int incarnation;
+    final Set<Integer> informants = new LinkedHashSet<>();
+
+    Recovering(int incarnation) {
+      this.incarnation = incarnation;
+    }
+  }
+
+  private final ConfigurationLog changes;
+  private final Report report;
+  private final Map<Integer, Recovering> recovering = new LinkedHashMap<>();
+
+  /** Whoever has come so far knows the changes below. */
+  private final NextSlots next = new NextSlots();
+
+  private long started;
+  private long recovered;
+
+  /**
+   * @param changes whom one without memory must have heard: a recovery quorum of each configuration
+   *     that governs a slot which it has not delivered
+   */
+  public RecoverySilence(ConfigurationLog changes, Report report) {
+    this.changes = changes;
+    this.report = report;
+  }
+
+  @Override
+  public void started(int node, int incarnation) {
+    started++;
+    next.started(node);
+    recovering.put(node, new Recovering(incarnation));
+  }
+
+  @Override
+  public void received(int node, int from, Message message) {
+    Recovering state = recovering.get(node);
+    if (state != null
+        && message instanceof Message.Recovered page
+        && page.last()
+        && page.incarnation() == state.incarnation) {
+      state.informants.add(from);
+    }
+  }
+
+  @Override
+  public void sent(int node, int to, Message message) {
+    Recovering state = recovering.get(node);
+    if (state == null || asks(message)) {
+      return;
+    }
+    long from = next.of(node);
+    if (!areEnough(state.informants, changes.governing(from, from))) {
+      report.violation(
+          "no word of an amnesiac",
+          "node "
+              + node
+              + ", started for the "
+              + state.incarnation
+              + ". time, has heard "
+              + state.informants
+              + " and says "
+              + message);
+    }
+    recovering.remove(node);
+    recovered++;
+  }
+
+  @Override
+  public void delivered(int node, Effect.Deliver delivery) {
+    next.delivered(node, delivery);
+  }
+
+  @Override
+  public void installed(int node, Effect.Installed installed) {
+    next.installed(node, installed);
+  }
+
+  private static boolean areEnough(Set<Integer> informants, List<Term> governing) {
+    return governing.stream().allMatch(each -> areEnough(informants, each.configuration()));
+  }
+
+  private static boolean areEnough(Set<Integer> informants, Configuration there) {
+    return informants.stream().filter(there::isAcceptor).count() >= there.quorums().recovery();
+  }
+
+  private static boolean asks(Message message) {
+    return message instanceof Message.Recover
+        || message instanceof Message.Repair
+        || message instanceof Message.Fetch;
+  }
+
+  /** Times that a member has started without memory. */
+  public long started() {
+    return started;
+  }
+
+  /** Times that one has won it back. */
+  public long recovered() {
+    return recovered;
+  }
+
+  /** Members without memory now. */
+  public List<Integer> recovering() {
+    return new ArrayList<>(recovering.keySet());
+  }
+
+  /**
+   * True if so many are without memory that none of them can win it back: too few are left of the
+   * acceptors of a configuration that governs an open slot. Open is what nobody has delivered who
+   * still has it: what only those had who forgot is to be learned anew. A change that would help
+   * governs only what comes after those slots.
+   */
+  public boolean isLost() {
+    if (recovering.isEmpty()) {
+      return false;
+    }
+    long open = next.furthestWithout(recovering.keySet());
+    return changes.governing(open, Long.MAX_VALUE).stream()
+        .anyMatch(each -> !areEnough(remembering(each), each.configuration()));
+  }
+
+  private Set<Integer> remembering(Term term) {
+    Set<Integer> others = new LinkedHashSet<>(term.configuration().acceptors());
+    others.removeAll(recovering.keySet());
+    return others;
+  }
+}

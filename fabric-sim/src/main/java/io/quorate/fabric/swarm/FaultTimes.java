@@ -1,0 +1,40 @@
+package io.quorate.fabric.swarm;
+
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.TimedFault;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the faults of a scripted scenario within a time window. */
+final class FaultTimes {
+
+  private static final int TENTHS = 10;
+
+  private final long tickNs;
+  private final long startNs;
+  private final long endNs;
+  private final List<TimedFault> faults = new ArrayList<>();
+
+  FaultTimes(long tickNs, long startNs, long endNs) {
+    this.tickNs = tickNs;
+    this.startNs = startNs;
+    this.endNs = endNs;
+  }
+
+  /** Skips a fault that starts outside the window, and cuts one that would outlast it. */
+  void add(long atNs, long lengthNs, Fault fault) {
+    if (atNs >= startNs && atNs < endNs) {
+      faults.add(new TimedFault(atNs, Math.min(lengthNs, endNs - atNs), fault));
+    }
+  }
+
+  /** Down to a tenth of a tick, so that schedules read well. */
+  long rounded(long ns) {
+    long stepNs = tickNs / TENTHS;
+    return stepNs == 0 ? ns : ns - ns % stepNs;
+  }
+
+  List<TimedFault> faults() {
+    return List.copyOf(faults);
+  }
+}

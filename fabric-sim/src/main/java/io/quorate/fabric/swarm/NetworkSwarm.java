@@ -1,0 +1,83 @@
+package io.quorate.fabric.swarm;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Draws the faults of a plain network. As in {@link Swarm}, a coin decides which kinds occur. */
+final class NetworkSwarm {
+
+  private static final long MS = 1_000_000;
+  private static final int PER_KIND_MAX = 3;
+
+  private final Fabric fabric;
+  private final FaultRandom random;
+  private final long startNs;
+  private final long endNs;
+
+  NetworkSwarm(Fabric fabric, FaultRandom random, long startNs, long endNs) {
+    this.fabric = fabric;
+    this.random = random;
+    this.startNs = startNs;
+    this.endNs = endNs;
+  }
+
+  FaultSchedule draw() {
+    List<Supplier<Fault>> kinds = kinds();
+    List<TimedFault> drawn = new ArrayList<>();
+    for (Supplier<Fault> kind : kinds) {
+      int count = random.oneIn(2) ? 1 + random.below(PER_KIND_MAX) : 0;
+      for (int i = 0; i < count; i++) {
+        drawn.add(timed(kind.get()));
+      }
+    }
+    if (drawn.isEmpty()) {
+      drawn.add(timed(random.pick(kinds).get()));
+    }
+    return FaultSchedule.inOrder(drawn);
+  }
+
+  /**
+   * Corruption is left out: frames here have no check sequence, so a flipped bit in a VLAN tag
+   * would move a frame to another VLAN, which real Ethernet does not allow.
+   */
+  private List<Supplier<Fault>> kinds() {
+    return List.of(
+        () -> new Fault.Crash(anySwitch()),
+        () -> new Fault.Pause(anySwitch()),
+        () -> new Fault.FlowWipe(anySwitch()),
+        () -> new Fault.ControllerCut(anySwitch()),
+        () -> new Fault.ControllerDelay(anySwitch(), timeNs(8)),
+        () -> new Fault.LinkDown(anyLink()),
+        () -> new Fault.Loss(anyLink(), random.probability()),
+        () -> new Fault.Duplication(anyLink(), random.probability()),
+        () -> new Fault.Reordering(anyLink(), random.probability(), timeNs(5)),
+        () -> new Fault.Delay(anyLink(), timeNs(5)));
+  }
+
+  private TimedFault timed(Fault fault) {
+    long atNs = startNs + random.below(endNs - startNs) / MS * MS;
+    return new TimedFault(atNs, fault.isInstant() ? 0 : Math.min(timeNs(11), endNs - atNs), fault);
+  }
+
+  /** From 1 ms to 2^scales ms, each power of two as likely as the next. */
+  private long timeNs(int scales) {
+    long scaleMs = 1L << random.below(scales);
+    return (scaleMs + random.below(scaleMs)) * MS;
+  }
+
+  private String anySwitch() {
+    return random.pick(fabric.switches()).name();
+  }
+
+  /** Mostly a link between switches. */
+  private String anyLink() {
+    List<Link> trunks = fabric.switchLinks();
+    return random.pick(trunks.isEmpty() || random.oneIn(4) ? fabric.links() : trunks).name();
+  }
+}

@@ -1,0 +1,167 @@
+package io.quorate.ovs.launch;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Switch;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.AttachOptions;
+import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Runs replicas beside existing switches until closed, then restores the switches. Only {@link
+ * #close} is thread-safe.
+ */
+public final class Attachment implements AutoCloseable {
+
+  private final AttachedFabric attached;
+  private final FabricProcesses processes;
+
+  private Attachment(AttachedFabric attached, LaunchOptions options) {
+    this.attached = attached;
+    this.processes = FabricProcesses.separate(attached, options);
+  }
+
+  /** Finds the switches and adds our ports to them; nothing runs yet. */
+  public static Attachment begin(AttachOptions options, LaunchOptions processes) {
+    return new Attachment(AttachedFabric.up(options), processes);
+  }
+
+  /** Starts the replicas and, if asked, key-value servers; waits for a leader and all flows. */
+  public void start(boolean servers) {
+    if (servers) {
+      serve();
+    }
+    processes.startNewSwitches();
+    Wait.until("no leader has been elected", this::isLed);
+    transferLeadershipTo(attached.fabric().group().leader());
+    Wait.until("nobody leads after a leader handed over", this::isLed);
+  }
+
+  /** Servers come first, because what is delivered before they listen is lost. */
+  private void serve() {
+    List<String> taken = serviceHosts(true);
+    if (!taken.isEmpty()) {
+      throw new TopologyException(
+          "%s has a server on UDP port %d already; add --own-servers, or stop it"
+              .formatted(taken.getFirst(), fabric().service().udpPort()));
+    }
+    processes.serve();
+    Wait.until("a server does not start", () -> isRunning() && serviceHosts(false).isEmpty());
+  }
+
+  /** The service hosts on which a server listens, or those on which none does. */
+  public List<String> serviceHosts(boolean listening) {
+    int port = fabric().service().udpPort();
+    return fabric().hosts().stream()
+        .filter(fabric()::serves)
+        .map(Host::name)
+        .filter(each -> Servers.listens(attached.hostNamespace(each), port) == listening)
+        .toList();
+  }
+
+  /** The member that started first may have won the election. */
+  private void transferLeadershipTo(String named) {
+    for (Switch each : attached.fabric().switches()) {
+      try {
+        boolean leads = processes.status(each.name()).objects("instances").getFirst().flag("leads");
+        if (leads && !each.name().equals(named)) {
+          processes.tell(each.name(), Map.of("do", "hand-over", "to", named));
+        }
+      } catch (TopologyException gone) {
+        // Then somebody else will lead, as after any crash.
+      }
+    }
+  }
+
+  private boolean isLed() {
+    return isRunning() && processes.isLed();
+  }
+
+  private boolean isRunning() {
+    String said = attached.exitMessage();
+    if (!said.isEmpty()) {
+      throw new TopologyException("the replicas do not come up: " + said);
+    }
+    return true;
+  }
+
+  public AttachedFabric attached() {
+    return attached;
+  }
+
+  public FabricProcesses processes() {
+    return processes;
+  }
+
+  public Fabric fabric() {
+    return attached.fabric();
+  }
+
+  public List<String> hostsWithOffloadDisabled() {
+    return attached.hostsWithOffloadDisabled();
+  }
+
+  public boolean isPresent() {
+    return attached.isPresent();
+  }
+
+  /**
+   * Restarts dead processes, except those of {@code spared}, and returns the names of their
+   * switches.
+   */
+  public List<String> revive(Set<String> spared) {
+    List<String> running = attached.processes().stream().map(RunningProcess::name).toList();
+    List<String> dead =
+        attached.fabric().switches().stream()
+            .map(Switch::name)
+            .filter(each -> !spared.contains(each))
+            .filter(each -> !running.contains(FabricProcesses.processName(each)))
+            .toList();
+    dead.forEach(processes::startSwitch);
+    return dead;
+  }
+
+  /** One line with the leader, the ordered slots and the number of flow repairs. */
+  public String status() {
+    List<String> silent = new ArrayList<>();
+    String leader = "nobody";
+    long slots = 0;
+    long repairs = 0;
+    for (Switch each : attached.fabric().switches()) {
+      try {
+        JsonObject status = processes.status(each.name());
+        JsonObject instance = status.objects("instances").getFirst();
+        leader = instance.flag("leads") ? each.name() : leader;
+        slots = Math.max(slots, instance.number("next-slot"));
+        repairs += status.number("flow-repairs");
+      } catch (TopologyException gone) {
+        silent.add(each.name());
+      }
+    }
+    return "%s leads, %d slots ordered, flows changed %d times%s"
+        .formatted(
+            leader,
+            Math.max(0, slots),
+            repairs,
+            silent.isEmpty() ? "" : ", no answer from " + String.join(", ", silent));
+  }
+
+  @Override
+  public void close() {
+    attached.down();
+  }
+
+  /** Removes the leftovers of a killed attachment. */
+  public static boolean clean(Path runDirectory) {
+    return AttachedFabric.down(runDirectory);
+  }
+}

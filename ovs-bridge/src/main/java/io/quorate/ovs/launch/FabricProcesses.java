@@ -1,0 +1,333 @@
+package io.quorate.ovs.launch;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.ovs.process.ControlSocket;
+import io.quorate.ovs.run.SwitchFaultInjector;
+import io.quorate.ovs.switchprocess.ConfigurationText;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.Privileges;
+import io.quorate.ovs.switchprocess.SwitchCommands;
+import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.FileTrees;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import io.quorate.paxos.Configuration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Starts and controls the switch processes and servers of a live fabric. */
+public final class FabricProcesses {
+
+  private static final String SWITCH = Deployment.SWITCH_PROCESS_PREFIX;
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A user's server runs under a JVM on each host, and all start at once, at normal priority. */
+  private static final Duration SERVERS_TIMEOUT = Duration.ofMinutes(2);
+
+  private static final long RECORDED_BYTES_MAX = 64 << 20;
+
+  private final Deployment live;
+  private final LaunchOptions options;
+
+  /** True if the machine has fewer processors than the fabric has switches. */
+  private final boolean crowded;
+
+  /** Switches that one process serves together; the others have one each. */
+  private final List<String> together;
+
+  public FabricProcesses(Deployment live, LaunchOptions options) {
+    this(live, options, false, List.of());
+  }
+
+  private FabricProcesses(
+      Deployment live, LaunchOptions options, boolean crowded, List<String> together) {
+    this.live = live;
+    this.options = options;
+    this.crowded = crowded;
+    this.together = together;
+  }
+
+  /**
+   * With fewer processors than switches, switches share one process, which saves loading and
+   * compiling the same code many times. A switch that the faults kill or stop gets its own.
+   */
+  public static FabricProcesses sharing(
+      Deployment live, LaunchOptions options, FaultSchedule faults) {
+    List<String> all = live.fabric().switches().stream().map(Switch::name).toList();
+    if (Runtime.getRuntime().availableProcessors() >= all.size()) {
+      return new FabricProcesses(live, options);
+    }
+    Set<String> struck = SwitchFaultInjector.struckProcesses(faults);
+    List<String> together = all.stream().filter(each -> !struck.contains(each)).toList();
+    return new FabricProcesses(live, options, true, together);
+  }
+
+  /** A process for each switch, whatever the machine, because a user may kill any of them. */
+  static FabricProcesses separate(Deployment live, LaunchOptions options) {
+    boolean crowded = Runtime.getRuntime().availableProcessors() < live.fabric().switches().size();
+    return new FabricProcesses(live, options, crowded, List.of());
+  }
+
+  /** Starts all processes and waits until servers listen and every group has a leader. */
+  public void start() {
+    start(options);
+  }
+
+  private void start(LaunchOptions launch) {
+    ControllerProcess controller = new ControllerProcess(live);
+    controller.start();
+    controller.awaitSynced();
+    startNewSwitches();
+    Servers servers = new Servers(live, launch.server(), launch.service());
+    servers.start();
+    Wait.until(SERVERS_TIMEOUT, "a server does not take datagrams", servers::areReady);
+    Wait.until("no leader has been elected", this::isLed);
+    launch.write(live.runDirectory());
+  }
+
+  /** Writes the initial logs, then starts the switch processes. */
+  void startNewSwitches() {
+    createHostsDirectory();
+    Privileges.withTheirFiles(live, () -> NewLogs.write(live, options.log()));
+    startAllSwitches();
+  }
+
+  private void createHostsDirectory() {
+    try {
+      Files.createDirectories(RunFile.HOSTS.in(live.runDirectory()));
+    } catch (IOException e) {
+      throw new TopologyException(
+          "cannot write into " + live.runDirectory() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private void startAllSwitches() {
+    if (!together.isEmpty()) {
+      startSwitches(together);
+    }
+    live.fabric().switches().stream()
+        .map(Switch::name)
+        .filter(each -> !together.contains(each))
+        .forEach(this::startSwitch);
+  }
+
+  void endSwitches() {
+    live.processes().stream()
+        .filter(each -> each.name().startsWith(SWITCH))
+        .forEach(each -> each.end(true));
+  }
+
+  /** Restarts them from their logs and waits for leaders. */
+  void startSwitchesAgain() {
+    startAllSwitches();
+    Wait.until("no leader has been elected", this::isLed);
+  }
+
+  /**
+   * True if a new run needs fresh processes: a value was ordered, a process does not answer, or the
+   * recordings would take long to replay.
+   */
+  public boolean isUsed() {
+    try {
+      if (recordedBytes() > RECORDED_BYTES_MAX || wasReloaded()) {
+        return true;
+      }
+      return live.fabric().switches().stream()
+          .flatMap(each -> status(each.name()).objects("instances").stream())
+          .anyMatch(instance -> instance.number("next-slot") > 0);
+    } catch (TopologyException silent) {
+      return true;
+    }
+  }
+
+  /** Recordings replay only against the description that their processes started with. */
+  private boolean wasReloaded() {
+    return RunFile.DESCRIPTION.in(live.runDirectory()).toFile().lastModified()
+        > RunFile.LAUNCH_OPTIONS.in(live.runDirectory()).toFile().lastModified();
+  }
+
+  private long recordedBytes() {
+    Path inputs = RunFile.INPUTS.in(live.runDirectory());
+    try (Stream<Path> files = Files.list(inputs)) {
+      return files.mapToLong(each -> each.toFile().length()).sum();
+    } catch (IOException e) {
+      throw new TopologyException("cannot look into " + inputs + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Kills all processes, deletes their state and starts them again on the same bridges and links.
+   *
+   * @param service what the built-in servers run from now on, see {@link LaunchOptions}
+   */
+  public void startAnew(String service) {
+    LaunchOptions launch = LaunchOptions.of(live);
+    Path directory = live.runDirectory();
+    try {
+      Files.deleteIfExists(RunFile.LAUNCH_OPTIONS.in(directory));
+      live.processes().stream()
+          .filter(each -> each.name().startsWith(SWITCH) || each.name().startsWith(Servers.SERVER))
+          .forEach(RunningProcess::killWithChildren);
+      Files.deleteIfExists(RunFile.PARTICIPANTS.in(directory));
+      for (RunFile kept :
+          List.of(RunFile.SWITCHES, RunFile.PROCESS_FAULTS, RunFile.INPUTS, RunFile.HOSTS)) {
+        FileTrees.deleteExcept(kept.in(directory), List.of(kept.in(directory)));
+      }
+    } catch (IOException e) {
+      throw new TopologyException("cannot empty " + directory + ": " + e.getMessage(), e);
+    }
+    start(options.withServers(launch.server(), service));
+  }
+
+  void serve() {
+    createHostsDirectory();
+    new Servers(live, null, "").start();
+  }
+
+  public void startSwitch(String switchName) {
+    startSwitches(List.of(switchName));
+  }
+
+  private void startSwitches(List<String> names) {
+    Process process =
+        live.startBesideSwitches(
+            processName(names.getFirst()),
+            ProcessCommands.switches(
+                live.runDirectory(), live.isShared(), crowded, names, options));
+    names.stream().skip(1).forEach(each -> live.adopt(processName(each), process.toHandle()));
+  }
+
+  /** True if these faults would kill or stop a process that serves other switches, too. */
+  public boolean sharesProcessHitBy(FaultSchedule faults) {
+    Map<String, Long> pids =
+        live.processes().stream()
+            .filter(each -> each.name().startsWith(SWITCH))
+            .collect(Collectors.toMap(RunningProcess::name, RunningProcess::pid));
+    return SwitchFaultInjector.struckProcesses(faults).stream()
+        .map(each -> pids.get(processName(each)))
+        .anyMatch(pid -> Collections.frequency(pids.values(), pid) > 1);
+  }
+
+  public static String processName(String switchName) {
+    return SWITCH + switchName;
+  }
+
+  public RunningProcess process(String switchName) {
+    return live.processes().stream()
+        .filter(each -> each.name().equals(processName(switchName)))
+        .findFirst()
+        .orElseThrow(() -> new TopologyException("no process runs behind " + switchName));
+  }
+
+  /** Sends SIGKILL and waits. Switches that share the process die with it. */
+  public void kill(String switchName) {
+    process(switchName).end(false);
+  }
+
+  public void signal(String switchName, String signal) {
+    new Shell(live.runDirectory())
+        .run("kill", "-" + signal, Long.toString(process(switchName).pid()));
+  }
+
+  /** Sends one of the {@link SwitchCommands}. */
+  public JsonObject tell(String switchName, Map<String, Object> what) {
+    Path socket = new SwitchFiles(live.runDirectory(), switchName).control();
+    try (ControlSocket.Client client = ControlSocket.Client.connect(socket)) {
+      JsonObject answer = client.ask(what, ANSWER_TIMEOUT);
+      if (answer.has("error")) {
+        throw new TopologyException(socket + ": " + answer.text("error"));
+      }
+      return answer;
+    } catch (IOException e) {
+      throw new TopologyException("nobody answers at " + socket + ": " + e.getMessage(), e);
+    }
+  }
+
+  public JsonObject status(String switchName) {
+    return tell(switchName, Map.of("do", "status"));
+  }
+
+  /** One line for each switch: its roles, whom it trusts, how far it is. */
+  public List<String> describe() {
+    List<String> lines = new ArrayList<>();
+    for (Switch each : live.fabric().switches()) {
+      StringBuilder line = new StringBuilder(each.name()).append(':');
+      try {
+        for (JsonObject instance : status(each.name()).objects("instances")) {
+          line.append(describe(instance));
+        }
+      } catch (TopologyException silent) {
+        line.append(" its process does not answer");
+      }
+      lines.add(line.toString());
+    }
+    return lines;
+  }
+
+  private static String describe(JsonObject instance) {
+    if (instance.number("node") == 0) {
+      return " no replica, " + instance.number("stamped") + " packets stamped";
+    }
+    long node = instance.number("node");
+    boolean takesPart =
+        ConfigurationText.read(instance.text("newest-configuration")).isMember((int) node);
+    String role = instance.flag("leads") ? " leads" : " trusts node " + instance.number("trusts");
+    List<String> givenUp = instance.texts("hosts-given-up");
+    return " node "
+        + node
+        + (takesPart ? role : " stands by")
+        + ", next slot "
+        + instance.number("next-slot")
+        + (instance.flag("recovering") ? ", without memory" : "")
+        + (givenUp.isEmpty() ? "" : ", hosts given up " + givenUp);
+  }
+
+  /** True if every group has a leader that all members trust and all switches' flows point to. */
+  public boolean isLed() {
+    List<JsonObject> all = new ArrayList<>();
+    for (Switch each : live.fabric().switches()) {
+      try {
+        all.add(status(each.name()));
+      } catch (TopologyException notYet) {
+        return false;
+      }
+    }
+    return all.stream().allMatch(each -> each.flag("flows-pointed"))
+        && IntStream.range(0, live.fabric().tenants().size())
+            .allMatch(
+                place ->
+                    isLed(all.stream().map(each -> each.objects("instances").get(place)).toList()));
+  }
+
+  /** A leader that is handing over does not count. */
+  private static boolean isLed(List<JsonObject> instances) {
+    JsonObject leader =
+        instances.stream()
+            .filter(instance -> instance.flag("leads") && !instance.flag("hands-over"))
+            .findFirst()
+            .orElse(null);
+    if (leader == null) {
+      return false;
+    }
+    Configuration now = ConfigurationText.read(leader.text("configuration"));
+    return instances.stream()
+        .filter(instance -> now.isMember((int) instance.number("node")))
+        .allMatch(instance -> instance.number("trusts") == leader.number("node"));
+  }
+}

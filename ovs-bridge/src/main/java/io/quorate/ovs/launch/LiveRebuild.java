@@ -1,0 +1,193 @@
+package io.quorate.ovs.launch;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.node.log.LogIdentity;
+import io.quorate.node.log.LogOptions;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.MappedRegisters;
+import io.quorate.ovs.switchprocess.Privileges;
+import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.paxos.ReplicaConfig;
+import io.quorate.paxos.store.StoreRecord.Checkpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Recovers from a permanently lost quorum ({@link io.quorate.paxos.Rebuild}): a group with a new id
+ * starts from what remains in the members' logs.
+ *
+ * <p>The new group's files are made durable beside the old ones, which stay. Replacing the fabric's
+ * description then switches over atomically.
+ */
+public final class LiveRebuild {
+
+  private final Path runDirectory;
+  private final Fabric fabric;
+  private final List<GroupSurvivors> groups = new ArrayList<>();
+
+  public LiveRebuild(Path runDirectory, Fabric fabric) {
+    this.runDirectory = runDirectory;
+    this.fabric = fabric;
+    for (int place = 0; place < fabric.tenants().size(); place++) {
+      groups.add(new GroupSurvivors(runDirectory, fabric, place));
+    }
+  }
+
+  /** Inspects the logs without changing anything; the processes may be running. */
+  public static LiveRebuild look(LiveFabric live) {
+    LiveRebuild[] seen = new LiveRebuild[1];
+    Privileges.withTheirFiles(
+        live, () -> seen[0] = new LiveRebuild(live.runDirectory(), live.fabric()));
+    return seen[0];
+  }
+
+  public boolean isNeeded() {
+    return groups.stream().anyMatch(GroupSurvivors::isLost);
+  }
+
+  public List<String> describe() {
+    List<String> lines = new ArrayList<>();
+    groups.forEach(each -> lines.addAll(each.describe()));
+    if (isNeeded()) {
+      lines.add("a new group can go on with what is left. Lost for good is, or may be:");
+      lines.add("  every write that none of these members has heard of, though it was answered;");
+      lines.add("  nobody can tell how many there were, and a later one may be kept");
+    }
+    return lines;
+  }
+
+  /**
+   * Stops the switch processes, replaces the groups that lost their quorum and restarts. Does
+   * nothing if all groups have leaders.
+   *
+   * @throws BadFile if a group left nothing or is volatile, or the disk is full; nothing changes
+   */
+  public static LiveFabric carryOut(LiveFabric live) {
+    LaunchOptions launch = LaunchOptions.of(live);
+    try (LiveFabric.RunLock turn = live.take()) {
+      assert turn != null;
+      FabricProcesses processes = FabricProcesses.sharing(live, launch, FaultSchedule.NONE);
+      if (processes.isLed()) {
+        return live;
+      }
+      LiveRebuild seen = look(live);
+      seen.requireRemains();
+      seen.requireMemory();
+      processes.endSwitches();
+      LiveRebuild last = look(live); // The logs are final now.
+      LiveFabric now = live;
+      if (last.isNeeded()) {
+        Fabric[] next = new Fabric[1];
+        Privileges.withTheirFiles(live, () -> next[0] = last.prepare(launch.log()));
+        now = live.describeAs(next[0]);
+      }
+      FabricProcesses.sharing(now, launch, FaultSchedule.NONE).startSwitchesAgain();
+      return now;
+    }
+  }
+
+  private void requireRemains() {
+    for (GroupSurvivors each : groups) {
+      if (each.isLost() && !each.isAnythingLeft()) {
+        throw BadFile.whole(
+            fabric.name(),
+            "nothing is left of group " + each.group(),
+            "build the fabric anew: quorate live down, quorate live up");
+      }
+      if (each.isLost()) {
+        for (String edge : each.edges()) {
+          new SwitchFiles(runDirectory, edge, fabric).requireIntact(each.place());
+        }
+      }
+    }
+  }
+
+  /** Restarting a volatile member would erase its state. */
+  private void requireMemory() {
+    for (GroupSurvivors each : groups) {
+      if (each.isVolatile()) {
+        throw BadFile.whole(
+            fabric.name(),
+            "the members of group " + each.group() + " keep nothing, and are not started again",
+            "build the fabric anew: quorate live down, quorate live up");
+      }
+    }
+  }
+
+  /** Writes the new groups' files. They take effect when the returned description is stored. */
+  public Fabric prepare(LogOptions options) {
+    requireRemains();
+    try {
+      Fabric next = fabric;
+      for (GroupSurvivors each : groups) {
+        if (each.isLost()) {
+          next = next.renumbered(each.group(), freeId(next));
+        }
+      }
+      for (GroupSurvivors each : groups) {
+        if (each.isLost()) {
+          prepare(each, next, options);
+        }
+      }
+      return next;
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  private static BadFile failed(Exception e) {
+    return BadFile.whole(
+        "live rebuild", "cannot write: " + e.getMessage(), "nothing has changed; make room");
+  }
+
+  /** An id that was never used, because members of older groups may still exist. */
+  private int freeId(Fabric next) throws IOException {
+    int highest = next.tenants().stream().mapToInt(each -> each.group().id()).max().orElseThrow();
+    for (Switch each : fabric.switches()) {
+      for (int later : new SwitchFiles(runDirectory, each.name()).laterGroups()) {
+        highest = Math.max(highest, later);
+      }
+    }
+    if (highest == ReplicaConfig.ID_MAX) {
+      throw new IOException("group ids are used up");
+    }
+    return highest + 1;
+  }
+
+  private void prepare(GroupSurvivors group, Fabric next, LogOptions options) throws IOException {
+    int place = group.place();
+    Fabric view = next.views().get(place);
+    Checkpoint first = group.beginning(view);
+    int count = Registers.Places.count(new Directory(view));
+    for (Switch each : fabric.switches()) {
+      SwitchFiles former = new SwitchFiles(runDirectory, each.name(), fabric);
+      boolean hasRegisters = Files.exists(former.registers(place));
+      Path log = former.begin(place, view.group().id(), first.incarnation());
+      int node = view.group().node(each.name());
+      if (node > 0) {
+        NewLogs.write(first, log, new LogIdentity(view.name(), view.group().id(), node), options);
+      }
+      Path file = new SwitchFiles(runDirectory, each.name(), next).registers(place);
+      Registers registers = MappedRegisters.open(file, count);
+      Registers.forgetReplies(registers); // The hosts that are left may have sent fewer.
+      // Hosts that are ahead of the new group hold writes that it lacks, and would skip its own.
+      if (group.hasHostsAt(each.name())
+          && (!hasRegisters
+              || !group.hasSurvived(each.name())
+              || Registers.areOfAnotherCluster(registers, group.clusterId())
+              || Registers.haveHostsReached(registers, first.nextSlot()))) {
+        Registers.giveHostsUp(registers);
+      }
+      Registers.joinCluster(registers, first.group().clusterId());
+    }
+  }
+}

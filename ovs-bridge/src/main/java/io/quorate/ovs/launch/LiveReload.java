@@ -1,0 +1,112 @@
+package io.quorate.ovs.launch;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.plan.Routes;
+import io.quorate.ovs.switchprocess.CurrentSamplers;
+import io.quorate.ovs.switchprocess.Privileges;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** Applies a changed pipeline or changed samplers to a running fabric. */
+public final class LiveReload {
+  private LiveReload() {}
+
+  /**
+   * Checks the new description, has the controller install it and then stores it. Restarts the
+   * controller if it has ended.
+   *
+   * @return one line for each switch
+   * @throws BadFile if the description is invalid or needs a rebuild; nothing was sent
+   */
+  public static List<String> apply(LiveFabric live, Fabric changed) {
+    requireSameTopology(live.fabric(), changed);
+    UserFlowCheck.requireSayable(changed);
+    if (changed.hasPaxos() && changed.sampling() != null) {
+      return CurrentSamplers.replace(live, changed);
+    }
+    Path candidate = RunFile.CANDIDATE.in(live.runDirectory());
+    try (LiveFabric.RunLock _ = live.take()) {
+      ControllerProcess controller = new ControllerProcess(live);
+      controller.start();
+      Wait.until(
+          "the controller cannot reach the switches",
+          () ->
+              controller.status().stream()
+                  .allMatch(each -> each.synced() || !each.error().isEmpty()));
+      Privileges.requireReadableJars(live, changed);
+      Files.writeString(candidate, FabricFile.write(changed));
+      Files.setPosixFilePermissions(candidate, PosixFilePermissions.fromString("rw-r--r--"));
+      try {
+        JsonObject changes = controller.ask(Map.of("do", "reload")).object("changes");
+        var _ = live.describeAs(changed);
+        return changed.switches().stream().map(each -> line(each.name(), changes)).toList();
+      } finally {
+        Files.delete(candidate);
+      }
+    } catch (IOException e) {
+      throw new TopologyException("cannot write " + candidate + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static String line(String name, JsonObject changes) {
+    if (!changes.has(name)) {
+      return name + ": unreachable, is updated when it reconnects";
+    }
+    long count = changes.number(name);
+    return name + ": " + (count == 0 ? "unchanged" : count + (count == 1 ? " change" : " changes"));
+  }
+
+  private static void requireSameTopology(Fabric running, Fabric changed) {
+    require(running.hosts().equals(changed.hosts()), changed, "hosts");
+    require(running.switches().equals(changed.switches()), changed, "switches");
+    require(
+        running.links().equals(changed.links()) && running.mtuBytes() == changed.mtuBytes(),
+        changed,
+        "links");
+    require(running.tenants().equals(changed.tenants()), changed, "services");
+    require(
+        (running.sampling() == null) == (changed.sampling() == null),
+        changed,
+        "collector sets for sampling");
+    if (running.hasPaxos()) {
+      require(
+          paxosEntries(running).equals(paxosEntries(changed)), changed, "Paxos tables or flows");
+      if (changed.sampling() == null
+          && (!ControllerProcess.isNeeded(running) || !ControllerProcess.isNeeded(changed))) {
+        throw BadFile.whole(
+            changed.name(),
+            "has no apps to reload besides the tables of Paxos",
+            "use live down and live up");
+      }
+    }
+  }
+
+  private static List<FlowBook.Entries> paxosEntries(Fabric fabric) {
+    FlowBook book = new FlowBook(fabric).withoutOtherApps();
+    List<Integer> leaders = Collections.nCopies(fabric.tenants().size(), 1);
+    Routes routes = new Routes(fabric, _ -> true);
+    return fabric.switches().stream().map(each -> book.all(each, leaders, routes)).toList();
+  }
+
+  private static void require(boolean same, Fabric changed, String what) {
+    if (!same) {
+      throw BadFile.whole(
+          changed.name(),
+          "its " + what + " differ from those of the running fabric",
+          "use live down and live up");
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.quorate.ovs.launch;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fabric.switchprogram.ReplicaFactory;
+import io.quorate.node.log.LogIdentity;
+import io.quorate.node.log.LogImage;
+import io.quorate.node.log.LogOptions;
+import io.quorate.node.log.WriteAheadLog;
+import io.quorate.ovs.switchprocess.InstanceFactory;
+import io.quorate.ovs.switchprocess.InstanceMachine;
+import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.paxos.Bootstrap;
+import io.quorate.paxos.store.LogReader;
+import io.quorate.paxos.store.RecordCodec;
+import io.quorate.paxos.store.StoreRecord.Checkpoint;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+
+/** Writes the initial logs and registers of a new group, so that a missing one is a lost one. */
+public final class NewLogs {
+
+  private NewLogs() {}
+
+  public static void write(Deployment live, LogOptions options) {
+    Fabric fabric = live.fabric();
+    for (int place = 0; place < fabric.tenants().size(); place++) {
+      ReplicaFactory replicas =
+          new ReplicaFactory(fabric.views().get(place), place, new SeededRandom(0));
+      int clusterId = Bootstrap.newClusterId(new SecureRandom());
+      int registers = Registers.Places.count(new Directory(fabric.views().get(place)));
+      for (Switch each : fabric.switches()) {
+        SwitchFiles files = new SwitchFiles(live, each.name());
+        files.create(place, registers);
+        InstanceMachine.Position position =
+            new InstanceMachine.Position(fabric, place, each.name());
+        if (InstanceFactory.isDurable(position)) {
+          Registers.joinCluster(files.openRegisters(place, registers), clusterId);
+          write(
+              Bootstrap.newGroup(replicas.config(each.name()), clusterId),
+              files.log(place),
+              InstanceFactory.identity(position),
+              options);
+        }
+      }
+    }
+  }
+
+  /** Writes a log that holds one record, and reads it back. */
+  public static void write(
+      Checkpoint first, Path folder, LogIdentity identity, LogOptions options) {
+    try (WriteAheadLog log =
+        WriteAheadLog.open(folder, identity, options, Runnable::run, _ -> {})) {
+      if (!log.append(RecordCodec.encode(first, 0, log.salt()))) {
+        throw BadFile.whole(
+            folder.toString(), "there is no room for the log", "make room; nothing has changed");
+      }
+    }
+    LogImage written = LogImage.of(folder, identity);
+    if (!(LogReader.read(written.start(), written.read(), written.salt())
+            instanceof LogReader.Intact intact)
+        || !intact.recovered().records().equals(List.of(first))) {
+      throw BadFile.whole(
+          folder.toString(), "the log does not hold what was written", "is the disk well?");
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package io.quorate.ovs.replay;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.ovs.record.Input;
+import io.quorate.ovs.record.InputHeader;
+import io.quorate.ovs.record.InputLogReader;
+import io.quorate.ovs.record.ReplayedDisk;
+import io.quorate.ovs.switchprocess.InstanceFactory;
+import io.quorate.ovs.switchprocess.InstanceMachine;
+import io.quorate.ovs.switchprocess.InstanceOutput;
+import io.quorate.ovs.switchprocess.MappedRegisters;
+import io.quorate.paxos.Effect;
+import io.quorate.paxos.Replica;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Replays the recorded inputs of one instance and compares the digests of its effects. */
+final class InstanceReplay implements AutoCloseable {
+
+  private final InputLogReader reader;
+  private final InstanceMachine.Position position;
+  private final GroupObservers.Incarnation life;
+  private final ReplayedDisk disk = new ReplayedDisk();
+  private final TreeSet<Long> portRefusals = new TreeSet<>();
+  private final String name;
+  private @Nullable InstanceMachine machine;
+  private @Nullable Input next;
+  private long handOvers;
+  private long inputs;
+  private long digests;
+  private @Nullable String difference;
+  private boolean ended;
+
+  /**
+   * Opens a recording. The recordings of one node must be opened oldest first.
+   *
+   * @throws BadFile if it is damaged or belongs to another fabric
+   */
+  InstanceReplay(Path log, Fabric fabric, String fabricText, List<GroupObservers> groups) {
+    this.reader = InputLogReader.open(log);
+    this.name = String.valueOf(log.getFileName());
+    InputHeader header = reader.header();
+    if (!header.fabric().equals(InputHeader.digestOf(fabricText))) {
+      reader.close();
+      throw BadFile.whole(
+          log.toString(), "belongs to another fabric file", "keep a run's files together");
+    }
+    this.position = new InstanceMachine.Position(fabric, header.place(), header.switchName());
+    boolean fits =
+        header.place() < fabric.tenants().size()
+            && fabric.switches().stream().anyMatch(each -> each.name().equals(header.switchName()))
+            && position.node() == header.node();
+    if (!fits) {
+      reader.close();
+      throw BadFile.whole(
+          log.toString(),
+          "names a switch or service that the fabric does not have",
+          "keep a run's files together");
+    }
+    this.life = groups.get(header.place()).life(header.node());
+    this.next = reader.next();
+  }
+
+  /** When the next input came; {@link Long#MAX_VALUE} when all are executed. */
+  public long nextNs() {
+    return next == null || difference != null ? Long.MAX_VALUE : next.timeNs();
+  }
+
+  public void step() {
+    Input input = next;
+    if (input == null) {
+      throw new IllegalStateException(name + " is at its end");
+    }
+    for (Input.Refused each : reader.refusals()) {
+      disk.refuse(each);
+      if (each.by() == Input.Asked.PORT) {
+        portRefusals.add(each.count());
+      }
+    }
+    try {
+      execute(input);
+    } catch (IllegalStateException elsewhere) {
+      difference = "after " + inputs + " inputs: " + elsewhere.getMessage();
+    }
+    next = reader.next();
+  }
+
+  private void execute(Input input) {
+    switch (input) {
+      case Input.Started started -> start(started);
+      case Input.Digest digest -> compare(digest);
+      case Input.Ended end -> {
+        ended = true;
+        if (end.lost() > 0) {
+          difference = "the recording ended " + end.lost() + " inputs before the run did";
+        }
+      }
+      case Input.Refused refused -> throw new AssertionError("the reader keeps them: " + refused);
+      case Input.Arrived arrived ->
+          running().arrived(arrived.program(), new Frame(arrived.frame()));
+      case Input.Stepped stepped -> running().step(stepped.event());
+      case Input.SyncStarted _ -> running().startSync();
+      case Input.Synced synced -> disk.synced();
+      case Input.Pumped pumped -> running().pump();
+      case Input.Stopped stopped -> running().stop();
+      case Input.Doubted doubted -> running().doubt();
+    }
+    boolean counts = !(input instanceof Input.Digest || input instanceof Input.Ended);
+    inputs += counts ? 1 : 0;
+  }
+
+  private InstanceMachine running() {
+    if (machine == null) {
+      throw new IllegalStateException("an input before the start");
+    }
+    return machine;
+  }
+
+  private void start(Input.Started started) {
+    if (machine != null) {
+      throw new IllegalStateException("a second start in one log");
+    }
+    disk.startWith(started);
+
+    machine =
+        new InstanceMachine(
+            position,
+            started.seed(),
+            started.incarnation(),
+            InstanceFactory.isDurable(position) ? disk : null,
+            MappedRegisters.copyOf(started.registers()),
+            new ReplayOutput(),
+            _ -> {});
+    if (reader.recordsSyncStarts()) {
+      machine.syncOnRequest();
+    }
+  }
+
+  private void compare(Input.Digest recorded) {
+    digests++;
+    long own = running().digest();
+    if (own != recorded.digest()) {
+      difference =
+          "after "
+              + recorded.inputs()
+              + " inputs the digest is "
+              + Long.toHexString(own)
+              + ", recorded was "
+              + Long.toHexString(recorded.digest());
+    }
+  }
+
+  public ReplayReport report() {
+    InstanceMachine now = machine;
+    Replica replica = now == null ? null : now.replica();
+    return new ReplayReport(
+        name,
+        inputs,
+        digests,
+        now == null ? 0 : now.digest(),
+        replica == null ? -1 : replica.nextSlot(),
+        replica == null ? 0 : replica.stateDigest(),
+        difference,
+        ended);
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+
+  /** Discards frames, and refuses the packets that the port refused in the recorded run. */
+  private final class ReplayOutput implements InstanceOutput {
+    @Override
+    public void emit(byte[] frame) {}
+
+    @Override
+    public boolean handOver(Host to, byte[] frame) {
+      handOvers++;
+      return !portRefusals.remove(handOvers);
+    }
+
+    @Override
+    public void delivered(Effect.Deliver delivery) {
+      life.delivered(delivery);
+    }
+
+    @Override
+    public void installed(Effect.Installed installed) {
+      life.installed(installed);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.quorate.ovs.replay;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of replaying one recording.
+ *
+ * @param nextSlot −1 without a replica
+ * @param difference the first divergence; null if there is none
+ * @param ended false if the recording breaks off, as after a kill
+ */
+public record ReplayReport(
+    String instance,
+    long inputs,
+    long digests,
+    long digest,
+    long nextSlot,
+    long stateDigest,
+    @Nullable String difference,
+    boolean ended) {
+
+  public boolean agrees() {
+    return difference == null;
+  }
+}

@@ -1,0 +1,99 @@
+package io.quorate.ovs.replay;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.tally.SlotLog;
+import io.quorate.ovs.record.InputLogReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Replays all recordings of a live run in time order, under the simulator's observers. */
+public record ReplayedRun(List<ReplayReport> instances, List<String> violations) {
+
+  private static final int VIOLATIONS_MAX = 10;
+
+  /** Of one instance, {@code S1-0-2.inputs} comes before {@code S1-0-10.inputs}. */
+  private static final Comparator<Path> LIVES_IN_ORDER =
+      Comparator.<Path>comparingInt(each -> each.toString().length())
+          .thenComparing(Comparator.naturalOrder());
+
+  public ReplayedRun {
+    instances = List.copyOf(instances);
+    violations = List.copyOf(violations);
+  }
+
+  public boolean isFine() {
+    return violations.isEmpty() && instances.stream().allMatch(ReplayReport::agrees);
+  }
+
+  public static ReplayedRun of(Path fabricFile, Path inputs) {
+    return of(fabricFile, inputs, SlotLog.NONE);
+  }
+
+  /** Replays the recordings in {@code inputs}; a missing or foreign file is a {@link BadFile}. */
+  public static ReplayedRun of(Path fabricFile, Path inputs, SlotLog slots) {
+    String text;
+    List<Path> logs;
+    try (Stream<Path> files = Files.list(inputs)) {
+      text = TextFile.read(fabricFile).text();
+      logs =
+          files
+              .filter(each -> each.toString().endsWith(".inputs"))
+              .filter(InputLogReader::isBegun)
+              .sorted(LIVES_IN_ORDER)
+              .toList();
+    } catch (IOException e) {
+      throw BadFile.whole(
+          inputs.toString(), "cannot be read: " + e.getMessage(), "name a live run's directory");
+    }
+    Fabric fabric = FabricFile.parseFound(TextFile.read(fabricFile));
+    List<String> violations = new ArrayList<>();
+    List<GroupObservers> groups =
+        fabric.views().stream().map(view -> watch(view, violations, slots)).toList();
+    List<InstanceReplay> instances = new ArrayList<>();
+    try {
+      for (Path log : logs) {
+        instances.add(new InstanceReplay(log, fabric, text, groups));
+      }
+      run(instances);
+      return new ReplayedRun(instances.stream().map(InstanceReplay::report).toList(), violations);
+    } finally {
+      instances.forEach(InstanceReplay::close);
+    }
+  }
+
+  private static GroupObservers watch(Fabric view, List<String> violations, SlotLog slots) {
+    int group = view.group().id();
+    return new GroupObservers(
+        (invariant, what) -> {
+          if (violations.size() < VIOLATIONS_MAX) {
+            violations.add(invariant + ", group " + group + ": " + what);
+          }
+        },
+        group,
+        slots);
+  }
+
+  /** Always steps the instance with the earliest next input. */
+  private static void run(List<InstanceReplay> instances) {
+    while (true) {
+      InstanceReplay first = null;
+      for (InstanceReplay each : instances) {
+        if (each.nextNs() != Long.MAX_VALUE && (first == null || each.nextNs() < first.nextNs())) {
+          first = each;
+        }
+      }
+      if (first == null) {
+        return;
+      }
+      first.step();
+    }
+  }
+}

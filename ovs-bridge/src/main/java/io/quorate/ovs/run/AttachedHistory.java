@@ -1,0 +1,122 @@
+package io.quorate.ovs.run;
+
+import io.quorate.check.Checker;
+import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.traffic.Datagram;
+import io.quorate.fabric.traffic.ObservedTraffic;
+import io.quorate.fabric.traffic.UnknownStart;
+import io.quorate.ovs.host.PortRecorder;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the history of a run beside an existing network, and notes what it could not check. */
+final class AttachedHistory {
+  private final AttachPlan plan;
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> unchecked = new ArrayList<>();
+  private final List<History> histories;
+  private final @Nullable Model<?> model;
+  private final boolean keyValue;
+  private final String operations;
+
+  /** {@code load} is null if only the user's clients ran. */
+  AttachedHistory(AttachPlan plan, PortRecorder.Recorded recorded, @Nullable LiveLoad load) {
+    this.plan = plan;
+    Workload workload = plan.workload();
+    ObservedTraffic traffic =
+        workload == null
+            ? plan.reader().apply(recorded.datagrams())
+            : ObservedTraffic.of(recorded.datagrams(), workload.protocol());
+    long requests = recorded.datagrams().stream().filter(Datagram::request).count();
+    // The built-in clients take the first reply, so only the ports show that hosts disagree.
+    problems.addAll(traffic.violations());
+    keyValue = !traffic.protocol().equals("other");
+    operations =
+        "%d sent, %d received, %d with unknown outcome; protocol %s"
+            .formatted(
+                requests,
+                recorded.datagrams().size() - requests,
+                traffic.unknown(),
+                traffic.protocol());
+    if (load != null && workload != null && isClientsHistoryBetter(recorded, workload)) {
+      histories = load.histories(0);
+      model = workload.protocol().model();
+      return;
+    }
+    histories = List.of(traffic.history());
+    model = traffic.model();
+    unchecked.addAll(traffic.unchecked());
+    if (!recorded.cut().isEmpty()) {
+      unchecked.add(
+          "datagrams after the first %d: %s"
+              .formatted(recorded.datagrams().size(), recorded.cut()));
+    }
+  }
+
+  /**
+   * The built-in clients' own history is never cut short. But it lacks the writes of other clients,
+   * and what a kv server replies to writes, which matters if the server is the user's.
+   */
+  private boolean isClientsHistoryBetter(PortRecorder.Recorded recorded, Workload workload) {
+    boolean doubted = plan.ownServers() && workload.protocol() == Protocol.KEY_VALUE;
+    return !(doubted && recorded.cut().isEmpty())
+        && recorded.datagrams().stream().allMatch(each -> isBuiltIn(each, workload));
+  }
+
+  private static boolean isBuiltIn(Datagram datagram, Workload workload) {
+    int port = Integer.parseInt(datagram.socket().substring(datagram.socket().indexOf(':') + 1));
+    int process = port - ClientProcesses.FIRST_PORT;
+    return process >= 0 && process < workload.processesPerClient();
+  }
+
+  History merged(List<MergedHistory.FaultMark> faults, long originNs) {
+    return MergedHistory.of(histories, faults, originNs);
+  }
+
+  /** Returns null if the history cannot be checked. */
+  @Nullable Verdict check(History history) {
+    if (model == null) {
+      return null;
+    }
+    Verdict verdict;
+    try {
+      verdict = Checker.check(history, model, plan.budget());
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      if (keyValue) {
+        throw e;
+      }
+      // A bug in the user's model must not cost the run's recordings.
+      unchecked.add("the history: the model threw " + e.toString().replaceAll("\\p{Cc}", " "));
+      return null;
+    }
+    if (verdict instanceof Verdict.Invalid && keyValue && plan.ownServers()) {
+      Verdict lenient = Checker.check(history, new UnknownStart(), plan.budget());
+      if (lenient instanceof Verdict.Valid) {
+        unchecked.add(
+            "the history: it is linearizable only if the servers held data before; start them empty");
+        return null;
+      }
+      return lenient;
+    }
+    return verdict;
+  }
+
+  /** The counts of what was seen at the clients' ports. */
+  String operations() {
+    return operations;
+  }
+
+  List<String> problems() {
+    return problems;
+  }
+
+  List<String> unchecked() {
+    return unchecked;
+  }
+}

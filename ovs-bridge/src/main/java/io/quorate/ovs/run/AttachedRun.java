@@ -1,0 +1,280 @@
+package io.quorate.ovs.run;
+
+import io.quorate.check.history.History;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.ovs.host.PortRecorder;
+import io.quorate.ovs.launch.Attachment;
+import io.quorate.ovs.replay.ReplayReport;
+import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records and checks a run beside an existing network, with the built-in clients or the user's. The
+ * user may leave the network broken or keep sending, so progress is required only where neither is
+ * the case.
+ */
+public final class AttachedRun {
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration OBSTRUCTED_TIMEOUT = Duration.ofSeconds(1);
+  private static final long MS = 1_000_000;
+
+  /** The caller's side of a run. */
+  public interface Observer {
+    /** The service is ready for requests. */
+    void ready();
+
+    /** Called many times a second while only the user's clients run and no fault is due. */
+    void idle();
+
+    /** A line of progress; from any thread. */
+    void tell(String line);
+
+    /** True ends the run, which is then checked. */
+    boolean isCancelled();
+  }
+
+  /** A run whose directory is complete. */
+  public record Finished(LiveRunDirectory.Heading heading, LiveResult result) {}
+
+  private final AttachedFabric attached;
+  private final AttachPlan plan;
+  private final Observer observer;
+  private final Path directory;
+  private final PortRecorder ports;
+  private final OutsideFaults outside;
+  private final RunFaults faults;
+  private final RunCounters counters;
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> unchecked = new ArrayList<>();
+  private long originNs;
+  private long elapsedNs;
+
+  private AttachedRun(
+      Attachment attachment,
+      AttachPlan plan,
+      Observer observer,
+      Path directory,
+      PortRecorder ports) {
+    this.attached = attachment.attached();
+    this.plan = plan;
+    this.observer = observer;
+    this.directory = directory;
+    this.ports = ports;
+    Set<String> struck = SwitchFaultInjector.struckProcesses(plan.faults());
+    this.outside =
+        new OutsideFaults(attached, ports, () -> attachment.revive(struck), observer::tell);
+    this.faults =
+        new RunFaults(
+            attached, attachment.processes(), plan.seed(), outside::inject, observer::tell);
+    this.counters = new RunCounters(attached, Map.of(), observer::tell);
+  }
+
+  /**
+   * Starts the attachment's processes, runs the plan and finishes the directory. If the run cannot
+   * be completed, the directory keeps the logs and recordings.
+   */
+  public static Finished execute(
+      Attachment attachment, AttachPlan plan, LiveRunDirectory directory, Observer observer) {
+    try {
+      Finished finished = record(attachment, plan, observer, directory.draft());
+      directory.finish(finished.heading, finished.result);
+      return finished;
+    } catch (RuntimeException | Error e) {
+      if (attachment.attached().hasStarted()) {
+        keepUnfinished(attachment.attached(), directory, observer);
+      }
+      throw e;
+    }
+  }
+
+  private static Finished record(
+      Attachment attachment, AttachPlan plan, Observer observer, Path draft) {
+    try {
+      Path capture = Files.createDirectory(draft.resolve("clients")).resolve("traffic.pcapng");
+      try (PortRecorder ports =
+          new PortRecorder(attachment.attached(), capture, plan.ownServers())) {
+        start(attachment, plan);
+        Finished finished = new AttachedRun(attachment, plan, observer, draft, ports).run();
+        Recordings.copy(attachment.attached(), RunFile.LOGS, draft);
+        return finished;
+      }
+    } catch (IOException e) {
+      throw new TopologyException("cannot write into " + draft + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void keepUnfinished(
+      AttachedFabric attached, LiveRunDirectory directory, Observer observer) {
+    for (RunFile each : List.of(RunFile.LOGS, RunFile.HOSTS, RunFile.INPUTS)) {
+      try {
+        if (!Files.exists(each.in(directory.draft()))) {
+          Recordings.copy(attached, each, directory.draft());
+        }
+      } catch (IOException e) {
+        observer.tell("cannot keep " + each.in(attached.runDirectory()) + ": " + e.getMessage());
+      }
+    }
+    directory.keep();
+    observer.tell("there is no verdict; the logs and recordings are in " + directory.place());
+  }
+
+  private static void start(Attachment attachment, AttachPlan plan) {
+    boolean needed = plan.ownServers() && plan.workload() != null;
+    if (needed
+        && !Wait.atMost(Duration.ofSeconds(10), () -> attachment.serviceHosts(false).isEmpty())) {
+      throw new TopologyException(
+          "no server listens on UDP port %d of %s; start yours first, or leave out --own-servers"
+              .formatted(
+                  attachment.fabric().service().udpPort(),
+                  String.join(", ", attachment.serviceHosts(false))));
+    }
+    attachment.start(!plan.ownServers());
+  }
+
+  private Finished run() throws IOException {
+    try (outside) {
+      Workload workload = plan.workload();
+      LiveLoad load = null;
+      if (workload == null) {
+        observe();
+      } else {
+        load = drive(workload);
+      }
+      LiveResult result = check(load);
+      List<TimedFault> happened = new ArrayList<>(outside.faults());
+      plan.faults().faults().stream().limit(faults.player().injected()).forEach(happened::add);
+      return new Finished(
+          new LiveRunDirectory.Heading(
+              attached.fabric(),
+              "attached",
+              plan.seed(),
+              elapsedNs,
+              workload == null ? "" : workload.toString(),
+              FaultSchedule.inOrder(happened)),
+          result);
+    }
+  }
+
+  private long begin() {
+    originNs = System.nanoTime();
+    outside.start(originNs);
+    observer.ready();
+    return originNs;
+  }
+
+  private boolean isOver() {
+    boolean over = observer.isCancelled() || !attached.isPresent();
+    if (over && elapsedNs == 0) {
+      elapsedNs = Math.ceilDiv(System.nanoTime() - originNs, MS) * MS;
+    }
+    return over;
+  }
+
+  private LiveLoad drive(Workload workload) {
+    LiveScenario scenario =
+        new LiveScenario(
+            attached.fabric(), workload, plan.faults(), plan.seed(), plan.durationNs());
+    LiveLoad load =
+        new LiveLoad(attached, scenario, directory.resolve("clients"), faults, outside::obstacle);
+    load.run("", this::begin, this::isOver);
+    elapsedNs = elapsedNs == 0 ? plan.durationNs() : Math.min(elapsedNs, plan.durationNs());
+    problems.addAll(load.problems());
+    unchecked.addAll(load.unchecked());
+    return load;
+  }
+
+  private void observe() {
+    Predicate<Boolean> poll =
+        healed -> {
+          if (healed) {
+            observer.idle();
+          }
+          return false;
+        };
+    faults.player().play(plan.faults(), begin(), Long.MAX_VALUE, poll, this::isOver);
+    GroupProgress progress = faults.progress();
+    long slot = progress.nextSlots().values().stream().findFirst().orElse(0L);
+    String obstacle = outside.obstacle();
+    if (!Wait.atMost(
+        obstacle.isEmpty() ? CATCH_UP_TIMEOUT : OBSTRUCTED_TIMEOUT,
+        () -> progress.haveReached(slot))) {
+      unchecked.add(
+          "whether all members catch up: "
+              + (obstacle.isEmpty()
+                  ? "some were still behind after " + CATCH_UP_TIMEOUT.toSeconds() + " s"
+                  : obstacle));
+    }
+  }
+
+  private LiveResult check(@Nullable LiveLoad load) throws IOException {
+    GroupProgress progress = faults.progress();
+    Map<Integer, Long> slots = progress.nextSlots();
+    boolean calm = problems.isEmpty() && outside.obstacle().isEmpty() && progress.haveCaughtUp();
+    Recordings recordings = new Recordings(attached, progress, directory);
+    recordings.awaitFlushed(calm);
+    if (attached.isPresent()) {
+      var _ = counters.writeFlows(directory);
+    }
+    outside.close();
+    PortRecorder.Recorded recorded = ports.stop();
+    recordings.copy();
+    boolean settled =
+        calm && slots.equals(progress.nextSlots()) && !(recorded.lost() && plan.ownServers());
+    HostLogs hosts = compareHosts(recordings, settled, recorded);
+    Map<String, String> figures = load == null ? new LinkedHashMap<>() : load.figures();
+    AttachedHistory observed = new AttachedHistory(plan, recorded, load);
+    figures.putIfAbsent("operations", observed.operations());
+    figures.put("slots", progress.positions());
+    figures.put("faults", Long.toString(faults.player().injected() + outside.faults().size()));
+    ReplayedRun replayed = recordings.replay(counters);
+    figures.put("members", members(replayed));
+    List<MergedHistory.FaultMark> marks = new ArrayList<>(faults.player().marks());
+    marks.addAll(outside.marks());
+    marks.sort(Comparator.comparingLong(MergedHistory.FaultMark::timeNs));
+    History history = observed.merged(marks, originNs);
+    LiveResult.ServiceResult service =
+        new LiveResult.ServiceResult(
+            attached.fabric().group().id(), observed.check(history), history, hosts);
+    problems.addAll(observed.problems());
+    unchecked.addAll(observed.unchecked());
+    return new LiveResult(List.of(service), replayed, problems, unchecked, figures);
+  }
+
+  /** Unless the run has {@code settled}, a host's last packets may still be on their way. */
+  private HostLogs compareHosts(
+      Recordings recordings, boolean settled, PortRecorder.Recorded recorded) {
+    if (recorded.lost() && plan.ownServers()) {
+      unchecked.add("the hosts' later packets: " + recorded.cut());
+    }
+    HostLogs hosts = recordings.hosts(0, true);
+    if (settled || hosts.differences().isEmpty()) {
+      return hosts;
+    }
+    unchecked.add("whether every host gets the last packets: the run ended before all had them");
+    return recordings.hosts(0, false);
+  }
+
+  private String members(ReplayedRun replayed) {
+    int members = attached.fabric().group().members().size();
+    long slots = replayed.instances().stream().mapToLong(ReplayReport::nextSlot).max().orElse(0);
+    return "%d %s on the recorded slots (%d)"
+        .formatted(members, replayed.violations().isEmpty() ? "agree" : "DO NOT agree", slots);
+  }
+}

@@ -1,0 +1,95 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.ovs.topology.Wait;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.PriorityQueue;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Plays a fault schedule in real time. Injecting a fault takes time, so later ones may start late,
+ * but none is skipped or shortened.
+ */
+final class FaultPlayer {
+  private static final long POLL_MS = 20;
+
+  private record Step(long atNs, TimedFault timed, boolean begins) {}
+
+  private final BiConsumer<Fault, Boolean> injector;
+  private final Consumer<String> logger;
+  private final List<MergedHistory.FaultMark> marks = new ArrayList<>();
+
+  FaultPlayer(BiConsumer<Fault, Boolean> injector, Consumer<String> logger) {
+    this.injector = injector;
+    this.logger = logger;
+  }
+
+  /**
+   * Returns when the duration is over and every fault has ended.
+   *
+   * @param poll called between steps with whether all faults are over; true ends the run early
+   */
+  void play(FaultSchedule schedule, long originNs, long durationNs, Predicate<Boolean> poll) {
+    play(schedule, originNs, durationNs, poll, () -> false);
+  }
+
+  /** The same, but once {@code cancelled} is true, ends the active faults and skips the rest. */
+  void play(
+      FaultSchedule schedule,
+      long originNs,
+      long durationNs,
+      Predicate<Boolean> poll,
+      BooleanSupplier cancelled) {
+    PriorityQueue<Step> steps = new PriorityQueue<>(Comparator.comparingLong(Step::atNs));
+    schedule.faults().stream()
+        .filter(timed -> timed.atNs() < durationNs)
+        .forEach(timed -> steps.add(new Step(timed.atNs(), timed, true)));
+    List<TimedFault> active = new ArrayList<>();
+    boolean done = false;
+    for (long at = 0;
+        ((at < durationNs && !done) || !steps.isEmpty()) && !cancelled.getAsBoolean();
+        at = System.nanoTime() - originNs) {
+      while (!steps.isEmpty() && steps.peek().atNs() <= at) {
+        Step step = steps.remove();
+        TimedFault timed = step.timed();
+        inject(timed.fault(), step.begins(), originNs);
+        if (!step.begins()) {
+          active.remove(timed);
+        } else if (!timed.fault().isInstant()) {
+          active.add(timed);
+          if (timed.endNs() < durationNs) {
+            steps.add(new Step(System.nanoTime() - originNs + timed.durationNs(), timed, false));
+          }
+        }
+      }
+      done = poll.test(steps.isEmpty() && active.isEmpty());
+      long dueNs = steps.isEmpty() ? Long.MAX_VALUE : steps.peek().atNs() - at;
+      Wait.sleep(Math.clamp(dueNs / 1_000_000, 1, POLL_MS));
+    }
+    active.forEach(each -> inject(each.fault(), false, originNs));
+  }
+
+  private void inject(Fault fault, boolean begins, long originNs) {
+    long nowNs = System.nanoTime();
+    String what = fault.describe() + (begins ? " begins" : " ends");
+    logger.accept(String.format(Locale.ROOT, "%.1f s: %s", (nowNs - originNs) / 1e9, what));
+    marks.add(new MergedHistory.FaultMark(begins ? "start" : "stop", fault.describe(), nowNs));
+    injector.accept(fault, begins);
+  }
+
+  List<MergedHistory.FaultMark> marks() {
+    return marks;
+  }
+
+  long injected() {
+    return marks.stream().filter(each -> each.what().equals("start")).count();
+  }
+}

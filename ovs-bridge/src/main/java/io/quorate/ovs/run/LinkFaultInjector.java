@@ -1,0 +1,67 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.link.LinkControl;
+import io.quorate.ovs.link.LinkException;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.LiveFabric;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Injects link faults through the fabric's link process. */
+final class LinkFaultInjector implements AutoCloseable {
+
+  private final @Nullable LinkControl control;
+
+  /** The link process's ids of the active faults. */
+  private final Map<Fault, ArrayDeque<Long>> active = new LinkedHashMap<>();
+
+  LinkFaultInjector(LiveFabric live) {
+    this.control = live.links() == LinkMode.EMULATED ? live.linkControl() : null;
+  }
+
+  /** Throws {@link BadFile} for the first fault that needs emulated links, if they are direct. */
+  static void check(LinkMode links, FaultSchedule schedule, Predicate<Fault> needsLinks) {
+    for (TimedFault timed : schedule.faults()) {
+      if (links == LinkMode.DIRECT && needsLinks.test(timed.fault())) {
+        throw BadFile.whole(
+            "fault \"" + timed.describe() + "\"",
+            "cannot be had live: this fabric was built with direct links",
+            "leave it out, or run the file in the simulator");
+      }
+    }
+  }
+
+  void apply(Fault fault, boolean on) {
+    if (control == null) {
+      throw new IllegalArgumentException("direct links cannot have " + fault);
+    }
+    ArrayDeque<Long> numbers = active.computeIfAbsent(fault, key -> new ArrayDeque<>());
+    if (on) {
+      numbers.add(control.begin(fault));
+    } else {
+      Long number = numbers.poll();
+      if (number != null) {
+        control.end(number);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    if (control != null) {
+      try {
+        control.heal();
+      } catch (LinkException gone) {
+        // The fabric is gone, and its faults with it.
+      }
+      control.close();
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.quorate.ovs.run;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.app.Workload;
+import io.quorate.ovs.launch.LiveMain;
+import io.quorate.ovs.launch.ProcessCommands;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Controls the client process of a live run through its standard input and output. */
+final class LiveClients implements AutoCloseable {
+
+  private static final String NAME = "clients";
+  private static final long END_S = 5;
+
+  private final Deployment live;
+  private final int hosts;
+  private final Process process;
+  private final BufferedReader answers;
+  private final Writer commands;
+
+  /** Starts the process idle. For {@code service} see {@link LaunchOptions}. */
+  LiveClients(Deployment live, Workload workload, String service, long seed, Path directory) {
+    this.live = live;
+    this.hosts =
+        (int)
+            live.fabric().hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
+    List<String> command = new ArrayList<>();
+    // Inside a namespace of the fabric, teardown finds the process even if it is unregistered.
+    command.addAll(List.of("nsenter", "--net=" + live.switchNamespace(), "--"));
+    command.addAll(
+        ProcessCommands.daemon(
+            1024, LiveMain.CLIENTS, live.runDirectory(), workload, service, seed, directory));
+    try {
+      this.process =
+          new ProcessBuilder(command)
+              .redirectError(ProcessBuilder.Redirect.appendTo(log(live).toFile()))
+              .start();
+    } catch (IOException e) {
+      throw new TopologyException("cannot start the clients: " + e.getMessage(), e);
+    }
+    live.adopt(NAME, process.toHandle());
+    this.answers = process.inputReader(StandardCharsets.UTF_8);
+    this.commands = process.outputWriter(StandardCharsets.UTF_8);
+    var _ = all("status");
+  }
+
+  private static Path log(Deployment live) {
+    return RunFile.LOGS.in(live.runDirectory()).resolve(NAME + ".log");
+  }
+
+  /** Sends a command and returns the status of each client host. */
+  List<JsonObject> all(String command) {
+    try {
+      commands.write(command + "\n");
+      commands.flush();
+      List<JsonObject> said = new ArrayList<>();
+      while (said.size() < hosts) {
+        String line = answers.readLine();
+        if (line == null) {
+          throw new IOException("they have ended");
+        }
+        said.add(JsonText.object(line));
+      }
+      return said;
+    } catch (IOException e) {
+      throw new TopologyException(
+          "the clients do not answer (" + e.getMessage() + "); " + log(live) + " tells why", e);
+    }
+  }
+
+  /** True if they have made all the requests that the workload wants, and were answered. */
+  boolean areDone() {
+    return all("status").stream().allMatch(each -> each.flag("done"));
+  }
+
+  static long sum(List<JsonObject> answers, String figure) {
+    return answers.stream().mapToLong(each -> each.number(figure)).sum();
+  }
+
+  @Override
+  public void close() {
+    try {
+      commands.close();
+      if (!process.waitFor(END_S, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+      }
+    } catch (IOException e) {
+      process.destroyForcibly();
+    } catch (InterruptedException e) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+    live.release(NAME);
+  }
+}

@@ -1,0 +1,223 @@
+package io.quorate.ovs.run;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.check.history.History;
+import io.quorate.fabric.Host;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.Wait;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Runs a scenario's clients in the simulator's two phases: load with faults, then healing, after
+ * which every request must be answered and every replica must catch up.
+ */
+final class LiveLoad {
+  private static final long LOOK_MS = 20;
+
+  /** Polls between two status requests to the clients, which slow them down. */
+  private static final int LOOKS_BETWEEN = 5;
+
+  /** Polls between two checks for remaining service hosts. */
+  private static final int LOOKS_AT_HOSTS = 50;
+
+  private static final long TIMEOUT_NS = 20_000_000_000L;
+
+  private static final long OBSTRUCTED_NS = 2_000_000_000L;
+
+  private final Deployment live;
+  private final LiveScenario scenario;
+  private final Path directory;
+  private final FaultPlayer player;
+  private final LiveOperators operators;
+  private final GroupProgress progress;
+  private final Supplier<String> obstacle;
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> unchecked = new ArrayList<>();
+  private List<JsonObject> answers = List.of();
+  private long healedNs;
+  private long drainedNs;
+  private int looks;
+
+  /**
+   * Prepares the load.
+   *
+   * @param directory for the histories of the client hosts
+   * @param obstacle describes a fault that the run cannot heal; empty while there is none
+   */
+  LiveLoad(
+      Deployment live,
+      LiveScenario scenario,
+      Path directory,
+      RunFaults faults,
+      Supplier<String> obstacle) {
+    this.live = live;
+    this.scenario = scenario;
+    this.directory = directory;
+    this.player = faults.player();
+    this.operators = faults.operators();
+    this.progress = faults.progress();
+    this.obstacle = obstacle;
+  }
+
+  /**
+   * Runs both phases.
+   *
+   * @param service see {@link LaunchOptions}
+   * @param begin called when the clients are ready; returns the time from which the run counts
+   * @param cancelled true ends the load phase early
+   */
+  void run(String service, LongSupplier begin, BooleanSupplier cancelled) {
+    try (LiveClients clients =
+        new LiveClients(live, scenario.workload(), service, scenario.seed(), directory)) {
+      long originNs = begin.getAsLong();
+      var _ = clients.all("start");
+      player.play(
+          scenario.faults(),
+          originNs,
+          scenario.durationNs(),
+          healed -> isOver(clients, healed),
+          cancelled);
+      healedNs = cancelled.getAsBoolean() ? System.nanoTime() : originNs + scenario.durationNs();
+      var _ = clients.all("drain");
+      drainedNs = drain(clients);
+      answers = clients.all("finish");
+    }
+    awaitCaughtUp();
+  }
+
+  /** True if the clients have finished, or no service host is left. */
+  private boolean isOver(LiveClients clients, boolean healed) {
+    operators.goOn();
+    if (!healed || !operators.pending().isEmpty() || scenario.workload().requests() == 0) {
+      return false;
+    }
+    looks++;
+    return (looks % LOOKS_BETWEEN == 0 && clients.areDone())
+        || (looks % LOOKS_AT_HOSTS == 0 && progress.isNobodyLeft());
+  }
+
+  /**
+   * Waits for all answers and membership changes; returns the time of the last answer, or 0 if an
+   * obstacle prevents them.
+   */
+  private long drain(LiveClients clients) {
+    long until = System.nanoTime() + TIMEOUT_NS + scenario.patienceNs();
+    long answeredNs = 0;
+    while (true) {
+      List<JsonObject> status = clients.all("status");
+      if (answeredNs == 0 && LiveClients.sum(status, "pending") == 0) {
+        answeredNs = System.nanoTime();
+      }
+      if (answeredNs > 0 && operators.pending().isEmpty()) {
+        return answeredNs;
+      }
+      if (isObstructed("whether every request is answered")) {
+        return 0;
+      }
+      boolean nobodyLeft =
+          answeredNs == 0 && looks++ % LOOKS_AT_HOSTS == 0 && progress.isNobodyLeft();
+      if (nobodyLeft) {
+        problems.add("all hosts of a service were given up: nobody is left to answer");
+      }
+      if (nobodyLeft || System.nanoTime() > until) {
+        status.stream()
+            .flatMap(each -> each.texts("pending-requests").stream())
+            .forEach(pending -> problems.add("not answered after healing: " + pending));
+        operators
+            .pending()
+            .forEach(wish -> problems.add("not settled after healing: reconfigure " + wish));
+        return System.nanoTime();
+      }
+      operators.goOn();
+      Wait.sleep(LOOK_MS);
+    }
+  }
+
+  private void awaitCaughtUp() {
+    long until = System.nanoTime() + TIMEOUT_NS;
+    while (!progress.haveCaughtUp()) {
+      if (isObstructed("whether all members catch up")) {
+        return;
+      }
+      if (System.nanoTime() > until) {
+        problems.add("replicas have not caught up; their next slots: " + progress.positions());
+        return;
+      }
+      operators.goOn();
+      Wait.sleep(LOOK_MS);
+    }
+    operators.goOn(); // Publishes the last step of a membership change.
+  }
+
+  /** Under an obstacle, waits only briefly and then notes the question as unchecked. */
+  private boolean isObstructed(String question) {
+    String why = obstacle.get();
+    boolean obstructed = !why.isEmpty() && System.nanoTime() - healedNs > OBSTRUCTED_NS;
+    if (obstructed) {
+      unchecked.add(question + ": " + why);
+    }
+    return obstructed;
+  }
+
+  /** What the client hosts recorded of a service. */
+  List<History> histories(int place) {
+    return MergedHistory.read(
+        live.fabric().hosts().stream()
+            .filter(host -> host.role() == Host.Role.CLIENT)
+            .map(host -> directory.resolve(host.name() + "-" + place + ".jsonl"))
+            .toList());
+  }
+
+  List<String> problems() {
+    return problems;
+  }
+
+  List<String> unchecked() {
+    return unchecked;
+  }
+
+  Map<String, String> figures() {
+    Map<String, String> figures = new LinkedHashMap<>();
+    figures.put(
+        "operations",
+        "%d made, %d answered, %d given up, %d retries, %d answered twice"
+            .formatted(
+                LiveClients.sum(answers, "requests"),
+                LiveClients.sum(answers, "answered"),
+                LiveClients.sum(answers, "expired") + LiveClients.sum(answers, "given-up"),
+                LiveClients.sum(answers, "retries"),
+                LiveClients.sum(answers, "repeated-answers")));
+    figures.put(
+        "latency",
+        String.format(
+            Locale.ROOT,
+            "p50 %.2f ms, p90 %.2f, p99 %.2f, max %.2f (real time; of the slowest client host)",
+            most(answers, "p50-ns"),
+            most(answers, "p90-ns"),
+            most(answers, "p99-ns"),
+            most(answers, "max-ns")));
+    figures.put("slots", progress.positions());
+    if (!operators.summary().isEmpty()) {
+      figures.put("changes", operators.summary());
+    }
+    figures.put("faults", player.injected() + "");
+    if (drainedNs != 0) {
+      double healing = Math.max(0, drainedNs - healedNs) / 1e9;
+      figures.put("healing", String.format(Locale.ROOT, "all answered after %.2f s", healing));
+    }
+    return figures;
+  }
+
+  private static double most(List<JsonObject> answers, String figure) {
+    return answers.stream().mapToLong(each -> each.number(figure)).max().orElse(0) / 1e6;
+  }
+}

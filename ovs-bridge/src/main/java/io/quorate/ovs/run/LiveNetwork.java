@@ -1,0 +1,166 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.Reachability;
+import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.ovs.host.DhcpClients;
+import io.quorate.ovs.host.Listeners;
+import io.quorate.ovs.host.Prober;
+import io.quorate.ovs.launch.ControllerProcess;
+import io.quorate.ovs.sampling.LiveSampling;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/** A network without Paxos on Open vSwitch: starts it, and checks its {@code expect} rules. */
+public final class LiveNetwork {
+  private static final Duration LEASE_TIMEOUT = Duration.ofSeconds(10);
+  private static final int PROBE_TIMEOUT_MS = 500;
+  private static final int PROBE_PAUSE_MS = 100;
+
+  /** Rounds of the final check. The time-out doubles each round, to eight seconds. */
+  private static final int ROUNDS_MAX = 5;
+
+  private static final int ROUNDS_MIN = 2;
+  private final LiveFabric live;
+  private final ControllerProcess controller;
+  private final Consumer<String> logger;
+
+  public LiveNetwork(LiveFabric live, Consumer<String> logger) {
+    this.live = live;
+    this.logger = logger;
+    this.controller = new ControllerProcess(live);
+  }
+
+  /** Starts the controller and the DHCP clients, and waits for entries and leases. */
+  public void start() {
+    controller.start();
+    controller.awaitSynced();
+    DhcpClients.start(live);
+    if (!Wait.atMost(LEASE_TIMEOUT, () -> hostsWithoutLease().isEmpty())) {
+      logger.accept("warning: no DHCP lease yet for " + String.join(", ", hostsWithoutLease()));
+    }
+  }
+
+  private List<String> hostsWithoutLease() {
+    return live.fabric().hosts().stream()
+        .filter(each -> DhcpClients.address(live, each).isEmpty())
+        .map(Host::name)
+        .toList();
+  }
+
+  /** One line for each host, with its address and namespace. */
+  public List<String> describeHosts() {
+    return live.fabric().hosts().stream()
+        .map(
+            each ->
+                "%s: %s, namespace %s"
+                    .formatted(
+                        each.name(),
+                        DhcpClients.address(live, each).orElse("no lease"),
+                        live.names().hostNamespace(each.name())))
+        .toList();
+  }
+
+  /**
+   * Sends probes while the faults act, heals, and probes again. A forbidden probe must never be
+   * answered; a required one must be answered after healing.
+   *
+   * @param directory receives the description, the flow counters and the samples
+   */
+  public LiveNetworkResult run(FaultSchedule faults, long durationNs, Path directory) {
+    LiveRun.refuseMoments(faults);
+    LinkFaultInjector.check(live.links(), faults, NetworkFaultInjector::needsEmulatedLinks);
+    Reachability expected = Reachability.expected(live.fabric());
+    controller.start();
+    controller.awaitSynced();
+    try (LiveSampling sampling = LiveSampling.open(live, directory, logger);
+        Listeners _ = new Listeners(live);
+        NetworkFaultInjector injector = new NetworkFaultInjector(live, controller)) {
+      RunCounters counters = new RunCounters(live, Map.of(), logger);
+      if (sampling != null) {
+        sampling.start();
+      }
+      FaultPlayer player = new FaultPlayer(injector::inject, logger);
+      Set<Probe> earlier =
+          probeDuring(() -> player.play(faults, System.nanoTime(), durationNs, _ -> false));
+      controller.awaitSynced();
+      Reachability found = probeUntil(expected);
+      List<String> violations = new ArrayList<>();
+      found.differencesFrom(expected).forEach(each -> violations.add(each.toString()));
+      expected.results().keySet().stream()
+          .filter(each -> earlier.contains(each) && !expected.reached(each) && !found.reached(each))
+          .forEach(
+              each ->
+                  violations.add(
+                      each.from() + " reached " + each.destination() + " during the run"));
+      List<SwitchTally> counted = counters.writeFlows(directory);
+      Files.copy(
+          RunFile.DESCRIPTION.in(live.runDirectory()), directory.resolve(LiveRunDirectory.FABRIC));
+      return new LiveNetworkResult(
+          live.fabric(),
+          durationNs,
+          player.injected(),
+          found,
+          violations,
+          controller.takeProblems(),
+          sampling == null ? Map.of() : sampling.finish(counted));
+    } catch (IOException e) {
+      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the probes that were answered at least once. */
+  private Set<Probe> probeDuring(Runnable work) {
+    List<Probe> probes = Probe.all(live.fabric());
+    Set<Probe> answered = new HashSet<>();
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      CompletableFuture<Void> done = CompletableFuture.runAsync(work, thread);
+      do {
+        answered.addAll(Prober.answered(live, probes, PROBE_TIMEOUT_MS));
+        Wait.sleep(PROBE_PAUSE_MS);
+      } while (!done.isDone());
+      done.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+    return answered;
+  }
+
+  /** Repeats all unanswered probes, so that forbidden ones are also tried on a working network. */
+  private Reachability probeUntil(Reachability expected) {
+    SequencedMap<Probe, Boolean> results = new LinkedHashMap<>();
+    List<Probe> open = new ArrayList<>(Probe.all(live.fabric()));
+    open.forEach(each -> results.put(each, false));
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      if (round >= ROUNDS_MIN && open.stream().noneMatch(expected::reached)) {
+        break;
+      }
+      // An ICMP error fails a probe at once, so time-outs alone would leave no time to recover.
+      Wait.sleep(round < ROUNDS_MIN ? 0 : (long) round * PROBE_TIMEOUT_MS);
+      Set<Probe> answered = Prober.answered(live, open, PROBE_TIMEOUT_MS << round);
+      answered.forEach(each -> results.put(each, true));
+      open.removeAll(answered);
+    }
+    return new Reachability(results);
+  }
+}

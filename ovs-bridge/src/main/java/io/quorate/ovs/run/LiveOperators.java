@@ -1,0 +1,158 @@
+package io.quorate.ovs.run;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.operate.Operator;
+import io.quorate.fabric.operate.Rollout;
+import io.quorate.fabric.plan.Participants;
+import io.quorate.ovs.switchprocess.ParticipantsFile;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.paxos.Configuration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Drives the membership changes of a live run and publishes the resulting participants. */
+final class LiveOperators {
+
+  private final Deployment live;
+  private final SwitchFaultInjector switches;
+  private final Consumer<String> logger;
+  private final List<GroupOperator> groups = new ArrayList<>();
+  private List<Participants> participants;
+
+  LiveOperators(Deployment live, SwitchFaultInjector switches, Consumer<String> logger) {
+    this.live = live;
+    this.switches = switches;
+    this.logger = logger;
+    live.fabric().views().forEach(view -> groups.add(new GroupOperator(view)));
+    this.participants = participants();
+  }
+
+  private List<Participants> participants() {
+    return groups.stream().map(each -> each.rollout.participants()).toList();
+  }
+
+  void want(Fault.Reconfigure wish) {
+    groups.stream()
+        .filter(each -> each.group.id() == wish.group())
+        .forEach(each -> each.operator.want(wish.change()));
+  }
+
+  /** Requested changes that are neither in force nor rejected. */
+  List<String> pending() {
+    return groups.stream().flatMap(each -> each.operator.pending().stream()).toList();
+  }
+
+  /** Polls the members and retries pending changes; call it periodically. */
+  void goOn() {
+    if (groups.stream().noneMatch(GroupOperator::isBusy)) {
+      return;
+    }
+    Map<String, JsonObject> statuses = switches.statuses();
+    for (int place = 0; place < groups.size(); place++) {
+      groups.get(place).see(members(statuses, place));
+    }
+    List<Participants> now = participants();
+    if (!now.equals(participants)) {
+      participants = now;
+      ParticipantsFile.write(live, now);
+      switches.notice();
+    }
+    groups.forEach(GroupOperator::ask);
+  }
+
+  private List<MemberView> members(Map<String, JsonObject> statuses, int place) {
+    List<MemberView> members = new ArrayList<>();
+    statuses.forEach(
+        (name, status) -> {
+          MemberView member =
+              new MemberView(switches, name, status.objects("instances").get(place));
+          if (member.node() > 0) {
+            members.add(member);
+          }
+        });
+    return members;
+  }
+
+  /** True if the node plays a role in the newest configuration of the group. */
+  boolean isMember(int place, int node) {
+    return groups.get(place).newest.isMember(node);
+  }
+
+  /** Service hosts whose switches are not learners now. */
+  List<String> hostsNotServed(int place) {
+    return groups.get(place).hostsNotServed();
+  }
+
+  /** Counts the requested changes by outcome; empty if there were none. */
+  String summary() {
+    int inForce = groups.stream().mapToInt(each -> each.fulfilled).sum();
+    int impossible = groups.stream().mapToInt(each -> each.impossible).sum();
+    int pending = pending().size();
+    return inForce + impossible + pending == 0
+        ? ""
+        : "%d in force, %d impossible, %d not settled".formatted(inForce, impossible, pending);
+  }
+
+  private final class GroupOperator {
+    private final Fabric view;
+    private final PaxosGroup group;
+    private final Operator operator;
+    private final Rollout rollout;
+    private Configuration newest;
+    private @Nullable MemberView leader;
+    private int fulfilled;
+    private int impossible;
+
+    GroupOperator(Fabric view) {
+      this.view = view;
+      this.group = view.group();
+      this.operator = new Operator(group, this::settled);
+      this.rollout = new Rollout(group);
+      this.newest = group.initial();
+    }
+
+    private void settled(String wish, @Nullable String why) {
+      fulfilled += why == null ? 1 : 0;
+      impossible += why == null ? 0 : 1;
+      logger.accept(why == null ? "in force: " + wish : "impossible: " + wish + ": " + why);
+    }
+
+    boolean isBusy() {
+      return !operator.pending().isEmpty() || rollout.isUnderWay();
+    }
+
+    void see(List<MemberView> members) {
+      for (MemberView each : members) {
+        rollout.told(each.node(), each.inForce(), true);
+        rollout.told(each.node(), each.newest(), each.isInForce());
+        newest = each.newest().version() > newest.version() ? each.newest() : newest;
+        operator.answered(each.answered(), each.refusal());
+      }
+      leader =
+          members.stream()
+              .filter(MemberView::leads)
+              .max(Comparator.comparingLong(MemberView::ballot))
+              .orElse(null);
+    }
+
+    void ask() {
+      operator.goOn(leader);
+    }
+
+    List<String> hostsNotServed() {
+      return view.hosts().stream()
+          .filter(view::serves)
+          .filter(host -> !newest.isLearner(group.node(host.attachedTo())))
+          .map(Host::name)
+          .toList();
+    }
+  }
+}

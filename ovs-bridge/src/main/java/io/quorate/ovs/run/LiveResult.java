@@ -1,0 +1,65 @@
+package io.quorate.ovs.run;
+
+import io.quorate.check.history.History;
+import io.quorate.check.verdict.Verdict;
+import io.quorate.ovs.replay.ReplayedRun;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a live run.
+ *
+ * @param problems unanswered requests, lagging replicas, dead processes
+ * @param unchecked what the verdict does not cover, each with the reason
+ * @param figures by name, in display order
+ */
+public record LiveResult(
+    List<ServiceResult> services,
+    ReplayedRun replayed,
+    List<String> problems,
+    List<String> unchecked,
+    Map<String, String> figures) {
+
+  /**
+   * The result of one service. {@code verdict} is null if its history was not checked, and {@code
+   * hosts} is empty if it runs inside the switches.
+   */
+  public record ServiceResult(
+      int group, @Nullable Verdict verdict, History history, HostLogs hosts) {
+
+    boolean isWrong() {
+      return verdict instanceof Verdict.Invalid || !hosts.differences().isEmpty();
+    }
+  }
+
+  public enum Outcome {
+    FINE,
+    VIOLATION,
+    /** Nothing was found wrong, but the checker's budget ran out or something was not checked. */
+    UNKNOWN
+  }
+
+  public LiveResult {
+    services = List.copyOf(services);
+    problems = List.copyOf(problems);
+    unchecked = List.copyOf(unchecked);
+    figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
+  }
+
+  public Outcome outcome() {
+    boolean wrong =
+        !problems.isEmpty()
+            || !replayed.isFine()
+            || services.stream().anyMatch(ServiceResult::isWrong);
+    if (wrong) {
+      return Outcome.VIOLATION;
+    }
+    return !unchecked.isEmpty()
+            || services.stream().anyMatch(each -> each.verdict() instanceof Verdict.Unknown)
+        ? Outcome.UNKNOWN
+        : Outcome.FINE;
+  }
+}

@@ -1,0 +1,129 @@
+package io.quorate.ovs.run;
+
+import io.quorate.check.Checker;
+import io.quorate.check.history.History;
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.sampling.LiveSampling;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a scenario on a live fabric and checks the result. */
+public final class LiveRun {
+  private final LiveFabric live;
+  private final LiveScenario scenario;
+  private final Path directory;
+  private final Consumer<String> logger;
+  private final RunFaults faults;
+  private @Nullable RunCounters counters;
+  private long originNs;
+
+  private LiveRun(
+      LiveFabric live,
+      LiveScenario scenario,
+      Path directory,
+      Consumer<String> logger,
+      RunFaults faults) {
+    this.live = live;
+    this.scenario = scenario;
+    this.directory = directory;
+    this.logger = logger;
+    this.faults = faults;
+  }
+
+  /**
+   * Runs and checks a scenario; the fabric stays up. After an earlier run call {@link
+   * FabricProcesses#startAnew} first.
+   *
+   * @param directory an empty directory for the results
+   * @throws BadFile if a fault is not possible live
+   */
+  public static LiveResult execute(
+      LiveFabric live,
+      FabricProcesses processes,
+      LiveScenario scenario,
+      Path directory,
+      Budget budget,
+      Consumer<String> logger) {
+    refuseMoments(scenario.faults());
+    SwitchFaultInjector.check(scenario.faults(), live.links());
+    if (processes.sharesProcessHitBy(scenario.faults())) {
+      throw new TopologyException(
+          "a fault strikes the process of a switch that others share; start all anew");
+    }
+    try (LinkFaultInjector links = new LinkFaultInjector(live);
+        LiveSampling sampling = LiveSampling.open(live, directory, logger)) {
+      RunFaults faults = new RunFaults(live, processes, scenario.seed(), links::apply, logger);
+      faults.controller().start();
+      faults.controller().awaitSynced();
+      Wait.until("no leader leads", processes::isLed);
+      return new LiveRun(live, scenario, directory, logger, faults).run(budget, sampling);
+    } catch (IOException e) {
+      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Rejects faults triggered by events, because no single process observes a whole live fabric. */
+  public static void refuseMoments(FaultSchedule schedule) {
+    for (TimedFault timed : schedule.faults()) {
+      if (!timed.isTimed() || timed.until() != null) {
+        throw BadFile.whole(
+            "fault \"" + timed.describe() + "\"",
+            "cannot be had live: it waits for a moment of the run",
+            "give it a time, or run the file in the simulator");
+      }
+    }
+  }
+
+  private LiveResult run(Budget budget, @Nullable LiveSampling sampling) throws IOException {
+    LiveLoad load =
+        new LiveLoad(
+            live, scenario, Files.createDirectory(directory.resolve("clients")), faults, () -> "");
+    load.run(LaunchOptions.of(live).service(), () -> begin(sampling), () -> false);
+    List<String> problems = new ArrayList<>(load.problems());
+    problems.addAll(faults.controller().takeProblems());
+    Recordings recordings = new Recordings(live, faults.progress(), directory);
+    recordings.awaitFlushed(problems.isEmpty());
+    RunCounters tally = Objects.requireNonNull(counters);
+    List<SwitchTally> counted = tally.writeFlows(directory);
+    Map<String, String> sampled = sampling == null ? Map.of() : sampling.finish(counted);
+    Map<String, String> figures = load.figures();
+    figures.putAll(sampled);
+    recordings.copy();
+    List<LiveResult.ServiceResult> services = new ArrayList<>();
+    for (int place = 0; place < live.fabric().tenants().size(); place++) {
+      History history = MergedHistory.of(load.histories(place), faults.player().marks(), originNs);
+      services.add(
+          new LiveResult.ServiceResult(
+              live.fabric().views().get(place).group().id(),
+              Checker.check(history, scenario.application().model(), budget),
+              history,
+              recordings.hosts(place, true)));
+    }
+    return new LiveResult(services, recordings.replay(tally), problems, List.of(), figures);
+  }
+
+  private long begin(@Nullable LiveSampling sampling) {
+    counters = new RunCounters(live, faults.progress().nextSlots(), logger);
+    if (sampling != null) {
+      sampling.start();
+    }
+    originNs = System.nanoTime();
+    return originNs;
+  }
+}

@@ -1,0 +1,165 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.flow.CountedFlow;
+import io.quorate.fabric.sampling.SamplerTables;
+import io.quorate.fabric.tally.FlowsFile;
+import io.quorate.fabric.tally.SlotLog;
+import io.quorate.fabric.tally.SlotsFile;
+import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.ovs.openflow.Detours;
+import io.quorate.ovs.openflow.FlowStatistics;
+import io.quorate.ovs.openflow.OpenFlowException;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.ovs.openflow.OpenFlowVersion;
+import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Collects the flow counters and slots of a live run for {@link
+ * io.quorate.fabric.tally.Comparison}. Flows with unsupported fields or actions are left out.
+ */
+final class RunCounters {
+
+  /** One Open vSwitch thread serves all bridges; on a busy machine its hello takes seconds. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** The switch may have just been restarted. */
+  private static final int TRIES_MAX = 3;
+
+  private static final String UNREADABLE = "what flows count could not be read: ";
+  private static final Comparator<CountedFlow> AS_TABLES_ARE_READ =
+      Comparator.<CountedFlow>comparingInt(each -> each.flow().table())
+          .thenComparingInt(each -> -each.flow().priority())
+          .thenComparing(each -> each.flow().match().toString());
+
+  private final Deployment live;
+  private final Consumer<String> logger;
+  private final List<SwitchTally> before;
+  private final Map<Integer, Long> firstSlots;
+
+  /** Reads the counters before the first request. */
+  RunCounters(Deployment live, Map<Integer, Long> firstSlots, Consumer<String> logger) {
+    this.live = live;
+    this.logger = logger;
+    this.before = read(live, logger);
+    this.firstSlots = Map.copyOf(firstSlots);
+  }
+
+  /** Writes and returns what was counted since; leaves no file if a switch cannot be read. */
+  List<SwitchTally> writeFlows(Path directory) throws IOException {
+    List<SwitchTally> now = read(live, logger);
+    if (now.size() == before.size() && !now.isEmpty()) {
+      List<SwitchTally> counted =
+          Stream.iterate(0, place -> place + 1)
+              .limit(now.size())
+              .map(place -> now.get(place).since(before.get(place)))
+              .toList();
+      Files.writeString(
+          directory.resolve(FlowsFile.NAME),
+          FlowsFile.text(counted.stream().map(this::withoutSamplers).toList()));
+      return counted;
+    }
+    return List.of();
+  }
+
+  /** The simulator samples without flow entries, and the two runs must compare. */
+  private SwitchTally withoutSamplers(SwitchTally tally) {
+    return live.fabric().sampling() == null
+        ? tally
+        : new SwitchTally(tally.switchName(), SamplerTables.removeFrom(tally.flows()));
+  }
+
+  /** Executes the run again, and writes what its slots hold; no file if nothing was recorded. */
+  ReplayedRun replay(Path fabricFile, Path inputs, Path directory) throws IOException {
+    try (Stream<Path> logs = Files.list(inputs)) {
+      if (logs.findAny().isEmpty()) {
+        return ReplayedRun.of(fabricFile, inputs, SlotLog.NONE);
+      }
+    }
+    try (SlotsFile file = SlotsFile.create(directory.resolve(SlotsFile.NAME))) {
+      return ReplayedRun.of(
+          fabricFile,
+          inputs,
+          (group, slot, value) -> {
+            if (slot >= firstSlots.getOrDefault(group, 0L)) {
+              file.delivered(group, slot, value);
+            }
+          });
+    }
+  }
+
+  /** Reads in parallel, because each request waits for a round of the switch's main loop. */
+  private static List<SwitchTally> read(Deployment live, Consumer<String> logger) {
+    try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
+      live.awaitCounters();
+      List<CompletableFuture<SwitchTally>> reading =
+          live.fabric().switches().stream()
+              .map(Switch::name)
+              .map(each -> CompletableFuture.supplyAsync(() -> readPatiently(live, each), readers))
+              .toList();
+      return reading.stream().map(CompletableFuture::join).toList();
+    } catch (TopologyException e) {
+      logger.accept(UNREADABLE + e.getMessage());
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof OpenFlowException cause)) {
+        throw e;
+      }
+      logger.accept(UNREADABLE + cause.getMessage());
+    }
+    return List.of();
+  }
+
+  private static SwitchTally readPatiently(Deployment live, String switchName) {
+    for (int tries = 1; true; tries++) {
+      try {
+        return read(live, switchName);
+      } catch (OpenFlowException e) {
+        if (tries == TRIES_MAX) {
+          throw new OpenFlowException(switchName + ": " + e.getMessage(), e);
+        }
+      }
+    }
+  }
+
+  private static SwitchTally read(Deployment live, String switchName) {
+    try (OpenFlowSwitch connection =
+        OpenFlowSwitch.connect(
+            UnixDomainSocketAddress.of(live.openFlowSocket(switchName)),
+            List.of(OpenFlowVersion.V13),
+            TIMEOUT)) {
+      return new SwitchTally(
+          switchName,
+          connection.flowStatistics().stream()
+              .flatMap(each -> counted(each, live.isShared()))
+              .sorted(AS_TABLES_ARE_READ)
+              .toList());
+    }
+  }
+
+  /** On a shared switch flows stay as installed, because their notes name the fabric's tables. */
+  private static Stream<CountedFlow> counted(FlowStatistics of, boolean shared) {
+    return of
+        .flow()
+        .flow()
+        .map(
+            flow ->
+                new CountedFlow(shared ? flow : Detours.written(flow), of.packets(), of.bytes()))
+        .stream();
+  }
+}

@@ -1,0 +1,61 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.fault.Fault;
+import io.quorate.ovs.launch.ControllerProcess;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.topology.Deployment;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Plays a run's fault schedule, and hands each fault to the part that can inject it. */
+final class RunFaults {
+  private final SwitchFaultInjector switches;
+  private final ControllerProcess controller;
+  private final BiConsumer<Fault, Boolean> links;
+  private final LiveOperators operators;
+  private final FaultPlayer player;
+  private final GroupProgress progress;
+
+  /** {@code links} begins (true) and ends (false) the faults of links. */
+  RunFaults(
+      Deployment live,
+      FabricProcesses processes,
+      long seed,
+      BiConsumer<Fault, Boolean> links,
+      Consumer<String> logger) {
+    this.switches = new SwitchFaultInjector(live, processes, seed);
+    this.controller = new ControllerProcess(live);
+    this.links = links;
+    this.operators = new LiveOperators(live, switches, logger);
+    this.player = new FaultPlayer(this::inject, logger);
+    this.progress = new GroupProgress(live, processes, operators);
+  }
+
+  private void inject(Fault fault, boolean begins) {
+    if (fault instanceof Fault.Reconfigure change) {
+      operators.want(change);
+    } else if (SwitchFaultInjector.isOne(fault)) {
+      controller.inject(fault, begins);
+      switches.apply(fault, begins);
+    } else {
+      links.accept(fault, begins);
+    }
+  }
+
+  FaultPlayer player() {
+    return player;
+  }
+
+  LiveOperators operators() {
+    return operators;
+  }
+
+  ControllerProcess controller() {
+    return controller;
+  }
+
+  /** Follows the membership changes that the schedule makes. */
+  GroupProgress progress() {
+    return progress;
+  }
+}

@@ -1,0 +1,138 @@
+package io.quorate.ovs.run;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.LiveFabric;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Injects switch faults with signals, file damage and bridge deletion; docs/live.md lists what each
+ * does. Overlapping faults compose. Operators reach the processes through this class, because it
+ * knows which are running.
+ */
+public final class SwitchFaultInjector {
+
+  private final Deployment live;
+  private final Map<String, SwitchFaultState> switches = new LinkedHashMap<>();
+
+  /** Faults that keep the data plane of all switches down. */
+  private int planeFaults;
+
+  /** Clears the faults that an earlier run may have left. */
+  SwitchFaultInjector(Deployment live, FabricProcesses processes, long seed) {
+    this.live = live;
+    Random random = new Random(seed);
+    for (Switch each : live.fabric().switches()) {
+      SwitchFaultState state = new SwitchFaultState(live, processes, each.name(), random);
+      state.tellProcess();
+      switches.put(each.name(), state);
+    }
+  }
+
+  /** Rejects link faults unless the links are emulated. */
+  static void check(FaultSchedule schedule, LinkMode links) {
+    LinkFaultInjector.check(
+        links, schedule, fault -> !isOne(fault) && !(fault instanceof Fault.Reconfigure));
+  }
+
+  static boolean isOne(Fault fault) {
+    return fault instanceof Fault.OfSwitch
+        || fault instanceof Fault.HandOver
+        || fault instanceof Fault.DataPlaneDown;
+  }
+
+  /** Switches whose processes these faults kill or stop. */
+  public static Set<String> struckProcesses(FaultSchedule schedule) {
+    return schedule.faults().stream()
+        .map(TimedFault::fault)
+        .filter(SwitchFaultInjector::strikesProcess)
+        .map(Fault::target)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static boolean strikesProcess(Fault fault) {
+    return switch (fault) {
+      case Fault.Crash _,
+          Fault.Pause _,
+          Fault.Reboot _,
+          Fault.LogTorn _,
+          Fault.LogLost _,
+          Fault.DiskLost _,
+          Fault.DiskSetBack _ ->
+          true;
+      default -> false;
+    };
+  }
+
+  void apply(Fault fault, boolean on) {
+    switch (fault) {
+      case Fault.DataPlaneDown() -> dropDataPlane(on);
+      case Fault.FlowWipe(String node) -> wipe(node);
+      case Fault.HandOver(String to) ->
+          switches.values().forEach(each -> each.ask(Map.of("do", "hand-over", "to", to)));
+      case Fault.ClockJump(String node, int ticks) ->
+          at(node).ask(Map.of("do", "clock-jump", "ticks", (long) ticks));
+      case Fault.OfSwitch struck -> at(struck.node()).apply(fault, on);
+      default -> throw new IllegalArgumentException("no fault of a switch: " + fault);
+    }
+    switches.values().forEach(each -> each.settle(planeFaults == 0));
+  }
+
+  /** The status of each process that answers. */
+  Map<String, JsonObject> statuses() {
+    Map<String, JsonObject> statuses = new LinkedHashMap<>();
+    switches.forEach(
+        (name, each) -> {
+          JsonObject status = each.ask(Map.of("do", "status"));
+          if (status != null) {
+            statuses.put(name, status);
+          }
+        });
+    return statuses;
+  }
+
+  /** Asks the process behind a switch something; null if it does not answer. */
+  @Nullable JsonObject ask(String node, Map<String, Object> what) {
+    return at(node).ask(what);
+  }
+
+  /** Makes all processes reread their settings files. */
+  void notice() {
+    switches.values().forEach(SwitchFaultState::notice);
+  }
+
+  private SwitchFaultState at(String node) {
+    return Objects.requireNonNull(switches.get(node), node);
+  }
+
+  private void dropDataPlane(boolean on) {
+    if (!(live instanceof LiveFabric own)) {
+      throw new IllegalArgumentException("a shared data plane cannot be stopped");
+    }
+    planeFaults += on ? 1 : -1;
+    if (on && planeFaults == 1) {
+      own.stopSwitchDaemon(false);
+    } else if (planeFaults == 0) {
+      own.startSwitchDaemon();
+    }
+  }
+
+  private void wipe(String node) {
+    if (planeFaults == 0 && at(node).hasBridge()) {
+      live.wipe(node);
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.quorate.ovs.run;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.node.log.LogDamage;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.switchprocess.InstanceFactory;
+import io.quorate.ovs.switchprocess.InstanceMachine;
+import io.quorate.ovs.switchprocess.Privileges;
+import io.quorate.ovs.switchprocess.ProcessFaults;
+import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks the active faults of one switch, and sets its bridge and process accordingly. */
+final class SwitchFaultState {
+
+  private final Deployment live;
+  private final FabricProcesses processes;
+  private final String name;
+  private final Random random;
+  private final SwitchFiles files;
+
+  private final List<Fault> active = new ArrayList<>();
+
+  private boolean bridge = true;
+
+  /** The process restarts as soon as no fault prevents it. */
+  private boolean killed;
+
+  /** The process has received SIGSTOP. */
+  private boolean still;
+
+  SwitchFaultState(Deployment live, FabricProcesses processes, String name, Random random) {
+    this.live = live;
+    this.processes = processes;
+    this.name = name;
+    this.random = random;
+    this.files = new SwitchFiles(live, name);
+  }
+
+  boolean hasBridge() {
+    return bridge;
+  }
+
+  /** True if the process can answer requests. */
+  private boolean isUp() {
+    return !acts(Fault.Crash.class) && !acts(Fault.Pause.class) && !killed;
+  }
+
+  private <T extends Fault> Stream<T> active(Class<T> kind) {
+    return active.stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  private boolean acts(Class<? extends Fault> kind) {
+    return active(kind).findAny().isPresent();
+  }
+
+  /** A fault begins or ends; several of one kind are over when the last has ended. */
+  void apply(Fault fault, boolean on) {
+    boolean first = on && !acts(fault.getClass());
+    if (on && !fault.isInstant()) {
+      active.add(fault);
+    } else {
+      active.remove(fault);
+    }
+    boolean last = !on && !acts(fault.getClass());
+    switch (fault) {
+      case Fault.Crash _ when on -> kill();
+      case Fault.Pause _ -> {} // A signal does it, in settle().
+      case Fault.Reboot _ when isUp() -> kill();
+      case Fault.LogTorn _ when isUp() -> damage((place, log) -> log.tear());
+      case Fault.LogLost _ when first -> damage((place, log) -> log.lose(files.keptLog(place)));
+      case Fault.LogLost _ when last -> {
+        awaitRefusal();
+        damage((place, log) -> log.putBack(files.keptLog(place)));
+      }
+      case Fault.DiskLost _ -> damage((place, log) -> log.delete());
+      case Fault.DiskSetBack _ when first ->
+          damage((place, log) -> log.keep(files.logImage(place)));
+      case Fault.DiskSetBack _ when last ->
+          damage((place, log) -> log.putBack(files.logImage(place)));
+      default -> tellProcess();
+    }
+  }
+
+  /** On a busy machine the fault could otherwise end before the process has read its log. */
+  private void awaitRefusal() {
+    var _ =
+        Wait.atMost(Duration.ofSeconds(30), () -> !isUp() || logs().length == 0 || refusesItsLog());
+  }
+
+  private boolean refusesItsLog() {
+    JsonObject status = ask(Map.of("do", "status"));
+    return status != null
+        && status.objects("instances").stream()
+            .anyMatch(instance -> !instance.text("refused").isEmpty());
+  }
+
+  private void damage(BiConsumer<Integer, LogDamage> action) {
+    kill();
+    for (int each : logs()) {
+      Privileges.withTheirFiles(
+          live, () -> action.accept(each, new LogDamage(files.log(each), random)));
+    }
+  }
+
+  /** Indexes of the services for which this switch keeps a log. */
+  private int[] logs() {
+    return IntStream.range(0, live.fabric().tenants().size())
+        .filter(
+            place ->
+                InstanceFactory.isDurable(new InstanceMachine.Position(live.fabric(), place, name)))
+        .toArray();
+  }
+
+  private void kill() {
+    if (!killed) {
+      processes.kill(name);
+      killed = true;
+      still = false;
+    }
+  }
+
+  private static double clockRate(Fault fault) {
+    return switch (fault) {
+      case Fault.ClockRate(String _, double rate) -> rate;
+      default -> 1;
+    };
+  }
+
+  /** Publishes the combined effect of the active faults. */
+  void tellProcess() {
+    new ProcessFaults(
+            acts(Fault.DiskFull.class),
+            active(Fault.SlowDisk.class)
+                .mapToLong(Fault.SlowDisk::times)
+                .reduce(1, (a, b) -> a * b),
+            active.stream().mapToDouble(SwitchFaultState::clockRate).reduce(1, (a, b) -> a * b),
+            acts(Fault.ControllerCut.class))
+        .write(files.faults());
+    notice();
+  }
+
+  /** Makes the process reread its settings files. */
+  void notice() {
+    var _ = ask(Map.of("do", "notice"));
+  }
+
+  /** Returns null if the process is down, stopped or still starting. */
+  @Nullable JsonObject ask(Map<String, Object> what) {
+    try {
+      return isUp() ? processes.tell(name, what) : null;
+    } catch (TopologyException notYet) {
+      return null;
+    }
+  }
+
+  // ---------------------------------------------------------------- what becomes of it
+
+  /** Brings bridge and process in line with the faults; {@code dataPlane} is whether OVS runs. */
+  void settle(boolean dataPlane) {
+    boolean crashed = acts(Fault.Crash.class);
+    boolean paused = acts(Fault.Pause.class);
+    // A bridge that is shared with others stays when its switch crashes.
+    if (live instanceof LiveFabric own && dataPlane && bridge == crashed) {
+      if (bridge) {
+        own.deleteBridge(name);
+      } else {
+        own.createBridge(name);
+      }
+      bridge = !bridge;
+    }
+    if (killed && !crashed && !paused && bridge && dataPlane) {
+      processes.startSwitch(name);
+      killed = false;
+    } else if (!killed && still != paused) {
+      processes.signal(name, paused ? "STOP" : "CONT");
+      still = !still;
+      notice();
+    }
+  }
+}

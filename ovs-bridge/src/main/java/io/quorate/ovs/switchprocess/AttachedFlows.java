@@ -1,0 +1,139 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Field;
+import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.flow.Group;
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.topology.AttachedTables;
+import io.quorate.paxos.wire.EtherType;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Adapts a fabric's flows to a shared switch. They get top priorities in table 0, two unused tables
+ * and marked cookies. They match only our EtherTypes, client traffic and ARP for the service
+ * address, and replies from the service port; all other frames meet the owner's flows.
+ *
+ * <p>Unlike in a dedicated fabric, hosts can still reach a service host directly, and our
+ * EtherTypes are dropped on every port that does not lead to one of our switches.
+ */
+final class AttachedFlows {
+
+  private static final int PRIORITY = 65_000;
+  private static final int ARP = 0x0806;
+  private static final int ARP_REQUEST = 1;
+  private static final int ICMP = 1;
+
+  /** A mask for port numbers; with a full mask Open vSwitch would write a different field. */
+  private static final int PORT_ONES = 0x7fff;
+
+  private final Fabric fabric;
+  private final List<Integer> hostPorts;
+
+  AttachedFlows(Fabric fabric, Switch of) {
+    this.fabric = fabric;
+    List<String> hosts = fabric.hosts().stream().map(Host::name).toList();
+    this.hostPorts =
+        of.ports().stream()
+            .filter(each -> hosts.contains(each.peer()))
+            .map(Switch.Port::number)
+            .toList();
+  }
+
+  static Scope scope() {
+    return Scope.of(
+        cookie -> cookie >>> AttachedTables.COOKIE_SHIFT == AttachedTables.MARK,
+        group -> group >>> AttachedTables.GROUP_SHIFT == AttachedTables.MARK,
+        meter -> false);
+  }
+
+  FlowBook.Entries of(List<Group> groups, List<Flow> flows) {
+    List<Flow> all = new ArrayList<>();
+    for (Flow flow : flows) {
+      if (flow.table() == 0) {
+        admission(flow, all);
+      } else {
+        all.add(moved(flow, flow.match(), flow.actions(), 0));
+      }
+    }
+    for (EtherType type : EtherType.values()) {
+      Match match = Match.ANY.with(Field.ETH_TYPE, type.code());
+      long cookie = cookie(FlowPlan.COOKIE_ADMISSION);
+      all.add(new Flow(0, PRIORITY, cookie, 0, 0, match, List.of()));
+    }
+    return new FlowBook.Entries(groups.stream().map(AttachedFlows::moved).toList(), all);
+  }
+
+  private void admission(Flow flow, List<Flow> all) {
+    Match match = flow.match();
+    if (is(match, Field.IN_PORT, FlowPlan.PAXOS_PORT)) {
+      // What our process sends may have to come back to it, so it must not seem to be from there.
+      List<Action> actions = new ArrayList<>();
+      actions.add(new Action.SetField(Field.IN_PORT, 0, PORT_ONES));
+      actions.addAll(flow.actions());
+      all.add(moved(flow, match, actions, PRIORITY));
+    } else if (is(match, Field.ETH_TYPE, ARP)) {
+      fabric.tenants().stream()
+          .map(each -> Integer.toUnsignedLong(each.service().ipv4()))
+          .map(ip -> match.with(Field.ARP_OP, ARP_REQUEST).with(Field.ARP_TPA, ip))
+          .forEach(narrow -> all.add(moved(flow, narrow, flow.actions(), PRIORITY)));
+    } else if (!match.has(Field.ETH_TYPE)) {
+      for (EtherType type : EtherType.values()) {
+        Match narrow = match.with(Field.ETH_TYPE, type.code());
+        all.add(moved(flow, narrow, flow.actions(), PRIORITY));
+      }
+    } else if (!flow.actions().isEmpty() && !isPing(match)) {
+      all.add(moved(flow, match, flow.actions(), PRIORITY));
+    }
+  }
+
+  /** Pings from hosts are left to the owner's flows. */
+  private boolean isPing(Match match) {
+    return is(match, Field.IP_PROTO, ICMP) && hostPorts.contains((int) match.value(Field.IN_PORT));
+  }
+
+  private static boolean is(Match match, Field field, long value) {
+    return match.has(field) && match.value(field) == value;
+  }
+
+  private static Flow moved(Flow flow, Match match, List<Action> actions, int higher) {
+    return new Flow(
+        table(flow.table()),
+        flow.priority() + higher,
+        cookie(flow.cookie()),
+        flow.idleTimeoutS(),
+        flow.hardTimeoutS(),
+        match,
+        actions.stream().map(AttachedFlows::moved).toList());
+  }
+
+  private static Group moved(Group group) {
+    return new Group(id(group.id()), group.type(), group.hashFields(), group.buckets());
+  }
+
+  private static Action moved(Action action) {
+    if (action instanceof Action.GotoTable(int table)) {
+      return new Action.GotoTable(table(table));
+    }
+    return action instanceof Action.ToGroup(long group) ? new Action.ToGroup(id(group)) : action;
+  }
+
+  private static int table(int table) {
+    return table == 0 ? 0 : AttachedTables.FIRST_TABLE - 1 + table;
+  }
+
+  private static long id(long group) {
+    return (AttachedTables.MARK << AttachedTables.GROUP_SHIFT) + group;
+  }
+
+  private static long cookie(long cookie) {
+    return AttachedTables.MARK << AttachedTables.COOKIE_SHIFT | cookie;
+  }
+}

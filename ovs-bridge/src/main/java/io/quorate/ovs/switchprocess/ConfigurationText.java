@@ -1,0 +1,23 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.paxos.Configuration;
+import io.quorate.paxos.wire.ConfigurationBytes;
+import java.util.HexFormat;
+
+/** A group's configuration as control sockets carry it: the bytes of the wire format, in hex. */
+public final class ConfigurationText {
+
+  private ConfigurationText() {}
+
+  public static String of(Configuration configuration) {
+    return HexFormat.of().formatHex(ConfigurationBytes.of(configuration));
+  }
+
+  public static Configuration read(String text) {
+    Configuration read = ConfigurationBytes.read(HexFormat.of().parseHex(text));
+    if (read == null) {
+      throw new IllegalArgumentException("\"" + text + "\" is no configuration");
+    }
+    return read;
+  }
+}

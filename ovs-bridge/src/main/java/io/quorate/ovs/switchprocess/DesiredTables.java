@@ -1,0 +1,93 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.plan.Participants;
+import io.quorate.fabric.plan.Routes;
+import io.quorate.ovs.controller.OpenFlowController;
+import io.quorate.ovs.openflow.Detours;
+import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.ovs.topology.Deployment;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the tables of one live switch for given leaders and link states. */
+final class DesiredTables {
+
+  private static final int PRIORITY_MAX = 65_535;
+
+  private final Switch of;
+  private final FlowBook book;
+  private final Detours detours;
+  private final CurrentSamplers samplers;
+  private final @Nullable AttachedFlows guest;
+
+  /** Numbers all possible detours up front, so that tags agree across restarts and processes. */
+  DesiredTables(Deployment live, Switch of, FlowBook book, Detours detours, Routes routes) {
+    this.of = of;
+    this.book = book;
+    this.detours = detours;
+    this.samplers = new CurrentSamplers(live, of, book);
+    this.guest = live.isShared() ? new AttachedFlows(live.fabric(), of) : null;
+    List<Integer> nobody = book.plans().stream().map(plan -> 0).toList();
+    for (List<Participants> now : List.of(book.initial(), everybody())) {
+      detours.compile(book.all(of, nobody, routes, now).flows());
+      for (int leader = 1; leader <= book.fabric().group().members().size(); leader++) {
+        for (int place = 0; place < now.size(); place++) {
+          detours.compile(book.towardsLeader(of, place, leader, now.get(place)));
+        }
+      }
+    }
+  }
+
+  /** Includes standby members, which run more programs once they join. */
+  private List<Participants> everybody() {
+    return book.fabric().views().stream()
+        .map(view -> view.group().members())
+        .map(members -> new Participants(members, members))
+        .toList();
+  }
+
+  String switchName() {
+    return of.name();
+  }
+
+  /** Excludes the entries of a shared switch's owner, and those of the controller's apps. */
+  Scope scope() {
+    if (guest != null) {
+      return AttachedFlows.scope();
+    }
+    Scope all = Scope.everything();
+    Scope apps = OpenFlowController.APPS;
+    return book.hasOtherApps()
+        ? new Scope(
+            all.flows().and(apps.flows().negate()),
+            id -> id <= book.plan().groupIdMax(),
+            apps.meters().negate())
+        : all;
+  }
+
+  SwitchTables wanted(List<Integer> leaders, Routes routes, List<Participants> now) {
+    FlowBook.Entries entries = book.all(of, leaders, routes, now);
+    if (guest != null && !entries.meters().isEmpty()) {
+      throw BadFile.whole(
+          "meter \"" + entries.meters().getFirst() + "\"",
+          "cannot be put on a switch that others use, whose meters are theirs",
+          "leave it out");
+    }
+    List<Flow> flows = new ArrayList<>(samplers.get().addTo(detours.compile(entries.flows())));
+    for (Flow back : detours.returns()) {
+      // An app in table 0 must not see a frame again when it returns from a program.
+      int priority = book.hasOtherApps() ? PRIORITY_MAX : back.priority();
+      flows.add(new Flow(0, priority, back.cookie(), 0, 0, back.match(), back.actions()));
+    }
+    return SwitchTables.of(
+        guest == null
+            ? new FlowBook.Entries(entries.groups(), flows, entries.meters())
+            : guest.of(entries.groups(), flows));
+  }
+}

@@ -1,0 +1,116 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Ports;
+import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.ovs.openflow.Bytes;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.ovs.openflow.OpenFlowSwitch.FrameOut;
+import io.quorate.ovs.openflow.SwitchAction;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Delivers ordered packets to service hosts by packet-out, confirmed by a barrier. A frame sent
+ * through the tables could be lost silently (wiped tables, a full buffer), and a host that misses
+ * one diverges for good. If the connection breaks before the barrier, the hosts are given up.
+ *
+ * <p>A copy passes through the tables so that flows count it. Its in-port is the host's port, so it
+ * is never output. For the loop's thread only.
+ */
+final class HostDelivery {
+
+  private static final int WAITING_MAX = 4_096;
+  private static final int UNDER_WAY_MAX = 16;
+  private static final long ANSWER_S = 5;
+
+  /** A copy into the tables where frames of the process enter; the frame itself to the host. */
+  private static final List<SwitchAction> COUNTED =
+      SwitchAction.of(
+          List.of(
+              new Action.Clone(List.of(new Action.Resubmit(FlowPlan.PAXOS_PORT, 0))),
+              new Action.Output(Ports.IN_PORT)));
+
+  private final OpenFlowSwitch connection;
+  private final boolean counts;
+  private final Executor loop;
+  private final Runnable inDoubt;
+  private final Map<String, Integer> ports = new LinkedHashMap<>();
+  private List<FrameOut> batch = new ArrayList<>();
+  private int underWay;
+  private int frames;
+  private boolean broken;
+
+  /**
+   * Creates the delivery path of one switch.
+   *
+   * @param counts whether flows count the packets; false on shared switches
+   * @param inDoubt runs on the loop when it is unknown which packets were delivered
+   */
+  HostDelivery(
+      Switch of, OpenFlowSwitch connection, boolean counts, Executor loop, Runnable inDoubt) {
+    this.counts = counts;
+    this.connection = connection;
+    this.loop = loop;
+    this.inDoubt = inDoubt;
+    of.ports().forEach(port -> ports.put(port.peer(), port.number()));
+  }
+
+  /** Takes a frame for a host if it can be sent now. */
+  boolean offer(Host to, byte[] frame) {
+    Integer port = ports.get(to.name());
+    if (port == null || !isOpen()) {
+      return false;
+    }
+    batch.add(
+        counts
+            ? new FrameOut(port, COUNTED, Bytes.of(frame))
+            : new FrameOut(Ports.NONE, toPort(port), Bytes.of(frame)));
+    frames++;
+    return true;
+  }
+
+  private static List<SwitchAction> toPort(int port) {
+    return SwitchAction.of(List.of(new Action.Output(port)));
+  }
+
+  private boolean isOpen() {
+    return !broken && connection.isConnected() && underWay < UNDER_WAY_MAX && frames < WAITING_MAX;
+  }
+
+  void flush() {
+    if (batch.isEmpty()) {
+      return;
+    }
+    List<FrameOut> sent = batch;
+    batch = new ArrayList<>();
+    underWay++;
+    var _ =
+        connection
+            .packetsOut(sent)
+            .orTimeout(ANSWER_S, TimeUnit.SECONDS)
+            .whenComplete(
+                (done, failure) -> loop.execute(() -> answered(sent.size(), failure != null)));
+  }
+
+  private void answered(int count, boolean failed) {
+    underWay--;
+    frames -= count;
+    broken |= failed;
+    if (broken && underWay == 0) {
+      broken = false;
+      inDoubt.run();
+    }
+  }
+
+  /** True if the switch has sent all that was taken. */
+  boolean isIdle() {
+    return underWay == 0 && batch.isEmpty();
+  }
+}

@@ -1,0 +1,67 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.node.log.LogIdentity;
+import io.quorate.node.log.WriteAheadLog;
+import io.quorate.paxos.Durability;
+import java.security.SecureRandom;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Opens a {@link ServiceInstance}: opens its registers, counts the start, and opens its log. {@code
+ * failed} is called on the loop when a log fails permanently.
+ */
+public record InstanceFactory(
+    Fabric fabric,
+    String switchName,
+    SwitchFiles files,
+    LaunchOptions options,
+    Executor loop,
+    Consumer<String> failed,
+    Consumer<String> logger) {
+
+  ServiceInstance open(int place, InstanceOutput output) {
+    InstanceMachine.Position position = new InstanceMachine.Position(fabric, place, switchName);
+    MappedRegisters registers =
+        files.openRegisters(place, Registers.Places.count(new Directory(position.view())));
+    int start = files.countStart(place);
+    return new ServiceInstance(
+        new ServiceInstance.Config(
+            position,
+            FabricFile.write(fabric),
+            // A restored image repeats the count of starts, but must not repeat the nonce.
+            start == 1 ? options.seed() : new SecureRandom().nextLong(),
+            start,
+            log(position),
+            registers,
+            options.record() ? files.inputs(place, start) : null,
+            logger),
+        output);
+  }
+
+  public static boolean isDurable(InstanceMachine.Position position) {
+    return position.node() > 0 && position.view().group().durability() == Durability.DURABLE;
+  }
+
+  public static LogIdentity identity(InstanceMachine.Position position) {
+    return new LogIdentity(position.fabric().name(), position.view().group().id(), position.node());
+  }
+
+  private ServiceInstance.Log log(InstanceMachine.Position position) {
+    if (!isDurable(position)) {
+      return ServiceInstance.Log.NONE;
+    }
+    try {
+      return ServiceInstance.Log.of(
+          WriteAheadLog.open(
+              files.log(position.place()), identity(position), options.log(), loop, failed));
+    } catch (BadFile refused) {
+      return ServiceInstance.Log.refused(String.valueOf(refused.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,282 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.program.LogDisk;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.PaxosProcess;
+import io.quorate.fabric.switchprogram.ProgramHost;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fabric.switchprogram.ReplicaFactory;
+import io.quorate.fabric.switchprogram.SwitchPrograms;
+import io.quorate.fabric.trace.TraceDigest;
+import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Bootstrap;
+import io.quorate.paxos.Effect;
+import io.quorate.paxos.Event;
+import io.quorate.paxos.Replica;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.store.Recovered;
+import java.util.List;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deterministic part of a {@link ServiceInstance}: a switch's programs and replica for one
+ * service. Replaying its recorded inputs must give the same digest. Not thread-safe.
+ */
+public final class InstanceMachine implements ProgramHost {
+
+  /** Kinds of record in the digest. */
+  private static final int EMITTED = 1;
+
+  private static final int HANDED_OVER = 2;
+  private static final int DELIVERED = 3;
+  private static final int INSTALLED = 4;
+  private static final int LEADER = 5;
+  private static final int RECONFIGURED = 6;
+  private static final int MEMORY_LOST = 7;
+  private static final int VERDICT = 8;
+  private static final byte[] NOTHING = {};
+
+  /** Identifies an instance by its switch and the index ({@code place}) of its service. */
+  public record Position(Fabric fabric, int place, String switchName) {
+
+    /** The fabric with this service only. */
+    public Fabric view() {
+      return fabric.views().get(place);
+    }
+
+    public Switch at() {
+      return fabric.switches().stream()
+          .filter(each -> each.name().equals(switchName))
+          .findFirst()
+          .orElseThrow(() -> new IllegalArgumentException("no switch " + switchName));
+    }
+
+    public int node() {
+      List<String> members = view().group().members();
+      return members.indexOf(switchName) + 1;
+    }
+  }
+
+  private final int node;
+  private final SwitchPrograms programs;
+  private final InstanceOutput output;
+  private final LongConsumer refused;
+  private final TraceDigest digest = new TraceDigest();
+  private long handOvers;
+  private int trusted;
+  private boolean memoryLost;
+  private long answered;
+  private Message.@Nullable Refusal refusal;
+
+  /**
+   * Restores the programs and, on a member, the replica, without booting it.
+   *
+   * @param disk null for a volatile member
+   * @param refused receives the number, from 1, of each packet that the output did not take
+   */
+  public InstanceMachine(
+      Position position,
+      long seed,
+      int incarnation,
+      @Nullable LogDisk disk,
+      Registers registers,
+      InstanceOutput output,
+      LongConsumer refused) {
+    this.output = output;
+    this.refused = refused;
+    this.node = position.node();
+    ReplicaFactory replicas =
+        new ReplicaFactory(position.view(), position.place(), new SeededRandom(seed));
+    String name = position.switchName();
+    this.programs =
+        new SwitchPrograms(
+            new Directory(position.view()),
+            position.at(),
+            node == 0 ? null : replicas.start(name, incarnation, Recovered.NOTHING),
+            replicas.valueBytesMax(),
+            this,
+            registers);
+    PaxosProcess paxos = programs.paxos();
+    if (paxos != null) {
+      if (disk != null) {
+        Journal journal = paxos.keepOn(disk);
+        Recovered found = journal.read(Bootstrap.existingGroup(replicas.config(name)));
+        if (found != null) {
+          programs.startAgainFromDisk(replicas.start(name, incarnation, found));
+        }
+      } else if (incarnation > 1) {
+        programs.startAgain(replicas.start(name, incarnation, Recovered.NOTHING));
+      }
+    }
+    programs.resume();
+  }
+
+  /** Paxos node id; 0 where there is no replica. */
+  public int node() {
+    return node;
+  }
+
+  public SwitchPrograms programs() {
+    return programs;
+  }
+
+  public @Nullable Replica replica() {
+    PaxosProcess paxos = programs.paxos();
+    return paxos == null ? null : paxos.replica();
+  }
+
+  public @Nullable Journal journal() {
+    PaxosProcess paxos = programs.paxos();
+    return paxos == null ? null : paxos.journal();
+  }
+
+  public long digest() {
+    return digest.value();
+  }
+
+  /** The node that the replica trusts to lead; 0 for nobody. */
+  int trusted() {
+    return trusted;
+  }
+
+  boolean isMemoryLost() {
+    return memoryLost;
+  }
+
+  /** Number of the operator's request that the replica answered last; 0 if it answered none. */
+  long answered() {
+    return answered;
+  }
+
+  /** That answer, if it was a refusal. */
+  Message.@Nullable Refusal refusal() {
+    return refusal;
+  }
+
+  /** Runs a program on a frame that came to the switch's Paxos port. */
+  public Verdict arrived(int program, Frame frame) {
+    Verdict verdict = programs.run(program, frame);
+    digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
+    return verdict;
+  }
+
+  public void step(Event event) {
+    PaxosProcess paxos = programs.paxos();
+    if (paxos != null) {
+      paxos.step(event);
+    }
+  }
+
+  /** Leaves it to {@link #startSync} to start the journal's syncs. */
+  public void syncOnRequest() {
+    Journal journal = journal();
+    if (journal != null) {
+      journal.syncOnRequest();
+    }
+  }
+
+  public void startSync() {
+    Journal journal = journal();
+    if (journal != null) {
+      journal.startSync();
+    }
+  }
+
+  /** Delivers as many ordered packets as the output takes. */
+  public void pump() {
+    programs.pump();
+  }
+
+  /** Gives up the service hosts, because it is unknown which packets they received. */
+  public void doubt() {
+    programs.doubt();
+  }
+
+  /** Stops the replica and drops the effects that wait for the disk. */
+  public void stop() {
+    Journal journal = journal();
+    if (journal != null) {
+      journal.crash();
+    }
+  }
+
+  // ---------------------------------------------------------------- what the programs ask
+
+  @Override
+  public void emit(byte[] frame) {
+    digest.add(EMITTED, node, 0, 0, frame);
+    output.emit(frame);
+  }
+
+  @Override
+  public boolean handOver(Host to, byte[] frame) {
+    boolean taken = output.handOver(to, frame);
+    handOvers++;
+    if (taken) {
+      digest.add(HANDED_OVER, node, 0, to.ipv4(), frame);
+    } else {
+      refused.accept(handOvers);
+    }
+    return taken;
+  }
+
+  @Override
+  public void submitted(Value value) {}
+
+  @Override
+  public void leaderChanged(int leader, Ballot ballot) {
+    digest.add(LEADER, node, ballot.packed(), leader, NOTHING);
+    trusted = leader;
+    output.leaderChanged(leader, ballot);
+  }
+
+  @Override
+  public void delivered(Effect.Deliver delivery) {
+    digest.add(DELIVERED, node, delivery.stateDigest(), delivery.slot(), delivery.value().bytes());
+    output.delivered(delivery);
+  }
+
+  @Override
+  public void installed(Effect.Installed installed) {
+    digest.add(INSTALLED, node, installed.stateDigest(), installed.slot(), NOTHING);
+    output.installed(installed);
+  }
+
+  @Override
+  public void memoryLost(List<Integer> members) {
+    digest.add(MEMORY_LOST, node, 0, members.hashCode(), NOTHING);
+    memoryLost = !members.isEmpty();
+    output.memoryLost(members);
+  }
+
+  @Override
+  public void reconfigured(Effect.Reconfigured reconfigured) {
+    long version = reconfigured.configuration().version();
+    digest.add(RECONFIGURED, node, reconfigured.fromSlot(), version, NOTHING);
+    output.reconfigured(reconfigured);
+  }
+
+  @Override
+  public void operatorAnswered(Message message) {
+    refusal = message instanceof Message.Refusal no ? no : null;
+    answered =
+        refusal != null
+            ? refusal.sequence()
+            : message instanceof Message.Reply reply ? reply.result().sequence() : answered;
+  }
+
+  @Override
+  public void sent(int to, Message message) {}
+
+  @Override
+  public void received(int from, Message message) {}
+}

@@ -1,0 +1,24 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Host;
+import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Effect;
+import java.util.List;
+
+/** Receives the effects of an instance; see {@link io.quorate.fabric.switchprogram.ProgramHost}. */
+public interface InstanceOutput {
+
+  void emit(byte[] frame);
+
+  boolean handOver(Host to, byte[] frame);
+
+  default void leaderChanged(int leader, Ballot ballot) {}
+
+  default void reconfigured(Effect.Reconfigured reconfigured) {}
+
+  default void memoryLost(List<Integer> members) {}
+
+  default void delivered(Effect.Deliver delivery) {}
+
+  default void installed(Effect.Installed installed) {}
+}

@@ -1,0 +1,79 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
+import io.quorate.node.log.LogOptions;
+import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Options of a live fabric's processes, stored so that a later command can restart them.
+ *
+ * @param record whether inputs are recorded for replay
+ * @param key file with the key that authenticates frames; null for none
+ * @param server shell command for service hosts; null for the built-in servers
+ * @param service what the built-in servers run, as a {@link io.quorate.fabric.server.ServiceSource}
+ *     with absolute paths; empty for the key-value service
+ */
+public record LaunchOptions(
+    PortKind port,
+    long seed,
+    boolean record,
+    @Nullable Path key,
+    int segmentBytes,
+    long capacityBytes,
+    @Nullable String server,
+    String service) {
+
+  public LaunchOptions {
+    service = Objects.requireNonNullElse(service, ""); // Older files lack the field.
+    key = key == null ? null : key.toAbsolutePath();
+  }
+
+  public LaunchOptions(
+      PortKind port, long seed, boolean record, @Nullable Path key, LogOptions log) {
+    this(port, seed, record, key, log.segmentBytes(), log.capacityBytes(), null, "");
+  }
+
+  public LaunchOptions(PortKind port, long seed, boolean record) {
+    this(port, seed, record, null, LogOptions.DEFAULT);
+  }
+
+  public LaunchOptions withServers(@Nullable String command, String source) {
+    return new LaunchOptions(port, seed, record, key, segmentBytes, capacityBytes, command, source);
+  }
+
+  public LogOptions log() {
+    return new LogOptions(segmentBytes, capacityBytes);
+  }
+
+  public static LaunchOptions parse(String json) {
+    return JsonRecords.of(LaunchOptions.class, JsonText.object(json));
+  }
+
+  /** Written once all processes are up, so the file marks a complete fabric. */
+  public void write(Path runDirectory) {
+    try {
+      JsonText.write(RunFile.LAUNCH_OPTIONS.in(runDirectory), this);
+    } catch (IOException e) {
+      throw new TopologyException("cannot write into " + runDirectory + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Reads the options of a running fabric; throws if it never came up. */
+  public static LaunchOptions of(Deployment live) {
+    try {
+      return JsonRecords.of(
+          LaunchOptions.class, JsonText.read(RunFile.LAUNCH_OPTIONS.in(live.runDirectory())));
+    } catch (IOException | IllegalArgumentException | ArithmeticException e) {
+      throw new TopologyException(
+          live.fabric().name() + " was never finished; quorate live down takes it away", e);
+    }
+  }
+}

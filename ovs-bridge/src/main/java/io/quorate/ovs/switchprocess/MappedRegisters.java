@@ -1,0 +1,68 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.switchprogram.Registers;
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Registers in a memory-mapped file. They survive a killed process but not a power failure, which
+ * would take the hosts down too. Not thread-safe; the mapping lasts until the process exits.
+ */
+public final class MappedRegisters implements Registers {
+
+  private final LongBuffer values;
+
+  private MappedRegisters(LongBuffer values) {
+    this.values = values;
+  }
+
+  /** Opens the file or creates it zeroed; a file of another size is a {@link BadFile}. */
+  public static MappedRegisters open(Path file, int count) {
+    long bytes = (long) count * Long.BYTES;
+    try (FileChannel channel =
+        FileChannel.open(
+            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      if (channel.size() != 0 && channel.size() != bytes) {
+        throw BadFile.whole(
+            file.toString(),
+            "has " + channel.size() + " bytes where the fabric needs " + bytes,
+            "it belongs to another fabric: take that one down first");
+      }
+      MappedByteBuffer mapped = channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes);
+      return new MappedRegisters(mapped.order(ByteOrder.nativeOrder()).asLongBuffer());
+    } catch (IOException e) {
+      throw BadFile.whole(
+          file.toString(), "cannot be used: " + e.getMessage(), "is there room on the disk?");
+    }
+  }
+
+  @Override
+  public long get(int place) {
+    return values.get(place);
+  }
+
+  @Override
+  public void set(int place, long value) {
+    values.put(place, value);
+  }
+
+  public long[] toArray() {
+    long[] all = new long[values.capacity()];
+    values.get(0, all);
+    return all;
+  }
+
+  public static Registers copyOf(long[] all) {
+    Registers copy = Registers.inMemory(all.length);
+    for (int place = 0; place < all.length; place++) {
+      copy.set(place, all[place]);
+    }
+    return copy;
+  }
+}

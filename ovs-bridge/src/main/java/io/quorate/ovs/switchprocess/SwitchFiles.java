@@ -1,0 +1,195 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.FileTrees;
+import io.quorate.ovs.topology.RunFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files of a switch process in the run directory:
+ *
+ * <pre>
+ *   switches/S1/control.sock       takes questions and commands
+ *   switches/S1/ready              exists once its first start has installed the flows
+ *   switches/S1/0/starts           how often its member of service 0 was started
+ *   switches/S1/0/log/             the member's write-ahead log
+ *   switches/S1/0/registers        what its programs must not lose
+ *   switches/S1/0-2/               all of these, for group 2, which took the place of another
+ *   inputs/S1-0-1.inputs           what the instance was driven with since its 1st start
+ *   strains/S1                     what makes its life hard on purpose, if anything does
+ * </pre>
+ */
+public final class SwitchFiles {
+
+  private static final String STARTS = "starts";
+  private static final String LOG = "log";
+  private static final String REGISTERS = "registers";
+  private static final Pattern LATER = Pattern.compile("[0-9]+-([0-9]{1,5})");
+
+  private final Path directory;
+  private final String switchName;
+
+  /** Group ids in service order; may be empty if no group was rebuilt. */
+  private final List<Integer> groups;
+
+  /** The names of all switches; empty if the groups are. */
+  private final List<String> switches;
+
+  private SwitchFiles(
+      Path runDirectory, String switchName, List<Integer> groups, List<String> switches) {
+    this.switches = switches;
+    this.directory = runDirectory;
+    this.switchName = switchName;
+    this.groups = groups;
+  }
+
+  /** Of a fabric whose groups are those that it was built with. */
+  public SwitchFiles(Path runDirectory, String switchName) {
+    this(runDirectory, switchName, List.of(), List.of());
+  }
+
+  public SwitchFiles(Deployment live, String switchName) {
+    this(live.runDirectory(), switchName, live.fabric());
+  }
+
+  public SwitchFiles(Path runDirectory, String switchName, Fabric fabric) {
+    this(
+        runDirectory,
+        switchName,
+        fabric.tenants().stream().map(each -> each.group().id()).toList(),
+        fabric.switches().stream().map(Switch::name).toList());
+  }
+
+  /** Everything of the switch but its recorded inputs. */
+  Path own() {
+    return RunFile.SWITCHES.in(directory).resolve(switchName);
+  }
+
+  /**
+   * A rebuilt group has its own directory, so the description alone selects the current group. A
+   * switch that has lost it sees it at the others, and does not go back to the former group's.
+   */
+  private Path instance(int place) {
+    String later = groups.isEmpty() ? "" : place + "-" + groups.get(place);
+    Path all = RunFile.SWITCHES.in(directory);
+    boolean isRebuilt =
+        switches.stream().anyMatch(each -> Files.isDirectory(all.resolve(each).resolve(later)));
+    return own().resolve(isRebuilt ? later : Integer.toString(place));
+  }
+
+  /** Creates the files of a rebuilt group and returns the path for its log. */
+  public Path begin(int place, int group, int starts) throws IOException {
+    Path later = own().resolve(place + "-" + group);
+    Files.createDirectories(later);
+    if (Files.exists(registers(place))) {
+      Files.copy(registers(place), later.resolve(REGISTERS), StandardCopyOption.REPLACE_EXISTING);
+      FileTrees.sync(later.resolve(REGISTERS));
+    }
+    FileTrees.replace(later.resolve(STARTS), starts + "\n");
+    FileTrees.sync(own());
+    return later.resolve(LOG);
+  }
+
+  /** Ids of rebuilt groups that have a directory, complete or not. */
+  public List<Integer> laterGroups() throws IOException {
+    if (!Files.isDirectory(own())) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(own())) {
+      return files
+          .map(each -> LATER.matcher(each.getFileName().toString()))
+          .filter(Matcher::matches)
+          .map(each -> Integer.parseInt(each.group(1)))
+          .toList();
+    }
+  }
+
+  public Path control() {
+    return own().resolve("control.sock");
+  }
+
+  Path ready() {
+    return own().resolve("ready");
+  }
+
+  public Path faults() {
+    return RunFile.PROCESS_FAULTS.in(directory).resolve(switchName);
+  }
+
+  /** The intact log, saved during a log-lost fault. */
+  public Path keptLog(int place) {
+    return instance(place).resolve("log.whole");
+  }
+
+  /** The copy that a disk-set-back fault restores. */
+  public Path logImage(int place) {
+    return instance(place).resolve("log.image");
+  }
+
+  public Path log(int place) {
+    return instance(place).resolve(LOG);
+  }
+
+  public Path registers(int place) {
+    return instance(place).resolve(REGISTERS);
+  }
+
+  /** Creates the registers and the count of starts, so that a missing file is a lost one. */
+  public void create(int place, int count) {
+    try {
+      Files.createDirectories(instance(place));
+      Files.write(registers(place), new byte[count * Long.BYTES]);
+      Files.writeString(instance(place).resolve(STARTS), "0\n");
+    } catch (IOException e) {
+      throw BadFile.whole(
+          registers(place).toString(), "cannot be written: " + e, "is there room on the disk?");
+    }
+  }
+
+  /** A switch that began again from zero would repeat packets, their numbers and incarnations. */
+  public void requireIntact(int place) {
+    for (Path file : List.of(registers(place), instance(place).resolve(STARTS))) {
+      if (!Files.exists(file)) {
+        throw BadFile.whole(
+            file.toString(),
+            "is lost, so the switch does not know what it has done before",
+            "take the fabric down and up again");
+      }
+    }
+  }
+
+  public MappedRegisters openRegisters(int place, int count) {
+    requireIntact(place);
+    return MappedRegisters.open(registers(place), count);
+  }
+
+  Path inputs(int place, int start) {
+    String name = switchName + "-" + place + "-" + start + ".inputs";
+    return RunFile.INPUTS.in(directory).resolve(name);
+  }
+
+  /** Durably increments and returns the incarnation number, which starts at 1. */
+  public int countStart(int place) {
+    Path file = instance(place).resolve(STARTS);
+    try {
+      Files.createDirectories(instance(place));
+      Files.createDirectories(RunFile.INPUTS.in(directory));
+      int start = Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) + 1 : 1;
+      FileTrees.replace(file, start + "\n");
+      return start;
+    } catch (IOException | NumberFormatException e) {
+      throw BadFile.whole(
+          file.toString(), "cannot be counted on: " + e, "take the fabric down and up again");
+    }
+  }
+}

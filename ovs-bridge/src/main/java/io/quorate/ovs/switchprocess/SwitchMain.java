@@ -1,0 +1,107 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.LiveMain;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Hosts one or more independent {@link SwitchProcess}es, each with its own thread and log. */
+public final class SwitchMain {
+
+  private static final long SHUTDOWN_TIMEOUT_S = 3;
+
+  private final Deployment site;
+  private final LaunchOptions options;
+  private final List<SwitchProcess> running = new ArrayList<>();
+  private final CountDownLatch closed;
+  private boolean ending;
+
+  private SwitchMain(Deployment site, LaunchOptions options, int switches) {
+    this.site = site;
+    this.options = options;
+    this.closed = new CountDownLatch(switches);
+  }
+
+  public static void run(Path directory, LaunchOptions options, List<String> names)
+      throws InterruptedException {
+    Deployment site = Deployment.open(directory);
+    SwitchMain main = new SwitchMain(site, options, names.size());
+    List<PrintStream> logs = names.stream().map(each -> log(directory, each)).toList();
+    List<SwitchProcess.Access> accesses =
+        names.stream().map(each -> SwitchProcess.Access.open(site, each, options)).toList();
+    Privileges.on(site, names, line -> logs.forEach(log -> tell(log, line)));
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(main::end));
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i);
+      PrintStream log = logs.get(i);
+      SwitchProcess.Access access = accesses.get(i);
+      Thread.ofPlatform()
+          .name("switch " + name)
+          .uncaughtExceptionHandler((_, failure) -> failure.printStackTrace(log))
+          .start(() -> main.serve(name, access, log));
+    }
+    main.closed.await();
+  }
+
+  /** Must be opened before privileges are dropped. */
+  private static PrintStream log(Path directory, String name) {
+    Path file = RunFile.LOGS.in(directory).resolve(FabricProcesses.processName(name) + ".log");
+    try {
+      return new PrintStream(
+          Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+          true,
+          StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new TopologyException("cannot write " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void tell(PrintStream log, String line) {
+    log.println(LiveMain.withTime(line));
+  }
+
+  private void serve(String name, SwitchProcess.Access access, PrintStream log) {
+    try (SwitchProcess process =
+        new SwitchProcess(site, name, options, access, line -> tell(log, line))) {
+      begun(process);
+      process.run();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      closed.countDown();
+    }
+  }
+
+  private synchronized void begun(SwitchProcess process) {
+    running.add(process);
+    if (ending) {
+      process.stop();
+    }
+  }
+
+  /** Gives leaders time to hand over before the process exits. */
+  private void end() {
+    synchronized (this) {
+      ending = true;
+      running.forEach(SwitchProcess::stop);
+    }
+    try {
+      if (!closed.await(SHUTDOWN_TIMEOUT_S, TimeUnit.SECONDS)) {
+        System.err.println(LiveMain.withTime("did not end in time"));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,378 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Programs;
+import io.quorate.fabric.switchprogram.Classifier;
+import io.quorate.ovs.openflow.Detours;
+import io.quorate.ovs.port.FrameHandler;
+import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.port.PortOptions;
+import io.quorate.ovs.port.PortState;
+import io.quorate.ovs.port.PortStatistics;
+import io.quorate.ovs.port.RawPort;
+import io.quorate.ovs.port.RawPorts;
+import io.quorate.ovs.process.ControlSocket;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Effect;
+import io.quorate.paxos.Event;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * Runs the programs and replicas behind the Paxos port of one live switch. One event loop handles
+ * frames, ticks, completed syncs and commands, and flushes emitted frames once per iteration.
+ */
+public final class SwitchProcess implements AutoCloseable {
+
+  private static final int FRAME_BYTES_MAX = 9_100;
+  private static final long FLOWS_WAIT_MS = 20_000;
+  private static final long MS = 1_000_000;
+
+  /** Longest sleep of an idle loop. */
+  private static final long LOOK_NS = 100 * MS;
+
+  /** Clocks start late, or the slow first messages of a cold JVM would trigger an election. */
+  private static final long WARM_UP_NS = 250 * MS;
+
+  /** How long an ending process tries to hand its leadership over. */
+  private static final long HAND_OVER_TIMEOUT_NS = 500_000_000;
+
+  private final Fabric fabric;
+  private final Switch of;
+  private final Classifier classifier;
+  private final Detours detours = new Detours();
+  private final ServiceInstances instances;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final RawPort port;
+  private final FlowReconciler flows;
+  private final HostDelivery line;
+  private final FrameAuthentication sealing;
+  private final ControlSocket control;
+  private final SwitchCommands commands;
+  private final Consumer<String> logger;
+  private final SwitchFiles files;
+  private final StartBarrier barrier;
+  private final InstanceFactory factory;
+  private ProcessFaults faults = ProcessFaults.NONE;
+  private long malformed;
+  private boolean portGone;
+  private boolean asleep;
+  private volatile boolean serving;
+  private volatile boolean stopping;
+
+  /** Opens the members' files and takes ownership of the port. Nothing runs before {@link #run}. */
+  SwitchProcess(
+      Deployment live,
+      String switchName,
+      LaunchOptions options,
+      Access access,
+      Consumer<String> logger) {
+    this.fabric = live.fabric();
+    this.instances = new ServiceInstances(fabric);
+    this.logger = logger;
+    this.classifier = new Classifier(fabric);
+    this.of = live.switchNamed(switchName);
+    this.sealing = access.sealing();
+    this.port = access.port();
+    this.flows =
+        new FlowReconciler(
+            live, of, detours, (peer, up) -> post(() -> instances.hint(peer, up)), logger);
+    this.line =
+        new HostDelivery(of, flows.connection(), !live.isShared(), this::post, this::hostsInDoubt);
+    this.files = new SwitchFiles(live, switchName);
+    this.barrier = new StartBarrier(live, switchName);
+    this.factory =
+        new InstanceFactory(
+            fabric, switchName, files, options, this::post, this::logFailed, logger);
+    for (int place = 0; place < fabric.tenants().size(); place++) {
+      instances.add(factory.open(place, new PortOutput(place)));
+    }
+    this.commands = new SwitchCommands(instances, this::status, this::reloadSettings);
+    try {
+      this.control = ControlSocket.listen(files.control(), this::command);
+    } catch (IOException e) {
+      throw new TopologyException("cannot listen on " + files.control() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Applies the fault and participant files. */
+  private void reloadSettings() {
+    faults = ProcessFaults.read(files.faults());
+    instances.faults(faults);
+    flows.cut(faults.controllerCut());
+    flows.reloadParticipants();
+  }
+
+  private void logFailed(String why) {
+    logger.accept(why);
+    stopping = true;
+  }
+
+  /** The resources that must be opened with privileges: the raw port and the key. */
+  record Access(RawPort port, FrameAuthentication sealing) {
+
+    static Access open(Deployment site, String switchName, LaunchOptions options) {
+      RawPort port =
+          NetworkNamespace.callIn(
+              site.switchNamespace(),
+              () ->
+                  RawPorts.open(
+                      options.port(),
+                      site.processInterface(switchName),
+                      PortOptions.defaults().withFrameBytesMax(FRAME_BYTES_MAX)));
+      return new Access(port, FrameAuthentication.of(site.fabric(), options.key()));
+    }
+  }
+
+  public void run() throws InterruptedException {
+    reloadSettings();
+    if (!faults.controllerCut() && !flows.awaitReady(FLOWS_WAIT_MS)) {
+      logger.accept("the switch's flows could not be installed yet; going on");
+    }
+    if (!barrier.arriveAndAwait()) {
+      logger.accept("not all switches have their flows yet; going on");
+    }
+    serving = true;
+    reloadSettings(); // Commands were rejected during start-up.
+    instances.boot(System.nanoTime(), WARM_UP_NS);
+    logger.accept("running");
+    FrameHandler handler = new Incoming();
+    turn(handler, 0); // Sends and syncs what booting has produced.
+    while (!stopping) {
+      turn(handler, LOOK_NS);
+    }
+    handOverBeforeExit(handler);
+  }
+
+  /** One iteration of the event loop. */
+  private void turn(FrameHandler handler, long waitMaxNs) {
+    long wait = instances.dueInNs(System.nanoTime(), waitMaxNs);
+    if (!tasks.isEmpty()) {
+      wait = 0;
+    } else if (instances.isBacklog()) {
+      wait = Math.min(wait, MS / 5);
+    }
+    asleep = true;
+    int frames = port.receive(wait, handler);
+    if (frames == 0 && portGone) {
+      LockSupport.parkNanos(10 * MS);
+    }
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      wake();
+      task.run();
+    }
+    instances.tick(System.nanoTime());
+    startAgainWhereThereIsRoom();
+    instances.all().forEach(ServiceInstance::pump);
+    port.flush();
+    instances.all().forEach(ServiceInstance::sync);
+    line.flush();
+    if (line.isIdle()) {
+      instances.all().forEach(each -> each.machine().programs().handedOver());
+    }
+    instances.all().forEach(ServiceInstance::tellTrouble);
+  }
+
+  /**
+   * Delivers the ticks that passed during a sleep, before any other event. With leases it does so
+   * before every event: a paused leader must not answer a read by a lease that has ended.
+   */
+  private void wake() {
+    if (asleep || instances.haveLeases()) {
+      asleep = false;
+      instances.wake(System.nanoTime());
+    }
+  }
+
+  /** Restarts members that stopped on a full disk. */
+  private void startAgainWhereThereIsRoom() {
+    for (int place = 0; place < instances.all().size() && line.isIdle(); place++) {
+      if (instances.at(place).couldStartAgain()) {
+        logger.accept(
+            "there is room again: node " + instances.at(place).machine().node() + " starts");
+        instances.at(place).machine().programs().handedOver(); // The line is idle.
+        instances.at(place).close();
+        flows.trust(place, 0);
+        ServiceInstance next = factory.open(place, new PortOutput(place));
+        instances.replace(place, next);
+        faults.on(next.log());
+        next.step(new Event.Booted());
+      }
+    }
+  }
+
+  /** Spares the group an election time-out. */
+  private void handOverBeforeExit(FrameHandler handler) {
+    long until = System.nanoTime() + HAND_OVER_TIMEOUT_NS;
+    instances.handOver();
+    while (System.nanoTime() < until && instances.anyLeads()) {
+      turn(handler, MS);
+    }
+    for (int round = 0; round < 5; round++) {
+      turn(handler, MS);
+    }
+  }
+
+  private void post(Runnable task) {
+    tasks.add(task);
+    port.wakeUp();
+  }
+
+  /** Ends {@link #run}, which first hands leadership over; any thread may call. */
+  public void stop() {
+    stopping = true;
+    port.wakeUp();
+  }
+
+  @Override
+  public void close() {
+    control.close();
+    flows.close();
+    instances.all().forEach(ServiceInstance::close);
+    port.close();
+  }
+
+  private void hostsInDoubt() {
+    logger.accept("nobody knows which packets the service hosts were handed: they are given up");
+    instances.all().forEach(ServiceInstance::doubt);
+  }
+
+  // ---------------------------------------------------------------- frames
+
+  private final class Incoming implements FrameHandler {
+    @Override
+    public void frame(MemorySegment memory, long offset, int length, long timestampNs) {
+      wake();
+      byte[] tagged = FrameHandler.copy(memory, offset, length);
+      int tag = VlanTag.tag(tagged);
+      Detours.Detour detour = tag < 0 ? null : detours.at(tag);
+      if (detour == null) {
+        malformed++;
+        return;
+      }
+      byte[] bare = VlanTag.untagged(tagged);
+      if (!sealing.lets(bare)) {
+        return;
+      }
+      Frame frame = new Frame(bare);
+      boolean goesOn =
+          detour.program() == Programs.PROXY_ARP
+              ? answersArp(frame)
+              : instances.at(classifier.placeOf(frame.bytes())).arrived(detour.program(), frame)
+                  == Verdict.GO_ON;
+      if (goesOn && !detour.rest().isEmpty()) {
+        byte[] back = VlanTag.tagged(sealing.sealed(frame.bytes().clone()), tag);
+        port.send(back, back.length);
+      }
+    }
+
+    /** Tries each service until one knows the address. */
+    private boolean answersArp(Frame frame) {
+      return instances.all().stream()
+          .anyMatch(each -> each.arrived(Programs.PROXY_ARP, frame) == Verdict.GO_ON);
+    }
+
+    @Override
+    public void changed(PortState state) {
+      logger.accept("the Paxos port is " + state);
+      portGone = state == PortState.GONE;
+    }
+  }
+
+  private final class PortOutput implements InstanceOutput {
+    private final int place;
+
+    PortOutput(int place) {
+      this.place = place;
+    }
+
+    @Override
+    public void emit(byte[] frame) {
+      port.send(sealing.sealed(frame), frame.length);
+    }
+
+    @Override
+    public boolean handOver(Host to, byte[] frame) {
+      return line.offer(to, frame);
+    }
+
+    @Override
+    public void leaderChanged(int leader, Ballot ballot) {
+      flows.trust(place, leader);
+      logger.accept((leader == 0 ? "trusts nobody" : "trusts node " + leader) + ", " + ballot);
+    }
+
+    @Override
+    public void reconfigured(Effect.Reconfigured reconfigured) {
+      logger.accept("configuration " + reconfigured.configuration());
+    }
+
+    @Override
+    public void memoryLost(List<Integer> members) {
+      logger.accept("too many have lost their memory: nodes " + members);
+    }
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  private Map<String, Object> command(JsonObject asked) {
+    if (!serving) {
+      throw new IllegalStateException("it is being started");
+    }
+    CompletableFuture<Map<String, Object>> answer = new CompletableFuture<>();
+    post(
+        () -> {
+          try {
+            answer.complete(commands.execute(asked));
+          } catch (IllegalArgumentException e) {
+            answer.complete(Map.of("ok", false, "error", String.valueOf(e.getMessage())));
+          }
+        });
+    try {
+      return answer.get(5, TimeUnit.SECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      throw new IllegalStateException("it does not get to answering: " + e, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  private Map<String, Object> status() {
+    Map<String, Object> status = new LinkedHashMap<>();
+    status.put("switch", of.name());
+    List<Map<String, Object>> each = new ArrayList<>();
+    for (int place = 0; place < instances.all().size(); place++) {
+      each.add(InstanceStatus.of(instances.at(place), instances.clock(place)));
+    }
+    status.put("instances", each);
+    status.put("flow-repairs", flows.repairs());
+    status.put("flows-pointed", flows.arePointed());
+    PortStatistics counted = port.statistics();
+    status.put("frames-received", counted.received());
+    status.put("frames-sent", counted.sent());
+    status.put("frames-dropped-by-kernel", counted.kernelDrops());
+    status.put("frames-without-program", malformed);
+    sealing.describe(status);
+    return status;
+  }
+}

@@ -1,0 +1,106 @@
+package io.quorate.ovs.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fabric.switchprogram.ReplicaFactory;
+import io.quorate.node.log.LogOptions;
+import io.quorate.node.log.WriteAheadLog;
+import io.quorate.ovs.launch.NewLogs;
+import io.quorate.ovs.switchprocess.InstanceFactory;
+import io.quorate.ovs.switchprocess.InstanceMachine;
+import io.quorate.ovs.switchprocess.InstanceOutput;
+import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Bootstrap;
+import io.quorate.paxos.Event;
+import io.quorate.paxos.ReplicaConfig;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.store.RecordCodec;
+import io.quorate.paxos.store.StoreRecord;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A switch starts with a log that holds a packet which its service hosts have not had. */
+@Timeout(120)
+final class ForeignLogTest implements InstanceOutput {
+
+  private static final LogOptions SMALL = new LogOptions(1 << 16, 1 << 20);
+
+  /** An IPv4 header, a UDP header and one byte. */
+  private static final byte[] PACKET =
+      HexFormat.of().parseHex("4500001d0000000040110000" + "00".repeat(12) + "0009000061");
+
+  private final Fabric fabric = FabricFile.read(TestFabric.SHIPPED.resolve("wan-three.yaml"));
+  private final InstanceMachine.Position position = new InstanceMachine.Position(fabric, 0, "S3");
+  private final Registers registers =
+      Registers.inMemory(Registers.Places.count(new Directory(fabric)));
+  private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
+  private int emitted;
+  private int handedOver;
+
+  @TempDir private Path folder;
+
+  @Test
+  void theHostsGetThePacketOfTheirOwnClusterOnly() throws InterruptedException {
+    boot(22, List.of());
+    List<StoreRecord> delivery =
+        List.of(
+            new StoreRecord.Voted(new Ballot(0, 1), 0, Value.of(7, 1, PACKET)),
+            new StoreRecord.Delivered(0, null));
+
+    boot(11, delivery);
+    assertThat(handedOver).isZero();
+
+    boot(22, delivery);
+    assertThat(handedOver).isEqualTo(3);
+  }
+
+  /** Returns when the member has sent its first question, which follows what it replays. */
+  private void boot(int clusterId, List<StoreRecord> records) throws InterruptedException {
+    ReplicaConfig config = new ReplicaFactory(fabric, 0, new SeededRandom(0)).config("S3");
+    Path path = folder.resolve(clusterId + "-" + records.size());
+    NewLogs.write(
+        Bootstrap.newGroup(config, clusterId), path, InstanceFactory.identity(position), SMALL);
+    try (WriteAheadLog log = open(path)) {
+      for (StoreRecord record : records) {
+        assertThat(log.append(RecordCodec.encode(record, 0, log.salt()))).isTrue();
+      }
+    }
+    try (WriteAheadLog log = open(path)) {
+      InstanceMachine machine = new InstanceMachine(position, 1, 2, log, registers, this, _ -> {});
+      emitted = 0;
+      machine.step(new Event.Booted());
+      while (emitted == 0) {
+        loop.take().run();
+      }
+      machine.pump();
+      machine.programs().handedOver();
+    }
+  }
+
+  private WriteAheadLog open(Path path) {
+    return WriteAheadLog.open(path, InstanceFactory.identity(position), SMALL, loop::add, _ -> {});
+  }
+
+  @Override
+  public void emit(byte[] frame) {
+    emitted++;
+  }
+
+  @Override
+  public boolean handOver(Host to, byte[] frame) {
+    handedOver++;
+    return true;
+  }
+}

@@ -1,0 +1,67 @@
+package io.quorate.ovs.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.ovs.Live;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.ovs.openflow.OpenFlowVersion;
+import io.quorate.ovs.openflow.SwitchFlow;
+import io.quorate.ovs.openflow.SwitchSettings;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Clients' packets find whoever leads, on their way through whatever switch. */
+@Tag("long")
+@Live(openVSwitch = true)
+final class LeaderChangeTest {
+
+  private static final SwitchSettings SETTINGS =
+      SwitchSettings.of(List.of(OpenFlowVersion.V13), Duration.ofSeconds(20));
+
+  @Test
+  void aSwitchWhoseProcessIsDeadIsPointedToWhoeverLeadsNow() throws IOException {
+    try (TestFabric standing =
+        TestFabric.killable("wan-three-kv.yaml", LinkMode.DIRECT, "S1", "S2", "S3")) {
+      String leader = leader(standing);
+      try (OpenFlowSwitch its =
+          OpenFlowSwitch.connect(
+              UnixDomainSocketAddress.of(standing.live.openFlowSocket(leader)), SETTINGS)) {
+        its.awaitConnected();
+        List<SwitchFlow> led = its.readTables().flows();
+
+        standing.processes.kill(leader);
+
+        Wait.until(
+            "the flows of " + leader + " stay as they were",
+            () -> !its.readTables().flows().equals(led));
+      }
+      standing.processes.startSwitch(leader);
+      Wait.until("nobody leads", standing.processes::isLed);
+      LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
+      assertThat(result.problems()).isEmpty();
+      assertThat(result.outcome()).isEqualTo(LiveResult.Outcome.FINE);
+    }
+  }
+
+  private static String leader(TestFabric standing) {
+    String[] found = {""};
+    Wait.until(
+        "nobody leads",
+        () -> {
+          for (String member : standing.live.fabric().group().members()) {
+            boolean leads =
+                standing.processes.status(member).objects("instances").getFirst().flag("leads");
+            found[0] = leads ? member : found[0];
+          }
+          return !found[0].isEmpty();
+        });
+    return found[0];
+  }
+}
