@@ -16,14 +16,14 @@ final class CheckReport {
   private static final int FILE_CHARS_MAX = 80;
   private static final List<String> COUNTED = List.of("fine", "wrong", "unusable", "unknown");
 
-  private final Output out;
+  private final StandardOutput out;
   private final boolean json;
   private final boolean table;
   private final String format;
   private final StringBuilder explanations = new StringBuilder();
   private final Map<Integer, Integer> counts = new TreeMap<>();
 
-  CheckReport(Output out, boolean json, List<Path> files) {
+  CheckReport(StandardOutput out, boolean json, List<Path> files) {
     this.out = out;
     this.json = json;
     this.table = !json && files.size() > 1;

@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.collector.Estimate;
-import io.quorate.fabric.export.Decoder;
+import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.export.Statistic;
 import java.util.ArrayList;
@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One table of {@code collect}. If it covers no time, it has counts in place of rates. */
-record CollectReport(boolean total, Estimate seconds, List<Collector.Row> rows, Decoder decoder) {
+record CollectReport(
+    boolean total, Estimate seconds, List<Collector.Row> rows, DatagramDecoder decoder) {
 
   String text(int top) {
     String time =

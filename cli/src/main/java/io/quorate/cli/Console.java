@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param command how the user called the command
  */
 record Console(
-    Output out,
+    StandardOutput out,
     PrintStream err,
     boolean rewrites,
     int columns,
@@ -31,7 +31,7 @@ record Console(
   static Console ofProcess() {
     String home = System.getProperty("quorate.home");
     return new Console(
-        new Output(new FileOutputStream(FileDescriptor.out), System.out.charset()),
+        new StandardOutput(new FileOutputStream(FileDescriptor.out), System.out.charset()),
         System.err,
         Boolean.getBoolean("quorate.terminal"),
         columns(System.getProperty("quorate.columns", "")),
@@ -42,7 +42,7 @@ record Console(
   /** A console for tests, which read its output back. */
   static Console of(java.io.OutputStream out, java.io.OutputStream err, @Nullable Path home) {
     return new Console(
-        new Output(out, StandardCharsets.UTF_8),
+        new StandardOutput(out, StandardCharsets.UTF_8),
         new PrintStream(err, true, StandardCharsets.UTF_8),
         false,
         COLUMNS_DEFAULT,

@@ -4,7 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.network.PingAll;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class PingVerb implements Callable<Integer> {
   public Integer call() {
     Fabric fabric = KeptTables.plainNetwork(console, fabricName, "ping");
     Fabric other = against == null ? null : KeptTables.plainNetwork(console, against, "ping");
-    List<Probe> probes = Probe.all(fabric);
+    List<ReachProbe> probes = ReachProbe.all(fabric);
     PingAll result = PingAll.of(fabric, seed, probes);
     result.warnings().forEach(each -> console.complain("warning: " + each));
     PingReport report = new PingReport(result);
@@ -83,7 +83,7 @@ final class PingVerb implements Callable<Integer> {
   private void compareVersions(PingReport report, Fabric fabric, Fabric other) {
     warnOfExtraHosts(fabric, other, fabricName);
     warnOfExtraHosts(other, fabric, String.valueOf(against));
-    List<Probe> common = PingAll.commonProbes(fabric, other);
+    List<ReachProbe> common = PingAll.commonProbes(fabric, other);
     PingAll before = PingAll.of(other, seed, common);
     report.compare(
         "against " + against,
@@ -101,7 +101,7 @@ final class PingVerb implements Callable<Integer> {
   }
 
   private void compareLinkFailures(
-      PingReport report, Fabric fabric, List<Probe> probes, Reachability intact) {
+      PingReport report, Fabric fabric, List<ReachProbe> probes, Reachability intact) {
     if (fabric.switchLinks().isEmpty()) {
       console.complain("warning: " + fabricName + " has no link between switches to take down");
     }

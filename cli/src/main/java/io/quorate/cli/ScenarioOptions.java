@@ -15,7 +15,7 @@ import io.quorate.fabric.file.Units;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.ReachabilityCheck;
 import io.quorate.fabric.plan.RoundTrips;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ServiceSource;
 import java.time.Duration;
@@ -139,7 +139,7 @@ final class ScenarioOptions {
           "is a plain network, which has no service",
           "leave out --workload, --service and --model");
     }
-    var _ = Probe.all(fabric);
+    var _ = ReachProbe.all(fabric);
   }
 
   private Application application(Workload asked) {

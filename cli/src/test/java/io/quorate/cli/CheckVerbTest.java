@@ -43,7 +43,7 @@ final class CheckVerbTest {
     assertThat(check.out()).contains("two?lines.edn  ").doesNotContain("two\nlines");
 
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    Output out = new Output(bytes, StandardCharsets.UTF_8);
+    StandardOutput out = new StandardOutput(bytes, StandardCharsets.UTF_8);
     CheckReport table = new CheckReport(out, false, List.of(Path.of("a"), Path.of("b")));
     table.add(Path.of("a"), CheckResult.unusable("empty"), 0);
     List<String> lines = bytes.toString(StandardCharsets.UTF_8).lines().toList();

@@ -18,7 +18,7 @@ final class StatusLineTest {
   private StatusLine line(boolean terminal, int columns) {
     Console console =
         new Console(
-            new Output(new ByteArrayOutputStream(), StandardCharsets.UTF_8),
+            new StandardOutput(new ByteArrayOutputStream(), StandardCharsets.UTF_8),
             new PrintStream(written, true, StandardCharsets.UTF_8),
             terminal,
             columns,

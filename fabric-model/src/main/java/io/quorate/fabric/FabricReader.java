@@ -55,7 +55,7 @@ final class FabricReader {
   }
 
   private Fabric fabric() {
-    String name = Names.plain(top.need("fabric", "fabric: wan-three"), 64);
+    String name = DeclaredNames.plain(top.need("fabric", "fabric: wan-three"), 64);
     Entry mtu = top.get("mtu");
     int mtuBytes =
         mtu == null ? MTU_BYTES_DEFAULT : (int) Units.bytes(mtu, MTU_BYTES_MIN, MTU_BYTES_MAX);

@@ -37,7 +37,7 @@ final class Nodes {
   private static final List<String> PLAIN_KEYS = hostKeys(PLAIN_KINDS, "gateway", "listen");
 
   private final boolean hasPaxos;
-  private final Names names = new Names("a switch or host");
+  private final DeclaredNames names = new DeclaredNames("a switch or host");
   private final List<SwitchDraft> switches = new ArrayList<>();
   private final Set<String> switchNames = new LinkedHashSet<>();
   private final List<HostDraft> hosts = new ArrayList<>();

@@ -21,7 +21,7 @@ final class SamplingReader {
   private static final long SECOND_NS = 1_000_000_000;
 
   private final List<String> switches;
-  private final Names names = new Names("a sampler");
+  private final DeclaredNames names = new DeclaredNames("a sampler");
 
   private SamplingReader(List<Switch> switches) {
     this.switches = switches.stream().map(Switch::name).toList();
@@ -90,7 +90,7 @@ final class SamplingReader {
       number = (int) Units.count(table, "a table", 0, Sampling.FIRST_TABLE - 1);
     }
     return new Sampling.Rule(
-        names.declare(name, Names.plain(name, 32)),
+        names.declare(name, DeclaredNames.plain(name, 32)),
         drops ? Sampling.DROPPED : text,
         number,
         cookie == null ? null : cookie(cookie),

@@ -25,7 +25,7 @@ final class Wiring {
   private static final List<String> LINK_KEYS = linkKeys();
 
   private final Nodes nodes;
-  private final Names linkNames = new Names("a link");
+  private final DeclaredNames linkNames = new DeclaredNames("a link");
   private final List<Link> links = new ArrayList<>();
 
   /** For each node, its neighbours in link order, with the link's location in the file. */
@@ -54,7 +54,7 @@ final class Wiring {
     SequencedMap<Integer, Switch.Port> ports = new LinkedHashMap<>();
     Entry given = draft.ports();
     if (given != null) {
-      new PortNumbers(draft.name(), peers).read(given).forEach(p -> ports.put(p.number(), p));
+      new PortNumberReader(draft.name(), peers).read(given).forEach(p -> ports.put(p.number(), p));
     }
     SequencedSet<String> done = new LinkedHashSet<>();
     ports.values().forEach(port -> done.add(port.peer()));
@@ -63,7 +63,7 @@ final class Wiring {
       if (done.contains(peer)) {
         continue;
       }
-      while (ports.containsKey(next) || next == PortNumbers.PAXOS) {
+      while (ports.containsKey(next) || next == PortNumberReader.PAXOS) {
         next++;
       }
       ports.put(next, new Switch.Port(next, peer, peer));
@@ -109,7 +109,7 @@ final class Wiring {
     LinkFields properties =
         LinkFields.read(fields, ofHost ? LinkFields.OF_HOST : LinkFields.BETWEEN_SWITCHES);
     Entry given = fields.get("name");
-    String name = given == null ? a + "-" + b : Names.plain(given, 65);
+    String name = given == null ? a + "-" + b : DeclaredNames.plain(given, 65);
     Entry backup = fields.get("backup");
     boolean spare = backup != null && backup.yesOrNo();
     add(link(name, a, b, properties, spare), given == null ? ends.get(0) : given);

@@ -7,7 +7,7 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.reach.Difference;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -113,8 +113,8 @@ final class PlainNetworkTest {
   @Test
   void theLastRuleCountsAndUncoveredProbesAreNotJudged() {
     Fabric office = parse(OFFICE);
-    SequencedMap<Probe, Boolean> results = new LinkedHashMap<>();
-    Probe.all(office).forEach(probe -> results.put(probe, probe.toAddress().isEmpty()));
+    SequencedMap<ReachProbe, Boolean> results = new LinkedHashMap<>();
+    ReachProbe.all(office).forEach(probe -> results.put(probe, probe.toAddress().isEmpty()));
     Reachability seen = new Reachability(results);
 
     assertThat(seen.differencesFrom(Reachability.expected(office)))
@@ -134,7 +134,7 @@ final class PlainNetworkTest {
     String[] names = IntStream.range(0, 400).mapToObj(i -> "h" + i).toArray(String[]::new);
     Fabric large = Fabric.builder("large").switches("S1").hosts("S1", names).build();
 
-    assertThatThrownBy(() -> Probe.all(large)).hasMessageContaining("more than 100000 probes");
+    assertThatThrownBy(() -> ReachProbe.all(large)).hasMessageContaining("more than 100000 probes");
   }
 
   @ParameterizedTest

@@ -138,8 +138,8 @@ public final class RandomFabric {
       }
     }
     while (numbers.size() < peers.size()) {
-      int number = 1 + random.nextInt(random.nextBoolean() ? 40 : PortNumbers.MAX);
-      if (number != PortNumbers.PAXOS) {
+      int number = 1 + random.nextInt(random.nextBoolean() ? 40 : PortNumberReader.MAX);
+      if (number != PortNumberReader.PAXOS) {
         numbers.add(number);
       }
     }

@@ -44,14 +44,14 @@ final class AddressBook {
     return nodes;
   }
 
-  Frame describe(long votingAt) {
-    return new Frame.Description(
+  NodeFrame describe(long votingAt) {
+    return new NodeFrame.Description(
         Objects.requireNonNull(metadata.identity()),
         group.peers().addressesOf(members()),
         votingAt);
   }
 
-  void onDescription(Frame.Description description) {
+  void onDescription(NodeFrame.Description description) {
     told.putAll(description.addresses());
     update();
   }
@@ -74,7 +74,7 @@ final class AddressBook {
 
   void askIfIncomplete() {
     if (replica.trusted() == 0 || !group.peers().connected().containsAll(replica.audience())) {
-      group.send(group.peers().connected(), new Frame.Describe());
+      group.send(group.peers().connected(), new NodeFrame.Describe());
     }
   }
 }

@@ -19,7 +19,7 @@ final class CatchUpClient implements SnapshotDownload.Listener {
 
   private final GroupContext group;
   private final Replica replica;
-  private final Snapshots snapshots;
+  private final Compaction snapshots;
   private final Runnable onInstalled;
   private @Nullable SnapshotDownload download;
   private int source;
@@ -42,7 +42,7 @@ final class CatchUpClient implements SnapshotDownload.Listener {
 
   private long slowUntil;
 
-  CatchUpClient(GroupContext group, Replica replica, Snapshots snapshots, Runnable onInstalled) {
+  CatchUpClient(GroupContext group, Replica replica, Compaction snapshots, Runnable onInstalled) {
     this.group = group;
     this.replica = replica;
     this.snapshots = snapshots;
@@ -89,7 +89,7 @@ final class CatchUpClient implements SnapshotDownload.Listener {
     stalledAt = replica.nextSlot();
   }
 
-  void onOffer(int peer, Frame.SnapshotOffer offer) {
+  void onOffer(int peer, NodeFrame.SnapshotOffer offer) {
     if (offer.slot() <= replica.nextSlot() || replica.isDisowned()) {
       return;
     }
@@ -101,7 +101,7 @@ final class CatchUpClient implements SnapshotDownload.Listener {
     }
   }
 
-  void onChunk(int peer, Frame.SnapshotChunk chunk) {
+  void onChunk(int peer, NodeFrame.SnapshotChunk chunk) {
     if (download != null && peer == source) {
       sourceUntil = group.now() + PATIENCE_TICKS;
       download.onChunk(chunk);
@@ -141,7 +141,7 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   }
 
   @Override
-  public void stored(Frame.SnapshotOffer offer) {
+  public void stored(NodeFrame.SnapshotOffer offer) {
     download = null;
     snapshots.install(offer, onInstalled);
   }

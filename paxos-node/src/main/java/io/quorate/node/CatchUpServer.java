@@ -27,13 +27,13 @@ final class CatchUpServer {
   private final GroupContext group;
   private final Replica replica;
   private final RecentValues recent;
-  private final Snapshots snapshots;
+  private final Compaction snapshots;
   private Set<Served> served = new LinkedHashSet<>();
   private long forgetAt;
   private int reads;
   private long reservedUntil;
 
-  CatchUpServer(GroupContext group, Replica replica, RecentValues recent, Snapshots snapshots) {
+  CatchUpServer(GroupContext group, Replica replica, RecentValues recent, Compaction snapshots) {
     this.group = group;
     this.replica = replica;
     this.recent = recent;
@@ -77,7 +77,7 @@ final class CatchUpServer {
       if (value == null || !group.peers().isWritable(peer)) {
         return;
       }
-      group.send(peer, new Frame.Paxos(replica.envelope(new Message.Chosen(slot, value))));
+      group.send(peer, new NodeFrame.Paxos(replica.envelope(new Message.Chosen(slot, value))));
     }
   }
 
@@ -86,12 +86,12 @@ final class CatchUpServer {
     reserveValues();
     if (!snapshots.isBusy() && snapshots.slot() >= recent.firstSlot()) {
       snapshots.keepUntil(group.now() + Ticks.HEARTBEAT);
-      group.send(peer, new Frame.SnapshotOffer(snapshots.slot(), snapshots.size()));
+      group.send(peer, new NodeFrame.SnapshotOffer(snapshots.slot(), snapshots.size()));
       return;
     }
     snapshots.write();
     if (snapshots.problem() == null) {
-      group.send(peer, new Frame.SnapshotPending());
+      group.send(peer, new NodeFrame.SnapshotPending());
     }
   }
 
@@ -103,7 +103,7 @@ final class CatchUpServer {
     recent.reserve(Math.max(RESERVED_BYTES_MIN, snapshots.size()), reservedUntil);
   }
 
-  void onFetch(int peer, Frame.SnapshotFetch fetch) {
+  void onFetch(int peer, NodeFrame.SnapshotFetch fetch) {
     long size = snapshots.size();
     if (fetch.slot() != snapshots.slot()
         || fetch.offset() >= size
@@ -121,7 +121,7 @@ final class CatchUpServer {
                 .read(fetch.offset(), SnapshotDownload.chunkLength(fetch.offset(), size)),
         bytes -> {
           reads--;
-          group.send(peer, new Frame.SnapshotChunk(fetch.slot(), fetch.offset(), bytes));
+          group.send(peer, new NodeFrame.SnapshotChunk(fetch.slot(), fetch.offset(), bytes));
         },
         cause -> {
           reads--;

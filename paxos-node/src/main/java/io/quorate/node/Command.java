@@ -2,7 +2,7 @@ package io.quorate.node;
 
 /** An operation that goes through the log, and that every member executes. */
 @SuppressWarnings("ArrayRecordComponent") // Commands are never compared.
-sealed interface Command extends Operation {
+sealed interface Command extends GroupOperation {
 
   /** A command for the user's state machine. */
   record Apply(byte[] bytes) implements Command {}

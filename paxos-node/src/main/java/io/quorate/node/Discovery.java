@@ -37,9 +37,9 @@ final class Discovery {
 
   private final GroupContext group;
   private final GroupLog log;
-  private final Frame.Discover own;
+  private final NodeFrame.Discover own;
   private final Listener listener;
-  private final Map<Integer, Frame.Discover> announced = new TreeMap<>();
+  private final Map<Integer, NodeFrame.Discover> announced = new TreeMap<>();
   private final Set<Integer> absent = new TreeSet<>();
   private final long startTick;
   private boolean declaredNew;
@@ -49,7 +49,7 @@ final class Discovery {
   Discovery(GroupContext group, List<Integer> founders, GroupMetadata metadata, Listener listener) {
     this.group = group;
     this.log = group.log();
-    this.own = new Frame.Discover(metadata.diskId(), group.node().config().format(), founders);
+    this.own = new NodeFrame.Discover(metadata.diskId(), group.node().config().format(), founders);
     this.listener = listener;
     this.startTick = group.now();
     this.metadata = metadata;
@@ -58,23 +58,23 @@ final class Discovery {
   }
 
   /** True for the frames with which a node asks for a group that it does not have. */
-  static boolean isQuestion(int clusterId, Frame frame) {
+  static boolean isQuestion(int clusterId, NodeFrame frame) {
     return clusterId == Envelope.NO_CLUSTER_ID
-        && (frame instanceof Frame.Discover || frame instanceof Frame.Describe);
+        && (frame instanceof NodeFrame.Discover || frame instanceof NodeFrame.Describe);
   }
 
-  void receive(int peer, int clusterId, Frame frame) {
+  void receive(int peer, int clusterId, NodeFrame frame) {
     if (metadata.identity() != null) {
       return;
     }
-    if (frame instanceof Frame.Description description) {
+    if (frame instanceof NodeFrame.Description description) {
       adopt(description.identity(), description.addresses());
-    } else if (frame instanceof Frame.Absent || isQuestion(clusterId, frame)) {
-      onAbsent(peer, frame instanceof Frame.Discover discover ? discover : null);
+    } else if (frame instanceof NodeFrame.Absent || isQuestion(clusterId, frame)) {
+      onAbsent(peer, frame instanceof NodeFrame.Discover discover ? discover : null);
     }
   }
 
-  private void onAbsent(int peer, Frame.@Nullable Discover announcement) {
+  private void onAbsent(int peer, NodeFrame.@Nullable Discover announcement) {
     boolean isNews = absent.add(peer);
     if (announcement == null) {
       announced.remove(peer);
@@ -104,13 +104,13 @@ final class Discovery {
     }
     GroupIdentity identity = metadata.identity();
     if (identity != null) {
-      group.send(absent, new Frame.Description(identity, metadata.addresses(), 0));
+      group.send(absent, new NodeFrame.Description(identity, metadata.addresses(), 0));
       listener.found(metadata, List.of(firstRecord(identity)).iterator());
     } else if (mayCreate()) {
       create(agreeing());
     } else if (group.now() >= nextAnnouncement) {
       nextAnnouncement = group.now() + Ticks.HEARTBEAT;
-      group.send(group.peers().connected(), takesForNew() ? own : new Frame.Describe());
+      group.send(group.peers().connected(), takesForNew() ? own : new NodeFrame.Describe());
     }
   }
 
@@ -133,7 +133,7 @@ final class Discovery {
   }
 
   /** The announcements of the founders that name the same founders, by ascending id. */
-  private List<Frame.Discover> agreeing() {
+  private List<NodeFrame.Discover> agreeing() {
     return announced.entrySet().stream()
         .filter(each -> own.founders().contains(each.getKey()))
         .map(Map.Entry::getValue)
@@ -141,9 +141,9 @@ final class Discovery {
         .toList();
   }
 
-  private void create(List<Frame.Discover> founders) {
-    int format = founders.stream().mapToInt(Frame.Discover::format).min().orElseThrow();
-    List<Long> diskIds = founders.stream().map(Frame.Discover::diskId).toList();
+  private void create(List<NodeFrame.Discover> founders) {
+    int format = founders.stream().mapToInt(NodeFrame.Discover::format).min().orElseThrow();
+    List<Long> diskIds = founders.stream().map(NodeFrame.Discover::diskId).toList();
     adopt(
         new GroupIdentity(Bootstrap.newClusterId(group.random()), format, own.founders(), diskIds),
         group.peers().addressesOf(own.founders()));
@@ -180,7 +180,7 @@ final class Discovery {
     }
     List<Integer> missing = new ArrayList<>();
     for (int founder : own.founders()) {
-      Frame.Discover theirs = announced.get(founder);
+      NodeFrame.Discover theirs = announced.get(founder);
       if (theirs == null) {
         missing.add(founder);
       } else if (!theirs.founders().equals(own.founders())) {

@@ -15,7 +15,7 @@ import java.util.List;
 final class FrameCodec {
 
   /** A frame and the group that it is for. The cluster id is 0 if the sender knows none. */
-  record Addressed(long groupKey, int clusterId, Frame frame) {}
+  record Addressed(long groupKey, int clusterId, NodeFrame frame) {}
 
   private static final int PAXOS = 1;
   private static final int FORWARD = 2;
@@ -36,32 +36,34 @@ final class FrameCodec {
   private FrameCodec() {}
 
   /** Writes a frame, marked with the oldest format that can express it. */
-  static void encode(long groupKey, int clusterId, Frame frame, ByteWriter out) {
+  static void encode(long groupKey, int clusterId, NodeFrame frame, ByteWriter out) {
     int format =
-        frame instanceof Frame.Paxos(Envelope envelope)
+        frame instanceof NodeFrame.Paxos(Envelope envelope)
             ? Encoder.version(envelope.message())
             : Formats.OLDEST;
     out.putByte(format).putLong(groupKey).putInt(clusterId);
     switch (frame) {
-      case Frame.Paxos(Envelope envelope) -> writePaxos(envelope, out.putByte(PAXOS));
-      case Frame.Forward(byte[] batch) -> out.putByte(FORWARD).putBytes(batch);
-      case Frame.ReadIndexRequest(long id) -> out.putByte(READ_INDEX_REQUEST).putLong(id);
-      case Frame.ReadIndex(long id, long slot) -> out.putByte(READ_INDEX).putLong(id).putLong(slot);
-      case Frame.Discover(long diskId, int supported, List<Integer> founders) ->
+      case NodeFrame.Paxos(Envelope envelope) -> writePaxos(envelope, out.putByte(PAXOS));
+      case NodeFrame.Forward(byte[] batch) -> out.putByte(FORWARD).putBytes(batch);
+      case NodeFrame.ReadIndexRequest(long id) -> out.putByte(READ_INDEX_REQUEST).putLong(id);
+      case NodeFrame.ReadIndex(long id, long slot) ->
+          out.putByte(READ_INDEX).putLong(id).putLong(slot);
+      case NodeFrame.Discover(long diskId, int supported, List<Integer> founders) ->
           out.putByte(DISCOVER).putLong(diskId).putByte(supported).putAll(founders, out::putInt);
-      case Frame.Describe _ -> out.putByte(DESCRIBE);
-      case Frame.Absent _ -> out.putByte(ABSENT);
-      case Frame.Description description -> writeDescription(description, out.putByte(DESCRIPTION));
-      case Frame.DiskLost _ -> out.putByte(DISK_LOST);
-      case Frame.HandOver(int to) -> out.putByte(HAND_OVER).putInt(to);
-      case Frame.SnapshotPending _ -> out.putByte(SNAPSHOT_PENDING);
-      case Frame.SnapshotOffer(long slot, long size) ->
+      case NodeFrame.Describe _ -> out.putByte(DESCRIBE);
+      case NodeFrame.Absent _ -> out.putByte(ABSENT);
+      case NodeFrame.Description description ->
+          writeDescription(description, out.putByte(DESCRIPTION));
+      case NodeFrame.DiskLost _ -> out.putByte(DISK_LOST);
+      case NodeFrame.HandOver(int to) -> out.putByte(HAND_OVER).putInt(to);
+      case NodeFrame.SnapshotPending _ -> out.putByte(SNAPSHOT_PENDING);
+      case NodeFrame.SnapshotOffer(long slot, long size) ->
           out.putByte(SNAPSHOT_OFFER).putLong(slot).putLong(size);
-      case Frame.SnapshotFetch(long slot, long offset) ->
+      case NodeFrame.SnapshotFetch(long slot, long offset) ->
           out.putByte(SNAPSHOT_FETCH).putLong(slot).putLong(offset);
-      case Frame.SnapshotChunk(long slot, long offset, byte[] bytes) ->
+      case NodeFrame.SnapshotChunk(long slot, long offset, byte[] bytes) ->
           out.putByte(SNAPSHOT_CHUNK).putLong(slot).putLong(offset).putBytes(bytes);
-      case Frame.SnapshotDamaged(long slot) -> out.putByte(SNAPSHOT_DAMAGED).putLong(slot);
+      case NodeFrame.SnapshotDamaged(long slot) -> out.putByte(SNAPSHOT_DAMAGED).putLong(slot);
     }
   }
 
@@ -71,7 +73,7 @@ final class FrameCodec {
     Encoder.encode(envelope, out.array(), offset);
   }
 
-  private static void writeDescription(Frame.Description description, ByteWriter out) {
+  private static void writeDescription(NodeFrame.Description description, ByteWriter out) {
     description.identity().write(out);
     PeerAddress.writeAll(description.addresses(), out);
     out.putLong(description.votingAt());
@@ -90,36 +92,37 @@ final class FrameCodec {
     return addressed;
   }
 
-  private static Frame readFrame(ByteReader in, byte[] bytes) {
+  private static NodeFrame readFrame(ByteReader in, byte[] bytes) {
     int kind = in.getByte();
     return switch (kind) {
       case PAXOS -> readPaxos(in, bytes);
       case FORWARD -> readForward(in.getBytes());
-      case READ_INDEX_REQUEST -> new Frame.ReadIndexRequest(in.getLong());
-      case READ_INDEX -> new Frame.ReadIndex(in.getLong(), in.getNonNegativeLong());
+      case READ_INDEX_REQUEST -> new NodeFrame.ReadIndexRequest(in.getLong());
+      case READ_INDEX -> new NodeFrame.ReadIndex(in.getLong(), in.getNonNegativeLong());
       case DISCOVER ->
-          new Frame.Discover(
+          new NodeFrame.Discover(
               in.getLong(), in.getByte(), Roster.requireFounders(in.getList(ByteReader::getInt)));
-      case DESCRIBE -> new Frame.Describe();
-      case ABSENT -> new Frame.Absent();
+      case DESCRIBE -> new NodeFrame.Describe();
+      case ABSENT -> new NodeFrame.Absent();
       case DESCRIPTION ->
-          new Frame.Description(
+          new NodeFrame.Description(
               GroupIdentity.read(in), PeerAddress.readAll(in), in.getNonNegativeLong());
-      case DISK_LOST -> new Frame.DiskLost();
-      case HAND_OVER -> new Frame.HandOver(in.getNodeId());
-      case SNAPSHOT_PENDING -> new Frame.SnapshotPending();
+      case DISK_LOST -> new NodeFrame.DiskLost();
+      case HAND_OVER -> new NodeFrame.HandOver(in.getNodeId());
+      case SNAPSHOT_PENDING -> new NodeFrame.SnapshotPending();
       case SNAPSHOT_OFFER ->
-          new Frame.SnapshotOffer(in.getNonNegativeLong(), in.getNonNegativeLong());
+          new NodeFrame.SnapshotOffer(in.getNonNegativeLong(), in.getNonNegativeLong());
       case SNAPSHOT_FETCH ->
-          new Frame.SnapshotFetch(in.getNonNegativeLong(), in.getNonNegativeLong());
+          new NodeFrame.SnapshotFetch(in.getNonNegativeLong(), in.getNonNegativeLong());
       case SNAPSHOT_CHUNK ->
-          new Frame.SnapshotChunk(in.getNonNegativeLong(), in.getNonNegativeLong(), in.getBytes());
-      case SNAPSHOT_DAMAGED -> new Frame.SnapshotDamaged(in.getNonNegativeLong());
+          new NodeFrame.SnapshotChunk(
+              in.getNonNegativeLong(), in.getNonNegativeLong(), in.getBytes());
+      case SNAPSHOT_DAMAGED -> new NodeFrame.SnapshotDamaged(in.getNonNegativeLong());
       default -> throw new IllegalArgumentException("unknown kind of frame " + kind);
     };
   }
 
-  private static Frame readPaxos(ByteReader in, byte[] bytes) {
+  private static NodeFrame readPaxos(ByteReader in, byte[] bytes) {
     Envelope envelope =
         switch (Decoder.decode(in.getInt(), bytes, in.skipRest(), bytes.length)) {
           case Decoded.Frame frame -> frame.envelope();
@@ -129,17 +132,17 @@ final class FrameCodec {
         || envelope.message() instanceof Message.Read) {
       throw new IllegalArgumentException("a client's message");
     }
-    return new Frame.Paxos(envelope);
+    return new NodeFrame.Paxos(envelope);
   }
 
   /** A malformed batch must not reach the log, where it would stop every member. */
-  private static Frame readForward(byte[] batch) {
+  private static NodeFrame readForward(byte[] batch) {
     if (batch.length > Formats.VALUE_BYTES_MAX) {
       throw new IllegalArgumentException("a batch of " + batch.length + " bytes");
     }
     ByteReader in = new ByteReader(batch);
     Batch.read(in);
     in.requireEnd();
-    return new Frame.Forward(batch);
+    return new NodeFrame.Forward(batch);
   }
 }

@@ -18,11 +18,11 @@ public final class Group {
   /** The longest command or question: 2 MiB. */
   public static final int COMMAND_BYTES_MAX = Formats.COMMAND_BYTES_MAX;
 
-  private final Engine engine;
+  private final NodeEngine engine;
   private final GroupHost host;
   private final NodeConfig config;
 
-  Group(Engine engine, GroupHost host) {
+  Group(NodeEngine engine, GroupHost host) {
     this.engine = engine;
     this.host = host;
     this.config = engine.context().config();
@@ -38,7 +38,7 @@ public final class Group {
    * asks, and not at every start: founders that have lost their disks would create a second group.
    */
   public CompletableFuture<Void> create() {
-    return change(new Operation.Create(), config.changeTimeout());
+    return change(new GroupOperation.Create(), config.changeTimeout());
   }
 
   /**
@@ -76,13 +76,13 @@ public final class Group {
 
   /** As {@link #read(byte[])}, with its own deadline. */
   public CompletableFuture<byte[]> read(byte[] question, Duration timeout) {
-    return submit(new Operation.Read(copy(question), false), question.length, timeout);
+    return submit(new GroupOperation.Read(copy(question), false), question.length, timeout);
   }
 
   /** Queries this member's state, which may be old. It needs neither a leader nor a majority. */
   public CompletableFuture<byte[]> readLocal(byte[] question) {
     return submit(
-        new Operation.Read(copy(question), true), question.length, config.requestTimeout());
+        new GroupOperation.Read(copy(question), true), question.length, config.requestTimeout());
   }
 
   /**
@@ -121,12 +121,13 @@ public final class Group {
 
   /** Makes a voter the leader. Requests wait for the hand-over, and none fails because of it. */
   public CompletableFuture<Void> transferLeadership(int id) {
-    return change(new Operation.TransferLeadership(Roster.requireId(id)), config.requestTimeout());
+    return change(
+        new GroupOperation.TransferLeadership(Roster.requireId(id)), config.requestTimeout());
   }
 
   /** Writes a snapshot of this member now. The node also does that by itself as the log grows. */
   public CompletableFuture<Void> snapshot() {
-    return change(new Operation.Snapshot(), config.changeTimeout());
+    return change(new GroupOperation.Snapshot(), config.changeTimeout());
   }
 
   public GroupStatus status() {
@@ -146,11 +147,11 @@ public final class Group {
     return bytes.length > COMMAND_BYTES_MAX ? bytes : bytes.clone();
   }
 
-  private CompletableFuture<Void> change(Operation operation, Duration timeout) {
+  private CompletableFuture<Void> change(GroupOperation operation, Duration timeout) {
     return submit(operation, 0, timeout).thenAccept(_ -> {});
   }
 
-  private CompletableFuture<byte[]> submit(Operation operation, int bytes, Duration timeout) {
+  private CompletableFuture<byte[]> submit(GroupOperation operation, int bytes, Duration timeout) {
     long timeoutNs = NodeConfig.requireTimeout("the timeout", timeout, 0).toNanos();
     Request request = host.requests().create(operation, bytes, timeoutNs);
     if (!request.isDone()) {

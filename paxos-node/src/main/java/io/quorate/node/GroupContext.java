@@ -79,11 +79,11 @@ final class GroupContext {
     clusterId = id;
   }
 
-  void send(int peer, Frame frame) {
+  void send(int peer, NodeFrame frame) {
     send(List.of(peer), frame);
   }
 
-  void send(Collection<Integer> peers, Frame frame) {
+  void send(Collection<Integer> peers, NodeFrame frame) {
     node.peers().send(peers, name.key(), clusterId, frame);
   }
 

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The life of one group at a node: {@link Discovery} if the disk does not know it, {@link Loader},
- * and then a running {@link Member}, until the node closes. An exception from the state machine
- * stops this group alone.
+ * and then a running {@link RunningMember}, until the node closes. An exception from the state
+ * machine stops this group alone.
  */
 final class GroupHost {
 
@@ -36,7 +36,7 @@ final class GroupHost {
 
   private Consumer<GroupHost> onActive = _ -> {};
   private @Nullable Discovery discovery;
-  private @Nullable Member member;
+  private @Nullable RunningMember member;
   private @Nullable Stop stop;
   private boolean active;
   private long nextTick;
@@ -117,7 +117,7 @@ final class GroupHost {
   }
 
   private void loaded(Loader.Loaded loaded) {
-    Member started = new Member(group, loaded, requests, status);
+    RunningMember started = new RunningMember(group, loaded, requests, status);
     member = started;
     started.start(loaded);
     early.forEach(started::submit);
@@ -133,7 +133,7 @@ final class GroupHost {
     requests.track(request);
     if (member == null) {
       early.add(request);
-      if (discovery != null && request.operation() instanceof Operation.Create) {
+      if (discovery != null && request.operation() instanceof GroupOperation.Create) {
         request.started();
         discovery.declareNew();
       }
@@ -143,7 +143,7 @@ final class GroupHost {
     activate();
   }
 
-  void receive(int peer, int clusterId, Frame frame) {
+  void receive(int peer, int clusterId, NodeFrame frame) {
     run(
         () -> {
           if (member != null) {
@@ -218,7 +218,7 @@ final class GroupHost {
 
   /** Works towards a shutdown, and returns true when nothing is left to wait for. */
   boolean prepareToStop(boolean mayDrain) {
-    Member running = member;
+    RunningMember running = member;
     if (running == null) {
       return true;
     }

@@ -23,7 +23,9 @@ record GroupIdentity(int clusterId, int format, List<Integer> founders, List<Lon
 
   private static final int WINDOW_SLOTS = 256;
 
-  /** Only leaders have sessions in the replica; those of callers are in {@link SessionTable}. */
+  /**
+   * Only leaders have sessions in the replica; those of callers are in {@link ExecutedCommands}.
+   */
   private static final int SESSIONS = 8;
 
   private static final Limits LIMITS =

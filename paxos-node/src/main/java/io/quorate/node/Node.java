@@ -33,14 +33,14 @@ public final class Node implements AutoCloseable, MeterBinder {
 
   private final NodeConfig config;
   private final Environment environment;
-  private final Engine engine;
+  private final NodeEngine engine;
   private final NodeMeters meters;
   private boolean closed;
 
   private Node(NodeConfig config, Environment environment) {
     this.config = config;
     this.environment = environment;
-    this.engine = new Engine(config, environment);
+    this.engine = new NodeEngine(config, environment);
     this.meters = new NodeMeters(engine.context());
   }
 

@@ -29,7 +29,7 @@ final class OpenRequests {
   }
 
   /** Makes a request, on the caller's thread. It has already failed if it exceeds a limit. */
-  Request create(Operation operation, int length, long timeoutNs) {
+  Request create(GroupOperation operation, int length, long timeoutNs) {
     boolean fits = length <= Formats.COMMAND_BYTES_MAX;
     Request request =
         new Request(this, operation, fits ? length : 0, loop.nanoTime() + timeoutNs, loop);

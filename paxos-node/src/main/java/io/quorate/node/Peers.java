@@ -71,7 +71,7 @@ final class Peers {
     return formats.getOrDefault(peer, 0);
   }
 
-  void send(Collection<Integer> peers, long groupKey, int clusterId, Frame frame) {
+  void send(Collection<Integer> peers, long groupKey, int clusterId, NodeFrame frame) {
     buffer.clear();
     FrameCodec.encode(groupKey, clusterId, frame, buffer);
     for (int peer : peers) {

@@ -57,7 +57,7 @@ final class PendingChanges {
       switch (request.operation()) {
         case Command.Add add -> checkAddition(request, add.node());
         case Command.Remove(int node) -> checkRemoval(request, node);
-        case Operation.TransferLeadership(int to) -> checkTransfer(request, to);
+        case GroupOperation.TransferLeadership(int to) -> checkTransfer(request, to);
         default -> throw new AssertionError("not a change: " + request.operation());
       }
     }
@@ -69,7 +69,7 @@ final class PendingChanges {
     } else if (node == group.self()) {
       onVoting(node, votingAt());
     } else if (isVoter(node)) {
-      group.send(node, new Frame.Describe());
+      group.send(node, new NodeFrame.Describe());
     }
   }
 
@@ -96,7 +96,7 @@ final class PendingChanges {
       driver.step(new Event.HandOver(to));
     } else if (leader != 0) {
       request.started();
-      group.send(leader, new Frame.HandOver(to));
+      group.send(leader, new NodeFrame.HandOver(to));
     }
   }
 

@@ -23,7 +23,7 @@ final class Proposals implements ReplicatedState.Observer {
   /** Long batches get the time that a slow link needs for them, before they count as lost. */
   private static final int SLOW_BYTES_PER_TICK = 32 << 10;
 
-  private record Sent(RequestId first, Frame.Forward frame, List<Request> requests) {}
+  private record Sent(RequestId first, NodeFrame.Forward frame, List<Request> requests) {}
 
   private final GroupContext group;
   private final ReplicatedState state;
@@ -107,7 +107,7 @@ final class Proposals implements ReplicatedState.Observer {
       commands.add(command(request));
     }
     byte[] encoded = new Batch(next, answered, commands).encode();
-    Sent sent = new Sent(next, new Frame.Forward(encoded), requests);
+    Sent sent = new Sent(next, new NodeFrame.Forward(encoded), requests);
     answered.clear();
     next = next.plus(commands.size());
     inFlight.add(sent);

@@ -23,7 +23,7 @@ final class ReplicatedState {
 
   private final StateMachine machine;
   private final int supportedFormat;
-  private SessionTable sessions = new SessionTable();
+  private ExecutedCommands sessions = new ExecutedCommands();
   private ResultCache results = new ResultCache();
   private Roster roster;
   private int format;
@@ -49,7 +49,7 @@ final class ReplicatedState {
     return format;
   }
 
-  SessionTable sessions() {
+  ExecutedCommands sessions() {
     return sessions;
   }
 
@@ -72,7 +72,7 @@ final class ReplicatedState {
   /** Skips a repeated batch, and one that follows a lost batch: its sender will repeat both. */
   private void execute(Batch batch, Observer observer) {
     RequestId first = batch.first();
-    SessionTable.Session session = sessions.use(first, nextSlot);
+    ExecutedCommands.Session session = sessions.use(first, nextSlot);
     if (session == null || session.nextSequence != first.sequence()) {
       return;
     }
@@ -107,7 +107,7 @@ final class ReplicatedState {
   }
 
   private byte @Nullable [] retry(RequestId original, byte[] command) {
-    SessionTable.Session session = sessions.use(original, nextSlot);
+    ExecutedCommands.Session session = sessions.use(original, nextSlot);
     if (session == null
         || original.sequence() < session.nextSequence
         || !session.retried.add(original.sequence())) {
@@ -142,7 +142,7 @@ final class ReplicatedState {
     ByteReader in = new ByteReader(saved);
     format = Formats.require(in.getByte(), supportedFormat);
     roster = Roster.read(in);
-    sessions = SessionTable.read(in);
+    sessions = ExecutedCommands.read(in);
     results = ResultCache.read(in);
     in.requireEnd();
     nextSlot = slot;

@@ -14,7 +14,7 @@ final class Request {
   private static final byte[] NO_RESULT = new byte[0];
 
   private final OpenRequests owner;
-  private final Operation operation;
+  private final GroupOperation operation;
   private final int bytes;
   private final long deadlineNs;
   private final CompletableFuture<byte[]> future;
@@ -28,7 +28,8 @@ final class Request {
   @Nullable Request newer;
   boolean tracked;
 
-  Request(OpenRequests owner, Operation operation, int bytes, long deadlineNs, EventLoop loop) {
+  Request(
+      OpenRequests owner, GroupOperation operation, int bytes, long deadlineNs, EventLoop loop) {
     this.owner = owner;
     this.operation = operation;
     this.bytes = bytes;
@@ -40,7 +41,7 @@ final class Request {
     }
   }
 
-  Operation operation() {
+  GroupOperation operation() {
     return operation;
   }
 

@@ -12,7 +12,7 @@ final class SnapshotDownload {
 
   /** Is told once how the download has ended, unless it is discarded. */
   interface Listener {
-    void stored(Frame.SnapshotOffer offer);
+    void stored(NodeFrame.SnapshotOffer offer);
 
     void failed(Throwable cause);
   }
@@ -23,7 +23,7 @@ final class SnapshotDownload {
 
   private final GroupContext group;
   private final int source;
-  private final Frame.SnapshotOffer offer;
+  private final NodeFrame.SnapshotOffer offer;
   private final Listener listener;
   private final SnapshotOutput output;
   private final Map<Long, byte[]> chunks = new TreeMap<>();
@@ -32,7 +32,8 @@ final class SnapshotDownload {
   private long resendAt;
   private boolean writing;
 
-  SnapshotDownload(GroupContext group, int source, Frame.SnapshotOffer offer, Listener listener) {
+  SnapshotDownload(
+      GroupContext group, int source, NodeFrame.SnapshotOffer offer, Listener listener) {
     this.group = group;
     this.source = source;
     this.offer = offer;
@@ -67,13 +68,13 @@ final class SnapshotDownload {
     resendAt = group.now() + RESEND_TICKS;
     while (requested < Math.min(offer.size(), written + WINDOW_BYTES)) {
       if (!chunks.containsKey(requested)) {
-        group.send(source, new Frame.SnapshotFetch(offer.slot(), requested));
+        group.send(source, new NodeFrame.SnapshotFetch(offer.slot(), requested));
       }
       requested += chunkLength(requested, offer.size());
     }
   }
 
-  void onChunk(Frame.SnapshotChunk chunk) {
+  void onChunk(NodeFrame.SnapshotChunk chunk) {
     if (chunk.slot() == offer.slot()
         && chunk.offset() >= written
         && chunk.offset() < requested
@@ -102,7 +103,7 @@ final class SnapshotDownload {
     } else if (output.isSealed()) {
       group.inBackground(output::commit, _ -> listener.stored(offer), this::fail);
     } else {
-      group.send(source, new Frame.SnapshotDamaged(offer.slot()));
+      group.send(source, new NodeFrame.SnapshotDamaged(offer.slot()));
       fail(new IOException("the checksum is wrong"));
     }
   }

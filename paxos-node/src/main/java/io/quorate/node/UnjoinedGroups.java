@@ -29,7 +29,8 @@ final class UnjoinedGroups {
   void receive(int peer, FrameCodec.Addressed addressed) {
     if (Discovery.isQuestion(addressed.clusterId(), addressed.frame())
         && !stored.contains(addressed.groupKey())) {
-      peers.send(List.of(peer), addressed.groupKey(), Envelope.NO_CLUSTER_ID, new Frame.Absent());
+      peers.send(
+          List.of(peer), addressed.groupKey(), Envelope.NO_CLUSTER_ID, new NodeFrame.Absent());
     }
   }
 

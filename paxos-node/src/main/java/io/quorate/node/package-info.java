@@ -3,8 +3,8 @@
  * one write-ahead log, and is a member of any number of {@link io.quorate.node.Group}s.
  *
  * <p>Behind these two is a deterministic engine that runs on one thread and reaches clock, network
- * and disk only through {@link io.quorate.node.spi.Environment}. Start reading at {@code Engine},
- * then {@code GroupHost} and {@code Member}.
+ * and disk only through {@link io.quorate.node.spi.Environment}. Start reading at {@code
+ * NodeEngine}, then {@code GroupHost} and {@code RunningMember}.
  *
  * <p>Offered to programs; {@code docs/nodes.md} is the manual.
  */

@@ -30,27 +30,27 @@ final class FrameCodecTest {
               new Command.Remove(5),
               new Command.Upgrade(2)));
 
-  private static final List<Frame> FRAMES =
+  private static final List<NodeFrame> FRAMES =
       List.of(
-          new Frame.Paxos(
+          new NodeFrame.Paxos(
               new Envelope(1, 7, 3, 1, new Message.Chosen(5, Value.of(1, 2, new byte[3])))),
-          new Frame.Forward(BATCH.encode()),
-          new Frame.ReadIndexRequest(-1),
-          new Frame.ReadIndex(1, 2),
-          new Frame.Discover(9, 2, List.of(1, 2)),
-          new Frame.Describe(),
-          new Frame.Description(
+          new NodeFrame.Forward(BATCH.encode()),
+          new NodeFrame.ReadIndexRequest(-1),
+          new NodeFrame.ReadIndex(1, 2),
+          new NodeFrame.Discover(9, 2, List.of(1, 2)),
+          new NodeFrame.Describe(),
+          new NodeFrame.Description(
               new GroupIdentity(7, 2, List.of(1, 2), List.of(8L, 9L)), Map.of(4, ADDRESS), 6),
-          new Frame.DiskLost(),
-          new Frame.HandOver(3),
-          new Frame.SnapshotPending(),
-          new Frame.SnapshotOffer(1, 2),
-          new Frame.SnapshotFetch(3, 4),
-          new Frame.SnapshotChunk(5, 6, new byte[] {7}),
-          new Frame.SnapshotDamaged(8),
-          new Frame.Absent());
+          new NodeFrame.DiskLost(),
+          new NodeFrame.HandOver(3),
+          new NodeFrame.SnapshotPending(),
+          new NodeFrame.SnapshotOffer(1, 2),
+          new NodeFrame.SnapshotFetch(3, 4),
+          new NodeFrame.SnapshotChunk(5, 6, new byte[] {7}),
+          new NodeFrame.SnapshotDamaged(8),
+          new NodeFrame.Absent());
 
-  private static byte[] encode(Frame frame) {
+  private static byte[] encode(NodeFrame frame) {
     ByteWriter out = new ByteWriter();
     FrameCodec.encode(GroupName.of(VirtualCluster.GROUP).key(), 7, frame, out);
     return out.toByteArray();
@@ -58,8 +58,8 @@ final class FrameCodecTest {
 
   @Test
   void everyKindIsReadAsItWasWritten() {
-    assertThat(FRAMES).hasSameSizeAs(Frame.class.getPermittedSubclasses());
-    for (Frame frame : FRAMES) {
+    assertThat(FRAMES).hasSameSizeAs(NodeFrame.class.getPermittedSubclasses());
+    for (NodeFrame frame : FRAMES) {
       assertThat(encode(FrameCodec.decode(encode(frame), Formats.OLDEST).frame()))
           .isEqualTo(encode(frame));
     }
@@ -103,16 +103,16 @@ final class FrameCodecTest {
     cluster.found();
     MeterRegistry registry = new SimpleMeterRegistry();
     cluster.node(1).bindTo(registry);
-    byte[] tooNew = encode(new Frame.Describe());
+    byte[] tooNew = encode(new NodeFrame.Describe());
     tooNew[0] = Formats.NEWEST + 1;
     byte[] foreign =
         new Batch(new RequestId(1, 0, 0), List.of(), List.of(new Command.Apply(new byte[1])))
             .encode();
 
     cluster.inject(2, 1, tooNew);
-    cluster.inject(2, 1, encode(new Frame.Forward(new byte[5])));
+    cluster.inject(2, 1, encode(new NodeFrame.Forward(new byte[5])));
     cluster.inject(2, 1, encode(FRAMES.getFirst()));
-    cluster.inject(2, 1, encode(new Frame.Forward(foreign)));
+    cluster.inject(2, 1, encode(new NodeFrame.Forward(foreign)));
 
     assertThat(cluster.propose(2, "a")).isEqualTo("1");
     assertThat(registry.get("quorate.frames.refused").functionCounter().count()).isEqualTo(3);

@@ -85,7 +85,7 @@ final class LoadTest {
     cluster.loss =
         (_, _, frame) -> {
           boolean isAccept =
-              frame instanceof Frame.Paxos paxos
+              frame instanceof NodeFrame.Paxos paxos
                   && paxos.envelope().message() instanceof Message.Accept;
           return isAccept && copies.incrementAndGet() <= 2;
         };
@@ -103,7 +103,7 @@ final class LoadTest {
     AtomicInteger sent = new AtomicInteger();
     cluster.loss =
         (_, _, frame) -> {
-          if (frame instanceof Frame.Paxos paxos
+          if (frame instanceof NodeFrame.Paxos paxos
               && paxos.envelope().message() instanceof Message.Chosen) {
             sent.incrementAndGet();
           }

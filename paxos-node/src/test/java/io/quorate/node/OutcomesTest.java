@@ -135,11 +135,12 @@ final class OutcomesTest {
     cluster.found();
     List<byte[]> batches = new ArrayList<>();
     cluster.loss =
-        (_, _, frame) -> frame instanceof Frame.Forward forward && !batches.add(forward.batch());
+        (_, _, frame) ->
+            frame instanceof NodeFrame.Forward forward && !batches.add(forward.batch());
     cluster.propose(2, "once");
     cluster.propose(2, "acknowledges");
     RequestId id = Batch.read(new ByteReader(batches.getFirst())).first();
-    for (int i = 0; i < SessionTable.SESSIONS_MAX; i++) {
+    for (int i = 0; i < ExecutedCommands.SESSIONS_MAX; i++) {
       cluster.crash(3);
       cluster.start(3);
       cluster.propose(3, "x");

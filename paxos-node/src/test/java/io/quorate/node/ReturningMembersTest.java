@@ -87,7 +87,7 @@ final class ReturningMembersTest {
     cluster.found();
     cluster.crash(3);
     IntStream.range(0, 200).forEach(count -> cluster.propose(1, "x" + count));
-    cluster.loss = (_, _, frame) -> frame instanceof Frame.SnapshotChunk;
+    cluster.loss = (_, _, frame) -> frame instanceof NodeFrame.SnapshotChunk;
     cluster.start(3);
 
     cluster.runUntil(() -> cluster.group(3).status().problem().isPresent());

@@ -107,7 +107,8 @@ final class SnapshotsTest {
     fill(300);
     AtomicInteger chunks = new AtomicInteger();
     cluster.loss =
-        (_, _, frame) -> frame instanceof Frame.SnapshotChunk && chunks.incrementAndGet() % 2 == 1;
+        (_, _, frame) ->
+            frame instanceof NodeFrame.SnapshotChunk && chunks.incrementAndGet() % 2 == 1;
     cluster.start(3);
     fill(20);
     cluster.read(3);
@@ -173,7 +174,7 @@ final class SnapshotsTest {
       AtomicBoolean sent = new AtomicBoolean();
       cluster.loss =
           (_, _, frame) -> {
-            sent.compareAndSet(false, frame instanceof Frame.SnapshotChunk);
+            sent.compareAndSet(false, frame instanceof NodeFrame.SnapshotChunk);
             return false;
           };
       cluster.start(3);
@@ -193,7 +194,8 @@ final class SnapshotsTest {
     fill(20);
     AtomicInteger source = new AtomicInteger();
     cluster.loss =
-        (from, _, frame) -> frame instanceof Frame.SnapshotChunk && source.compareAndSet(0, from);
+        (from, _, frame) ->
+            frame instanceof NodeFrame.SnapshotChunk && source.compareAndSet(0, from);
     cluster.start(3);
     cluster.runUntil(() -> source.get() != 0);
     cluster.crash(source.get());

@@ -28,7 +28,7 @@ final class VirtualCluster {
   /** Decides which frames the network loses. */
   @FunctionalInterface
   interface Loss {
-    boolean drops(int from, int to, Frame frame);
+    boolean drops(int from, int to, NodeFrame frame);
   }
 
   static final String GROUP = "stock";

@@ -7,11 +7,11 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerOptions;
 import io.quorate.trunk.text.Text;
-import io.quorate.trunk.wire.Frame;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.FrameReader;
 import io.quorate.trunk.wire.FrameType;
 import io.quorate.trunk.wire.FrameWriter;
+import io.quorate.trunk.wire.TrunkFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +110,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
       ByteBuffer input = bytes.nioBuffer();
       while (!closed && input.hasRemaining()) {
-        Frame frame = reader.read(input);
+        TrunkFrame frame = reader.read(input);
         if (frame != null) {
           receive(frame);
         }
@@ -120,7 +120,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void receive(Frame frame) {
+  private void receive(TrunkFrame frame) {
     FrameType type = frame.header().type();
     if (type == FrameType.GOODBYE) {
       close(reasonIn(frame));
@@ -135,7 +135,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private static String reasonIn(Frame frame) {
+  private static String reasonIn(TrunkFrame frame) {
     return StandardCharsets.UTF_8.decode(frame.body()).toString();
   }
 

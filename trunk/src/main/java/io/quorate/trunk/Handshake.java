@@ -4,11 +4,11 @@ import io.netty.channel.Channel;
 import io.quorate.trunk.config.TrunkConfig;
 import io.quorate.trunk.config.TrunkLimits;
 import io.quorate.trunk.tls.MutualTls;
-import io.quorate.trunk.wire.Frame;
 import io.quorate.trunk.wire.FrameException;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.FrameType;
 import io.quorate.trunk.wire.Hello;
+import io.quorate.trunk.wire.TrunkFrame;
 import io.quorate.trunk.wire.VersionRange;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -45,7 +45,7 @@ final class Handshake {
   }
 
   /** Checks the first frame of a channel; throws if the connection must be refused. */
-  Greeting check(Frame frame, Channel channel) {
+  Greeting check(TrunkFrame frame, Channel channel) {
     FrameHeader header = frame.header();
     int peer = header.source();
     if (header.type() != FrameType.HELLO || peer < 0) {

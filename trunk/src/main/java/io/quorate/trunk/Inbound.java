@@ -1,10 +1,10 @@
 package io.quorate.trunk;
 
 import io.quorate.trunk.config.PeerOptions;
-import io.quorate.trunk.wire.Frame;
 import io.quorate.trunk.wire.FrameException;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.MessageHeader;
+import io.quorate.trunk.wire.TrunkFrame;
 import java.nio.ByteBuffer;
 
 /**
@@ -60,7 +60,7 @@ final class Inbound {
     }
   }
 
-  void deliver(Frame frame) {
+  void deliver(TrunkFrame frame) {
     MessageHeader cursor = new MessageHeader(frame.header(), frame.body());
     TrunkMessage message = new MessageView(cursor, frame.body());
     int limit = trunk.config().limits().messageBytes();

@@ -25,7 +25,7 @@ final class Peer implements Connection.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(Trunk.class);
 
   private final TrunkContext trunk;
-  private final Sockets sockets;
+  private final TrunkSockets sockets;
   private final Consumer<Peer> onDown;
   private final PeerCounters counters = new PeerCounters();
   private final Backoff backoff = new Backoff();
@@ -47,7 +47,7 @@ final class Peer implements Connection.Owner {
   private boolean preferredOwnDial;
   private boolean removed;
 
-  Peer(TrunkContext trunk, Sockets sockets, PeerConfig config, Consumer<Peer> onDown) {
+  Peer(TrunkContext trunk, TrunkSockets sockets, PeerConfig config, Consumer<Peer> onDown) {
     this.trunk = trunk;
     this.sockets = sockets;
     this.config = config;

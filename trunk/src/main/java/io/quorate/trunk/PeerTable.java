@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerTable {
 
   private final TrunkContext trunk;
-  private final Sockets sockets;
+  private final TrunkSockets sockets;
   private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
 
   /** Admitted peers, which last only as long as their connection. */
@@ -23,7 +23,7 @@ final class PeerTable {
 
   private boolean started;
 
-  PeerTable(TrunkContext trunk, Sockets sockets) {
+  PeerTable(TrunkContext trunk, TrunkSockets sockets) {
     this.trunk = trunk;
     this.sockets = sockets;
   }

@@ -3,10 +3,10 @@ package io.quorate.trunk;
 import io.netty.channel.Channel;
 import io.quorate.trunk.config.PeerOptions;
 import io.quorate.trunk.config.TrunkLimits;
-import io.quorate.trunk.wire.Frame;
 import io.quorate.trunk.wire.FrameException;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.Heartbeat;
+import io.quorate.trunk.wire.TrunkFrame;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +98,7 @@ final class Session {
     silentMillis = 0;
   }
 
-  void receive(Frame frame) {
+  void receive(TrunkFrame frame) {
     if (finishing) {
       return;
     }

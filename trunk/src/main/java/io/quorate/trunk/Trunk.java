@@ -39,7 +39,7 @@ public final class Trunk implements AutoCloseable {
 
   private final TrunkContext context;
   private final Address address;
-  private final Sockets sockets;
+  private final TrunkSockets sockets;
   private final PeerTable peers;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -50,7 +50,7 @@ public final class Trunk implements AutoCloseable {
         files == null
             ? null
             : new MutualTls(config.id(), files.certificate(), files.key(), files.trust());
-    ServerSocketChannel listener = Sockets.bind(config.resolveListen());
+    ServerSocketChannel listener = TrunkSockets.bind(config.resolveListen());
     address = new Address(config.listen().host(), listener.socket().getLocalPort());
     TrunkThreads threads = new TrunkThreads(config.id());
     context =
@@ -62,11 +62,11 @@ public final class Trunk implements AutoCloseable {
             new RefusalLog(threads.loop(), builder.warnings),
             builder.listener,
             builder.clock);
-    sockets = new Sockets(context, listener, tls, builder.resolver);
+    sockets = new TrunkSockets(context, listener, tls, builder.resolver);
     peers = new PeerTable(context, sockets);
     builder.bindings.forEach(context.endpoints()::bind);
     config.peers().forEach(peers::put);
-    sockets.register(new Acceptor(context, sockets, peers, builder.admission)::accept);
+    sockets.register(new IncomingConnections(context, sockets, peers, builder.admission)::accept);
   }
 
   /** Opens a trunk without callbacks; see {@link Builder#build} for the exceptions. */

@@ -2,13 +2,13 @@ package io.quorate.trunk;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.quorate.trunk.wire.Frame;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.FrameReader;
 import io.quorate.trunk.wire.FrameType;
 import io.quorate.trunk.wire.FrameWriter;
 import io.quorate.trunk.wire.Hello;
 import io.quorate.trunk.wire.MessageHeader;
+import io.quorate.trunk.wire.TrunkFrame;
 import io.quorate.trunk.wire.VersionRange;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -68,10 +68,10 @@ final class ScriptedPeer implements AutoCloseable {
   }
 
   /** The next frame that is not a heartbeat. */
-  Frame read() throws IOException {
+  TrunkFrame read() throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     while (true) {
-      Frame frame = reader.read(ByteBuffer.wrap(new byte[] {in.readByte()}));
+      TrunkFrame frame = reader.read(ByteBuffer.wrap(new byte[] {in.readByte()}));
       if (frame != null && frame.header().type() != FrameType.HEARTBEAT) {
         return frame;
       }

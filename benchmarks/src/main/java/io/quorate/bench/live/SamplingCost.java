@@ -2,7 +2,7 @@ package io.quorate.bench.live;
 
 import io.quorate.bench.Command;
 import io.quorate.bench.Samples;
-import io.quorate.fabric.export.Decoder;
+import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FlowSyntax;
@@ -77,7 +77,7 @@ public final class SamplingCost {
     Path file =
         Path.of(System.getProperty("quorate.root", "."), "fabrics", "wan-three-sampled.yaml");
     Samples rates = new Samples();
-    Decoder decoder = new Decoder(_ -> {});
+    DatagramDecoder decoder = new DatagramDecoder(_ -> {});
     try (Testbed testbed = Testbed.make(file, Path.of("/tmp"), false);
         OpenFlowSwitch real = testbed.live.dial(SWITCH, Duration.ofSeconds(30));
         CollectorSocket collector =

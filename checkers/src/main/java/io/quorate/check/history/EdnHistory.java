@@ -104,9 +104,9 @@ final class EdnHistory {
       throw new MalformedHistory(
           sink.file(), line, "an event must be a map, or [process type f value]");
     }
-    if (raw.has(Field.ERROR)) {
-      String type = String.valueOf(raw.of(Field.TYPE));
-      TrailingText.requireNoValue(type, Edn.print(raw.of(Field.ERROR)), sink.file(), line);
+    if (raw.has(EventField.ERROR)) {
+      String type = String.valueOf(raw.of(EventField.TYPE));
+      TrailingText.requireNoValue(type, Edn.print(raw.of(EventField.ERROR)), sink.file(), line);
     }
     sink.accept(raw);
   }

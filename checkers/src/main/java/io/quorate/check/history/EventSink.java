@@ -65,7 +65,7 @@ final class EventSink {
   }
 
   void accept(RawEvent raw) {
-    if (raw.has(Field.BEGAN)) {
+    if (raw.has(EventField.BEGAN)) {
       structs.unfold(raw);
     }
     names.addAll(raw.names);

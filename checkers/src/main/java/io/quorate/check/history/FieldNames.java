@@ -34,7 +34,7 @@ public final class FieldNames {
             "'" + each + "' names no field; write FIELD=MEANING, such as cell=key");
       }
       String meaning = each.substring(equals + 1).strip().toLowerCase(Locale.ROOT);
-      if (!meaning.equals(NOTHING) && Field.named(meaning) == null) {
+      if (!meaning.equals(NOTHING) && EventField.named(meaning) == null) {
         throw new IllegalArgumentException(
             "'"
                 + each.substring(equals + 1)
@@ -57,8 +57,8 @@ public final class FieldNames {
     return meanings.isEmpty();
   }
 
-  @Nullable Field field(String name) {
-    return Field.named(meanings.getOrDefault(name, name));
+  @Nullable EventField field(String name) {
+    return EventField.named(meanings.getOrDefault(name, name));
   }
 
   void requireIn(Collection<String> there, String file) {

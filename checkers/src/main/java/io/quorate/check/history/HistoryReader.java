@@ -103,13 +103,13 @@ public final class HistoryReader {
     return Drains.taken(history).withRekeyed(sink.rekeyed(history));
   }
 
-  private static Format detect(BufferedReader reader, String name) throws IOException {
+  private static HistoryFormat detect(BufferedReader reader, String name) throws IOException {
     String beginning = MarkdownReader.peek(reader, LOOK_AHEAD_CHARS);
     if (PYTHON.matcher(beginning).lookingAt()) {
       throw new MalformedHistory(
           name, 0, "has dictionaries as Python prints them; write them by json.dumps");
     }
-    Format format = Format.of(beginning);
+    HistoryFormat format = HistoryFormat.of(beginning);
     if (format == null) {
       throw new MalformedHistory(name, 0, "holds no events");
     }

@@ -70,7 +70,7 @@ final class LogHistory {
     }
     raw.set("f", f.group(1));
     valueAndError(line.substring(f.end()), number);
-    Object rest = raw.of(Field.ERROR);
+    Object rest = raw.of(EventField.ERROR);
     if (rest != null) {
       TrailingText.requireNoValue(type.group(1), rest.toString(), sink.file(), number);
     }

@@ -90,7 +90,7 @@ final class OperationRecords {
 
   /** If a record has a value, a field such as {@code result} may hold its status. */
   private static void findStatus(RawEvent raw, boolean reads) {
-    boolean hasValue = raw.has(Field.VALUE) || raw.has(Field.CONTENT);
+    boolean hasValue = raw.has(EventField.VALUE) || raw.has(EventField.CONTENT);
     boolean isWord =
         raw.answer instanceof Keyword || (raw.answer instanceof String s && !s.isBlank());
     Outcome outcome = hasValue && isWord ? StatusFields.ofStatus(raw.answer) : null;

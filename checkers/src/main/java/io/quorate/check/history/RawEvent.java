@@ -37,14 +37,14 @@ final class RawEvent {
 
   @Nullable Object ended;
   final List<Unknown> unknown = new ArrayList<>();
-  private final Map<Field, @Nullable Object> contents = new EnumMap<>(Field.class);
+  private final Map<EventField, @Nullable Object> contents = new EnumMap<>(EventField.class);
   private final FieldNames mapping;
 
   /** Caches field lookups by name. */
-  private final Map<String, Optional<Field>> fields = new HashMap<>();
+  private final Map<String, Optional<EventField>> fields = new HashMap<>();
 
   /** Fields assigned by the user, which override those recognised by name. */
-  private final Set<Field> overridden = EnumSet.noneOf(Field.class);
+  private final Set<EventField> overridden = EnumSet.noneOf(EventField.class);
 
   /** The key field named by the user; it is combined with {@code key} if both are present. */
   private @Nullable Object userKey;
@@ -69,13 +69,13 @@ final class RawEvent {
     if (!mapping.isEmpty()) {
       names.add(name);
     }
-    Field field =
+    EventField field =
         fields.computeIfAbsent(name, each -> Optional.ofNullable(mapping.field(each))).orElse(null);
-    if (field == Field.FOUND && !(content instanceof Boolean)) {
+    if (field == EventField.FOUND && !(content instanceof Boolean)) {
       field = null;
     }
     if (mapping.defines(name)) {
-      if (field == Field.KEY && !name.equals("key")) {
+      if (field == EventField.KEY && !name.equals("key")) {
         userKey = content;
       } else if (field != null) {
         contents.put(field, content);
@@ -92,40 +92,40 @@ final class RawEvent {
     }
     boolean again = contents.containsKey(field);
     contents.put(field, content);
-    return !again || field.compareTo(Field.POSITION) > 0;
+    return !again || field.compareTo(EventField.POSITION) > 0;
   }
 
-  boolean has(Field field) {
+  boolean has(EventField field) {
     return contents.containsKey(field);
   }
 
   /** Resolves synonyms once all fields are set. */
   void settle() {
-    type = of(Field.TYPE);
-    process = first(Field.PROCESS, Field.CLIENT);
-    f = first(Field.F, Field.OPERATION);
-    key = first(Field.KEY, Field.OBJECT);
+    type = of(EventField.TYPE);
+    process = first(EventField.PROCESS, EventField.CLIENT);
+    f = first(EventField.F, EventField.OPERATION);
+    key = first(EventField.KEY, EventField.OBJECT);
     if (userKey != null) {
-      key = of(Field.KEY) == null ? userKey : new Pair(userKey, of(Field.KEY));
+      key = of(EventField.KEY) == null ? userKey : new Pair(userKey, of(EventField.KEY));
     }
-    value = first(Field.VALUE, Field.CONTENT);
-    error = first(Field.ERROR, Field.CAUSE);
+    value = first(EventField.VALUE, EventField.CONTENT);
+    error = first(EventField.ERROR, EventField.CAUSE);
     takeErrorFlags();
-    timeNs = first(Field.TIME, Field.TIMESTAMP);
-    index = of(Field.INDEX);
-    position = of(Field.POSITION);
-    argument = of(Field.ARGUMENT);
+    timeNs = first(EventField.TIME, EventField.TIMESTAMP);
+    index = of(EventField.INDEX);
+    position = of(EventField.POSITION);
+    argument = of(EventField.ARGUMENT);
     if (argument == null) {
       argument =
-          of(Field.ARGUMENTS) instanceof List<?> all && all.size() < 2
+          of(EventField.ARGUMENTS) instanceof List<?> all && all.size() < 2
               ? only(all)
-              : of(Field.ARGUMENTS);
+              : of(EventField.ARGUMENTS);
     }
-    answer = of(Field.ANSWER);
-    success = of(Field.SUCCESS);
-    status = of(Field.STATUS);
-    began = of(Field.BEGAN);
-    ended = of(Field.ENDED);
+    answer = of(EventField.ANSWER);
+    success = of(EventField.SUCCESS);
+    status = of(EventField.STATUS);
+    began = of(EventField.BEGAN);
+    ended = of(EventField.ENDED);
     if (began != null && EventType.ofWord(Dialect.type(String.valueOf(type))) == null) {
       if (f == null) {
         f = type;
@@ -133,10 +133,10 @@ final class RawEvent {
         status = type;
       }
       type = null;
-      ended = first(Field.ENDED, Field.RETURNED);
+      ended = first(EventField.ENDED, EventField.RETURNED);
     }
-    if (began == null || of(Field.ENDED) != null || type != null) {
-      answer = first(Field.ANSWER, Field.RETURNED);
+    if (began == null || of(EventField.ENDED) != null || type != null) {
+      answer = first(EventField.ANSWER, EventField.RETURNED);
     }
   }
 
@@ -150,11 +150,11 @@ final class RawEvent {
     }
   }
 
-  @Nullable Object of(Field field) {
+  @Nullable Object of(EventField field) {
     return contents.get(field);
   }
 
-  void put(Field field, @Nullable Object content) {
+  void put(EventField field, @Nullable Object content) {
     if (content == null) {
       contents.remove(field);
     } else {
@@ -163,10 +163,10 @@ final class RawEvent {
   }
 
   boolean foundNothing() {
-    return Boolean.FALSE.equals(of(Field.FOUND));
+    return Boolean.FALSE.equals(of(EventField.FOUND));
   }
 
-  private @Nullable Object first(Field field, Field other) {
+  private @Nullable Object first(EventField field, EventField other) {
     return of(field) == null ? of(other) : of(field);
   }
 
@@ -199,7 +199,7 @@ final class RawEvent {
 
   /** If a whole operation has a completion type, turns it into the status and returns true. */
   boolean endsWhole() {
-    boolean ends = of(Field.ENDED) != null && began != null && f != null && type != null;
+    boolean ends = of(EventField.ENDED) != null && began != null && f != null && type != null;
     EventType how = ends ? EventType.ofWord(Dialect.type(String.valueOf(type))) : null;
     if (how == null || how == EventType.INVOKE) {
       return false;

@@ -95,8 +95,8 @@ final class StatusFields {
 
   /** Whether an entry of a reply is an error, or a flag for one, that leaves the outcome open. */
   static boolean isOpenError(String name, @Nullable Object content) {
-    Field field = Field.named(name);
-    if (field == Field.ERROR || field == Field.CAUSE) {
+    EventField field = EventField.named(name);
+    if (field == EventField.ERROR || field == EventField.CAUSE) {
       return !isNone(content) && !isRejection(content);
     }
     return Boolean.TRUE.equals(content) && isFailure(name) && !isRejection(name);

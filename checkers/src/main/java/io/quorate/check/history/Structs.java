@@ -35,29 +35,29 @@ final class Structs {
   /** Copies struct members into the event's fields, before synonyms are resolved. */
   void unfold(RawEvent raw) {
     boolean isUnfolded = false;
-    if (functionOf(raw) == null && raw.of(Field.ARGUMENT) instanceof Map<?, ?> asked) {
+    if (functionOf(raw) == null && raw.of(EventField.ARGUMENT) instanceof Map<?, ?> asked) {
       String function = nameOfFunction(asked);
       if (function != null) {
         isUnfolded = true;
-        raw.put(Field.ARGUMENT, null);
+        raw.put(EventField.ARGUMENT, null);
         asked.forEach((name, part) -> ask(raw, name(name), part, name(name).equals(function)));
       }
     }
     Object function = functionOf(raw);
     if (function != null) {
       String f = Dialect.function(EventSink.word(function));
-      if (isUnfolded && !UnknownFields.takesValue(f) && isEmpty(raw.of(Field.VALUE))) {
-        raw.put(Field.VALUE, null);
+      if (isUnfolded && !UnknownFields.takesValue(f) && isEmpty(raw.of(EventField.VALUE))) {
+        raw.put(EventField.VALUE, null);
       }
-      if (raw.of(Field.ANSWER) instanceof Map<?, ?> returned) {
+      if (raw.of(EventField.ANSWER) instanceof Map<?, ?> returned) {
         answer(raw, f, returned);
       }
     }
   }
 
   private static @Nullable Object functionOf(RawEvent raw) {
-    Object f = raw.of(Field.F) == null ? raw.of(Field.OPERATION) : raw.of(Field.F);
-    return f == null ? raw.of(Field.TYPE) : f;
+    Object f = raw.of(EventField.F) == null ? raw.of(EventField.OPERATION) : raw.of(EventField.F);
+    return f == null ? raw.of(EventField.TYPE) : f;
   }
 
   /** Whether the value is missing or one of Go's zero values. */
@@ -73,8 +73,8 @@ final class Structs {
     String other = null;
     for (Object each : asked.keySet()) {
       String name = name(each);
-      Field field = mapping.field(name);
-      if (field == Field.F || field == Field.OPERATION) {
+      EventField field = mapping.field(name);
+      if (field == EventField.F || field == EventField.OPERATION) {
         return name;
       }
       other = FUNCTION.matcher(name).matches() ? name : other;
@@ -84,12 +84,12 @@ final class Structs {
 
   private void ask(RawEvent raw, String name, @Nullable Object part, boolean isFunction) {
     if (!isFunction) {
-      Field field = mapping.field(name);
+      EventField field = mapping.field(name);
       if (field == null || !raw.has(field)) {
         raw.set(name, part);
       }
     } else if (part instanceof String || part instanceof Keyword) {
-      raw.put(Field.OPERATION, part);
+      raw.put(EventField.OPERATION, part);
     } else {
       throw new MalformedHistory(
           file,
@@ -103,34 +103,34 @@ final class Structs {
 
   /** Flattens the output struct, unless it has unknown members. */
   private void answer(RawEvent raw, String f, Map<?, ?> returned) {
-    Map<Field, @Nullable Object> parts = new EnumMap<>(Field.class);
+    Map<EventField, @Nullable Object> parts = new EnumMap<>(EventField.class);
     String flag = null;
     for (Map.Entry<?, ?> part : returned.entrySet()) {
       String name = name(part.getKey());
-      Field field = mapping.field(name);
+      EventField field = mapping.field(name);
       raw.names.add(name);
-      if (field == Field.CONTENT || field == Field.ANSWER) {
-        field = Field.VALUE;
+      if (field == EventField.CONTENT || field == EventField.ANSWER) {
+        field = EventField.VALUE;
       }
       if (field != null) {
         parts.put(field, part.getValue());
-        flag = field == Field.SUCCESS && !mapping.defines(name) ? name : flag;
+        flag = field == EventField.SUCCESS && !mapping.defines(name) ? name : flag;
       } else if (StatusFields.isErrorFlag(name, part.getValue())) {
         raw.set(name, part.getValue());
       } else if (!METADATA.matcher(name).matches() && !mapping.defines(name)) {
         return;
       }
     }
-    if (Functions.returnsValue(f) && !parts.containsKey(Field.VALUE)) {
+    if (Functions.returnsValue(f) && !parts.containsKey(EventField.VALUE)) {
       return;
     }
-    Object value = parts.remove(Field.VALUE);
+    Object value = parts.remove(EventField.VALUE);
     boolean empty = isEmpty(value);
     if (flag != null && empty) {
-      flagged(raw, f, flag, ReplyKind.denies(parts.get(Field.SUCCESS)));
+      flagged(raw, f, flag, ReplyKind.denies(parts.get(EventField.SUCCESS)));
     }
     boolean returnsValue = Functions.returnsValue(f) || f.equals("contains");
-    raw.put(Field.ANSWER, empty && !returnsValue ? null : value);
+    raw.put(EventField.ANSWER, empty && !returnsValue ? null : value);
     parts.forEach(
         (field, part) -> {
           if (!raw.has(field)) {

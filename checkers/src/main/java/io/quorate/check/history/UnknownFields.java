@@ -143,7 +143,7 @@ final class UnknownFields {
 
   private static boolean lacksValue(RawEvent raw, String f, boolean invokes, boolean returns) {
     boolean none = raw.value == null && raw.argument == null && raw.answer == null;
-    boolean silent = !raw.has(Field.VALUE) && !raw.has(Field.CONTENT);
+    boolean silent = !raw.has(EventField.VALUE) && !raw.has(EventField.CONTENT);
     boolean returnsValue = Functions.READS.contains(f) || Functions.TAKES.contains(f);
     return none && ((invokes && takesValue(f)) || (returns && returnsValue && silent));
   }

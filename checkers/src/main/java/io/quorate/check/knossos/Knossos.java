@@ -74,12 +74,12 @@ public final class Knossos {
           }
         });
     Budget unlimited = new Budget(Long.MAX_VALUE, Long.MAX_VALUE, () -> 0, budget.cancelled());
-    Exhaustion why = await(loaded, new Limits(unlimited));
+    Exhaustion why = await(loaded, new KnossosBudget(unlimited));
     if (loaded.isCompletedExceptionally()) {
       throw new KnossosAbsent(loaded.exceptionNow());
     }
     if (why == null) {
-      why = await(held, new Limits(budget));
+      why = await(held, new KnossosBudget(budget));
     }
     if (why != null) {
       run.stop();
@@ -99,7 +99,7 @@ public final class Knossos {
   }
 
   /** Waits for completion and returns null, or returns the resource that ran out first. */
-  private static @Nullable Exhaustion await(CompletableFuture<?> future, Limits limits) {
+  private static @Nullable Exhaustion await(CompletableFuture<?> future, KnossosBudget limits) {
     while (true) {
       try {
         future.get(WAIT_MS, TimeUnit.MILLISECONDS);

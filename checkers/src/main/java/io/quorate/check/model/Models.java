@@ -68,12 +68,12 @@ public final class Models {
 
   /** A register with {@code read} and {@code write v}. */
   public static Model<Held> register(@Nullable Object initial, Reading reading) {
-    return Register.plain(held(initial), reading);
+    return RegisterModel.plain(held(initial), reading);
   }
 
   /** A register that has {@code cas [from to]} too. */
   public static Model<Held> casRegister(@Nullable Object initial, Reading reading) {
-    return Register.withCas(held(initial), reading);
+    return RegisterModel.withCas(held(initial), reading);
   }
 
   /**
@@ -83,7 +83,7 @@ public final class Models {
    * succeeds on an absent key.
    */
   public static Model<Held> keyValue(@Nullable Object initial, Reading reading) {
-    return Register.keyValue(held(initial), reading);
+    return RegisterModel.keyValue(held(initial), reading);
   }
 
   private static Held held(@Nullable Object initial) {
@@ -143,8 +143,8 @@ public final class Models {
    */
   public static Model<?> counter(@Nullable Object initial) {
     return switch (held(initial).value()) {
-      case null -> new Counter(0);
-      case Long n -> new Counter(n);
+      case null -> new CounterModel(0);
+      case Long n -> new CounterModel(n);
       default ->
           throw new IllegalArgumentException(
               "a counter begins with a whole number, not with " + Edn.print(initial));

@@ -59,7 +59,7 @@ final class BagLinearizer implements ContainerMonitor.Linearizer {
   }
 
   /** Allows duplicates if there is no empty take: the earliest return gets the earliest put. */
-  static Finding linearizeWithDuplicates(Slice slice) {
+  static MonitorResult linearizeWithDuplicates(Slice slice) {
     int[] putsFrom = new int[slice.values + 1];
     int[] puts = grouped(slice, putsFrom);
     int[] used = new int[slice.values];
@@ -70,7 +70,7 @@ final class BagLinearizer implements ContainerMonitor.Linearizer {
       int value = slice.value(take);
       int at = putsFrom[value] + used[value]++;
       if (at >= putsFrom[value + 1] || slice.invoked(puts[at]) > slice.returned(take)) {
-        return Finding.IMPOSSIBLE;
+        return MonitorResult.IMPOSSIBLE;
       }
       placed[puts[at]] = true;
       int time = Math.max(slice.invoked(take), slice.invoked(puts[at]));
@@ -81,7 +81,7 @@ final class BagLinearizer implements ContainerMonitor.Linearizer {
         events[count++] = event(slice.invoked(op), PUT, op);
       }
     }
-    return new Finding.Ordered(operations(events, count));
+    return new MonitorResult.Ordered(operations(events, count));
   }
 
   private static int[] grouped(Slice slice, int[] from) {

@@ -5,7 +5,7 @@ final class BagMonitor implements Monitor {
   private final Monitor distinct = new ContainerMonitor(new BagLinearizer());
 
   @Override
-  public Finding judge(Slice slice) {
+  public MonitorResult judge(Slice slice) {
     for (int op = 0; op < slice.size(); op++) {
       switch (slice.type(op)) {
         case PUT, TAKE, TAKE_UNKNOWN -> {}
@@ -15,7 +15,7 @@ final class BagMonitor implements Monitor {
           }
         }
         default -> {
-          return Finding.UNDECIDED;
+          return MonitorResult.UNDECIDED;
         }
       }
     }

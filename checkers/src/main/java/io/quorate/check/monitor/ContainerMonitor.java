@@ -25,24 +25,26 @@ final class ContainerMonitor implements Monitor {
   }
 
   @Override
-  public Finding judge(Slice slice) {
+  public MonitorResult judge(Slice slice) {
     Lifetimes lifetimes = Lifetimes.of(slice);
     if (lifetimes == null) {
-      return Finding.UNDECIDED;
+      return MonitorResult.UNDECIDED;
     }
     if (lifetimes.impossible) {
-      return Finding.IMPOSSIBLE;
+      return MonitorResult.IMPOSSIBLE;
     }
     slice.meter.poll();
     boolean exact = lifetimes.unknownTakes.length == 0 || linearizer.assign(lifetimes);
     int[] order = linearizer.linearize(lifetimes);
     if (order != null) {
-      return new Finding.Ordered(order);
+      return new MonitorResult.Ordered(order);
     }
     if (exact) {
-      return new Finding.Impossible(lifetimes.impossibleBy());
+      return new MonitorResult.Impossible(lifetimes.impossibleBy());
     }
     lifetimes.assignUnlimited();
-    return linearizer.linearize(lifetimes) == null ? Finding.IMPOSSIBLE : Finding.UNDECIDED;
+    return linearizer.linearize(lifetimes) == null
+        ? MonitorResult.IMPOSSIBLE
+        : MonitorResult.UNDECIDED;
   }
 }

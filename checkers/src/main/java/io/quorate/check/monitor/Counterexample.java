@@ -34,7 +34,7 @@ final class Counterexample<S> {
   }
 
   /** Returns null if the monitor cannot decide one of the prefixes. */
-  @Nullable DeadEnd deadEnd(Finding.Impossible whole) {
+  @Nullable DeadEnd deadEnd(MonitorResult.Impossible whole) {
     int[] returns = slice.returns();
     int possible = -1;
     int impossible = number(whole, returns);
@@ -42,20 +42,20 @@ final class Counterexample<S> {
       slice.meter.poll();
       int next = step < HINTS_TRIED ? impossible - 1 : (possible + impossible) >>> 1;
       switch (monitor.judge(slice.upTo(returns[next]))) {
-        case Finding.Ordered order -> possible = next;
-        case Finding.Impossible none -> impossible = Math.min(next, number(none, returns));
-        case Finding.Undecided unknown -> {
+        case MonitorResult.Ordered order -> possible = next;
+        case MonitorResult.Impossible none -> impossible = Math.min(next, number(none, returns));
+        case MonitorResult.Undecided unknown -> {
           return null;
         }
       }
     }
     Slice before = slice.upTo(returns[impossible] - 1);
-    return monitor.judge(before) instanceof Finding.Ordered order
+    return monitor.judge(before) instanceof MonitorResult.Ordered order
         ? new Path(before, order.operations()).deadEnd(returns.length)
         : null;
   }
 
-  private static int number(Finding.Impossible none, int[] returns) {
+  private static int number(MonitorResult.Impossible none, int[] returns) {
     return none.by() == Slice.NEVER ? returns.length - 1 : Arrays.binarySearch(returns, none.by());
   }
 

@@ -19,7 +19,7 @@ final class GrowOnlyMonitor implements Monitor {
   private static final int NONE = -1;
 
   @Override
-  public Finding judge(Slice slice) {
+  public MonitorResult judge(Slice slice) {
     int[] addition = new int[slice.values];
     Arrays.fill(addition, NONE);
 
@@ -27,13 +27,13 @@ final class GrowOnlyMonitor implements Monitor {
       switch (slice.type(op)) {
         case ADD, APPEND -> {
           if (addition[slice.value(op)] != NONE) {
-            return Finding.UNDECIDED;
+            return MonitorResult.UNDECIDED;
           }
           addition[slice.value(op)] = op;
         }
         case READ_SET, READ_LOG -> {}
         default -> {
-          return Finding.UNDECIDED;
+          return MonitorResult.UNDECIDED;
         }
       }
     }
@@ -50,7 +50,7 @@ final class GrowOnlyMonitor implements Monitor {
     };
   }
 
-  private static Finding linearize(Slice slice, int[] addition, int[] reads) {
+  private static MonitorResult linearize(Slice slice, int[] addition, int[] reads) {
     Layers layers = new Layers(slice);
     IntList order = new IntList(slice.size());
     boolean[] placed = new boolean[slice.values];
@@ -61,14 +61,14 @@ final class GrowOnlyMonitor implements Monitor {
       Collection<?> candidates = elements;
       if (elements instanceof List<?> log) {
         if (!log.subList(0, previous.size()).equals((List<?>) previous)) {
-          return Finding.IMPOSSIBLE;
+          return MonitorResult.IMPOSSIBLE;
         }
         candidates = log.subList(previous.size(), log.size());
       }
       int before = order.size();
       if (!addNew(slice, candidates, addition, placed, order)
           || order.size() - before != elements.size() - previous.size()) {
-        return Finding.IMPOSSIBLE;
+        return MonitorResult.IMPOSSIBLE;
       }
       addLayers(layers, order, before, elements instanceof List);
       previous = elements;
@@ -83,7 +83,9 @@ final class GrowOnlyMonitor implements Monitor {
         layers.add(op);
       }
     }
-    return layers.arePossible() ? new Finding.Ordered(order.toArray()) : Finding.IMPOSSIBLE;
+    return layers.arePossible()
+        ? new MonitorResult.Ordered(order.toArray())
+        : MonitorResult.IMPOSSIBLE;
   }
 
   /** Orders the additions of elements that no read has seen before; false if one was not added. */

@@ -99,11 +99,11 @@ public final class Monitors<S> {
       meter.poll();
       Slice slice = new Slice(history, moves, part, operations[part], meter);
       switch (monitor.judge(slice)) {
-        case Finding.Ordered found -> {
+        case MonitorResult.Ordered found -> {
           orders[part] = new Order(history, slice.ids(found.operations()));
           decided++;
         }
-        case Finding.Impossible none -> {
+        case MonitorResult.Impossible none -> {
           Object name = moves.partitions.name(part);
           DeadEnd end = new Counterexample<>(history, model, name, monitor, slice).deadEnd(none);
           if (end != null) {
@@ -111,7 +111,7 @@ public final class Monitors<S> {
             return new Verdict.Invalid(end, effort(0, 0));
           }
         }
-        case Finding.Undecided unknown -> {}
+        case MonitorResult.Undecided unknown -> {}
       }
     }
     return decided < operations.length ? null : new Verdict.Valid(List.of(orders), effort(0, 0));

@@ -20,7 +20,7 @@ final class RegisterMonitor implements Monitor {
   private static final int INITIAL = 0;
 
   @Override
-  public Finding judge(Slice slice) {
+  public MonitorResult judge(Slice slice) {
     return new Case(slice).decide();
   }
 
@@ -55,15 +55,15 @@ final class RegisterMonitor implements Monitor {
       Arrays.fill(successor, NONE);
     }
 
-    Finding decide() {
+    MonitorResult decide() {
       if (!findSources()) {
-        return Finding.UNDECIDED;
+        return MonitorResult.UNDECIDED;
       }
       followBack();
       findSuccessors();
       groupReads();
       slice.meter.poll();
-      return impossible ? Finding.IMPOSSIBLE : linearize();
+      return impossible ? MonitorResult.IMPOSSIBLE : linearize();
     }
 
     /** Returns whether all operations are supported and all written values are unique. */
@@ -149,7 +149,7 @@ final class RegisterMonitor implements Monitor {
       return slice.type(op) == MoveTable.Type.READ && slice.required(op);
     }
 
-    private Finding linearize() {
+    private MonitorResult linearize() {
       Zones zones = new Zones(slice.values);
       Layers layers = new Layers(slice);
       int met = 0;
@@ -161,7 +161,7 @@ final class RegisterMonitor implements Monitor {
         layers.begin();
         met += walk(value, layers);
         if (!layers.arePossible()) {
-          return new Finding.Impossible(layers.lastReturn());
+          return new MonitorResult.Impossible(layers.lastReturn());
         }
         if (layers.lastInvocation() >= 0) {
           int first = value == INITIAL ? -1 : layers.firstReturn();
@@ -169,13 +169,13 @@ final class RegisterMonitor implements Monitor {
         }
       }
       if (met < countWritten()) {
-        return Finding.IMPOSSIBLE;
+        return MonitorResult.IMPOSSIBLE;
       }
       int[] blocks = zones.linearize();
       slice.meter.poll();
       return blocks == null
-          ? new Finding.Impossible(zones.conflictBy())
-          : new Finding.Ordered(order(blocks));
+          ? new MonitorResult.Impossible(zones.conflictBy())
+          : new MonitorResult.Ordered(order(blocks));
     }
 
     private boolean beginsBlock(int value) {

@@ -9,7 +9,7 @@ final class Choices {
 
   private final PartitionLayout part;
   private final Transitions<?> transitions;
-  private final Configuration position;
+  private final SearchState position;
 
   /** For each kind, the round in which it was last met, and where it stands in {@link #found}. */
   private final int[] metIn;
@@ -22,7 +22,7 @@ final class Choices {
   /** Per row of crashed operations, whether any call can observe it; null until computed. */
   private final @Nullable Boolean[] noticeable;
 
-  Choices(PartitionLayout part, Transitions<?> transitions, Configuration position) {
+  Choices(PartitionLayout part, Transitions<?> transitions, SearchState position) {
     this.part = part;
     this.transitions = transitions;
     this.position = position;

@@ -38,7 +38,7 @@ final class DepthFirst<S> {
   private final Model<S> model;
   private final Reservation memory;
   private final Transitions<S> transitions;
-  private final Configuration position;
+  private final SearchState position;
   private final Visited visited;
   private final Choices choices;
   private final Trail trail;
@@ -52,7 +52,7 @@ final class DepthFirst<S> {
     this.model = model;
     this.memory = memory;
     this.transitions = new Transitions<>(model, part.kinds, memory);
-    this.position = new Configuration(part, transitions);
+    this.position = new SearchState(part, transitions);
     this.visited = new Visited(position.updateWords(), position.constraintWords(), memory);
     this.choices = new Choices(part, transitions, position);
     this.trail = new Trail(position.bits().length, memory);

@@ -14,7 +14,7 @@ final class LongestPrefix {
   /** The length of the prefix that the copy shares with the current path. */
   private int common;
 
-  void reach(Configuration position) {
+  void reach(SearchState position) {
     boolean further =
         position.rank() > rank || (position.rank() == rank && position.placed() > placed);
     if (further) {
@@ -27,12 +27,12 @@ final class LongestPrefix {
   }
 
   /** Must be called before backtracking to {@code pathSize}. */
-  void backtrack(Configuration position, int pathSize) {
+  void backtrack(SearchState position, int pathSize) {
     keep(position);
     common = Math.min(common, pathSize);
   }
 
-  void keep(Configuration position) {
+  void keep(SearchState position) {
     if (stale) {
       if (path.length < size) {
         path = Arrays.copyOf(path, Math.max(size, 2 * path.length));

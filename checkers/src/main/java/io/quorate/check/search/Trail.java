@@ -37,7 +37,7 @@ final class Trail {
     return depth == 0;
   }
 
-  void push(Configuration position) {
+  void push(SearchState position) {
     if (depth * INTS == ints.length) {
       charge(4L * ints.length + 8L * bits.length);
       ints = Arrays.copyOf(ints, 2 * ints.length);
@@ -62,7 +62,7 @@ final class Trail {
     return ints[(depth - 1) * INTS + PATH];
   }
 
-  void restore(Configuration position) {
+  void restore(SearchState position) {
     int at = (depth - 1) * INTS;
     position.restore(ints[at + RANK], ints[at + STATE], ints[at + PATH], bits, (depth - 1) * width);
   }

@@ -50,7 +50,7 @@ final class CycleSearch {
   private long workOfEach;
 
   private CycleSearch(
-      Graph graph, Components all, Descriptions words, Findings findings, BudgetMeter meter) {
+      Graph graph, StrongComponents all, Descriptions words, Findings findings, BudgetMeter meter) {
     this.graph = graph;
     this.words = words;
     this.findings = findings;
@@ -60,7 +60,7 @@ final class CycleSearch {
 
   static void run(Graph graph, Descriptions words, Findings findings, BudgetMeter meter) {
     int all = DEPENDENCIES | Edges.PROCESS | Edges.REALTIME;
-    Components components = Components.of(graph, all, meter);
+    StrongComponents components = StrongComponents.of(graph, all, meter);
     if (components.count() == 0) {
       return;
     }
@@ -72,7 +72,7 @@ final class CycleSearch {
   }
 
   private void plain() {
-    Components whole = Components.of(graph, DEPENDENCIES, meter);
+    StrongComponents whole = StrongComponents.of(graph, DEPENDENCIES, meter);
     if (whole.count() == 0) {
       return;
     }
@@ -87,7 +87,7 @@ final class CycleSearch {
     if (findings.isRuledOut(serializable) && findings.isRuledOut(snapshot)) {
       return;
     }
-    Components whole = Components.of(graph, DEPENDENCIES | session, meter);
+    StrongComponents whole = StrongComponents.of(graph, DEPENDENCIES | session, meter);
     if (whole.count() == 0) {
       return;
     }
@@ -103,10 +103,12 @@ final class CycleSearch {
   }
 
   /** Reports one cycle of this shape for each component not yet reported. */
-  private void name(Shape shape, int session, Components whole, Set<Integer> named) {
+  private void name(Shape shape, int session, StrongComponents whole, Set<Integer> named) {
     int kinds = shape.kinds | session;
-    Components parts =
-        shape.apart ? Components.apart(graph, kinds, meter) : Components.of(graph, kinds, meter);
+    StrongComponents parts =
+        shape.apart
+            ? StrongComponents.apart(graph, kinds, meter)
+            : StrongComponents.of(graph, kinds, meter);
     if (parts.count() == 0) {
       return;
     }
@@ -127,7 +129,7 @@ final class CycleSearch {
   }
 
   /** The edges on cycles that are of the essential kind, sorted by component. */
-  private int[] essentialEdges(Components parts, Shape shape) {
+  private int[] essentialEdges(StrongComponents parts, Shape shape) {
     long bytes = (long) Long.BYTES * graph.to.length;
     meter.poll();
     meter.require(bytes);

@@ -101,7 +101,7 @@ final class DependencyCheck {
    * Returns null if the level requires none and duplicate writes hide dependencies.
    */
   private @Nullable Boolean explained(Graph graph) {
-    if (Replay.explains(txns, graph, terms.level(), meter)) {
+    if (SerialReplay.explains(txns, graph, terms.level(), meter)) {
       return true;
     }
     OrderRequirement required = OrderRequirement.of(terms.level());

@@ -17,13 +17,13 @@ final class ShortestCycle {
   private final int[] stateBefore;
   private final int[] distance;
   private final int[] queue;
-  private Components within;
+  private StrongComponents within;
   private int component;
   private int round;
   private int queued;
   private long work;
 
-  ShortestCycle(Graph graph, Components within, BudgetMeter meter) {
+  ShortestCycle(Graph graph, StrongComponents within, BudgetMeter meter) {
     this.graph = graph;
     this.within = within;
     this.meter = meter;
@@ -36,7 +36,7 @@ final class ShortestCycle {
     this.queue = new int[states];
   }
 
-  void within(Components components) {
+  void within(StrongComponents components) {
     within = components;
   }
 

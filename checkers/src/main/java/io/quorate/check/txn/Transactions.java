@@ -50,7 +50,8 @@ public final class Transactions {
                 KeyGroup.each(
                     history, meter, s -> new Bank(history, s, terms, findings, meter).run());
             case COUNTER ->
-                KeyGroup.each(history, meter, s -> new Counter(history, s, findings, meter).run());
+                KeyGroup.each(
+                    history, meter, s -> new CounterCheck(history, s, findings, meter).run());
             case SET ->
                 KeyGroup.each(
                     history, meter, s -> new LastReadSet(history, s, findings, meter).run());

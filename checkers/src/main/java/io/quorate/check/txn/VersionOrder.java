@@ -95,11 +95,12 @@ record VersionOrder(TxnTable txns, KeyOrder order, Findings findings, BudgetMete
           Edges.NONE,
           Edges.NONE);
     }
-    Components cyclic = Components.of(new Graph(numbers.size(), edges, meter), Edges.WW, meter);
+    StrongComponents cyclic =
+        StrongComponents.of(new Graph(numbers.size(), edges, meter), Edges.WW, meter);
     for (Pair pair : pairs) {
       int component = cyclic.of(numbers.getOrDefault(pair.before(), 0));
       boolean inside =
-          component != Components.NONE
+          component != StrongComponents.NONE
               && component == cyclic.of(numbers.getOrDefault(pair.after(), 0));
       if (inside && pair.earlier() != pair.later()) {
         return pair;

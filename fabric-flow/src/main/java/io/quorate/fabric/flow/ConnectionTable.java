@@ -18,7 +18,7 @@ final class ConnectionTable {
   private static final int PORTS_TRIED_MAX = 65_536;
 
   /** Each connection twice: by what its first packet looked like, and by its answers. */
-  private final Map<ConnectionKey, Connection> connections = new LinkedHashMap<>();
+  private final Map<ConnectionKey, TrackedConnection> connections = new LinkedHashMap<>();
 
   void clear() {
     connections.clear();
@@ -35,7 +35,7 @@ final class ConnectionTable {
       key.setTracked(ConnectionState.INVALID | ConnectionState.TRACKED, zone, null);
       return;
     }
-    Connection found = find(seen, nowNs);
+    TrackedConnection found = find(seen, nowNs);
     boolean reply = found != null && !found.forward.equals(seen);
     if (found != null && reply && action.force()) {
       forget(found);
@@ -84,8 +84,8 @@ final class ConnectionTable {
     return seen.protocol() != Ipv4.PROTOCOL_TCP || TcpTracking.mayBegin(frame, at);
   }
 
-  private @Nullable Connection find(ConnectionKey key, long nowNs) {
-    Connection found = connections.get(key);
+  private @Nullable TrackedConnection find(ConnectionKey key, long nowNs) {
+    TrackedConnection found = connections.get(key);
     if (found != null && found.isOver(nowNs)) {
       forget(found);
       return null;
@@ -93,7 +93,7 @@ final class ConnectionTable {
     return found;
   }
 
-  private void forget(Connection gone) {
+  private void forget(TrackedConnection gone) {
     connections.remove(gone.forward);
     connections.remove(gone.backward);
   }
@@ -103,7 +103,7 @@ final class ConnectionTable {
     connections.values().removeIf(each -> each.isOver(nowNs));
   }
 
-  private @Nullable Connection commit(
+  private @Nullable TrackedConnection commit(
       Frame frame, FlowKey key, ConnectionKey seen, Action.Track action, long nowNs) {
     if (connections.size() >= 2 * CONNECTIONS_MAX) {
       expire(nowNs);
@@ -116,8 +116,8 @@ final class ConnectionTable {
     if (answers == null || connections.size() >= 2 * CONNECTIONS_MAX) {
       return null;
     }
-    Connection made =
-        new Connection(
+    TrackedConnection made =
+        new TrackedConnection(
             seen,
             answers,
             translation == null ? Translation.Kind.AS_COMMITTED : translation.kind(),
@@ -185,7 +185,8 @@ final class ConnectionTable {
    *
    * @param state a packet is translated once in a zone
    */
-  private static int translate(Frame frame, FlowKey key, Connection of, boolean reply, int state) {
+  private static int translate(
+      Frame frame, FlowKey key, TrackedConnection of, boolean reply, int state) {
     int done = ConnectionState.SOURCE_TRANSLATED | ConnectionState.DESTINATION_TRANSLATED;
     if (of.translation == Translation.Kind.AS_COMMITTED || (state & done) != 0) {
       return 0;
@@ -198,10 +199,10 @@ final class ConnectionTable {
     Field address =
         source ? v6 ? Field.IPV6_SRC : Field.IP_SRC : v6 ? Field.IPV6_DST : Field.IP_DST;
     Bits128 value = source ? written.source() : written.destination();
-    FrameWriter.set(frame, there, address, value, address.allOnes());
+    HeaderWriter.set(frame, there, address, value, address.allOnes());
     if (!written.isIcmp()) {
-      FrameWriter.set(frame, there, Field.TP_SRC, written.sourcePort(), Field.TP_SRC.ones());
-      FrameWriter.set(frame, there, Field.TP_DST, written.destinationPort(), Field.TP_DST.ones());
+      HeaderWriter.set(frame, there, Field.TP_SRC, written.sourcePort(), Field.TP_SRC.ones());
+      HeaderWriter.set(frame, there, Field.TP_DST, written.destinationPort(), Field.TP_DST.ones());
     }
     return source ? ConnectionState.SOURCE_TRANSLATED : ConnectionState.DESTINATION_TRANSLATED;
   }

@@ -74,7 +74,7 @@ final class FlowKey implements Prerequisite.Header {
   // The frame's tracking state. Flows see it only from the table that {@code ct} names.
   private int trackedState;
   private int trackedZone;
-  private @Nullable Connection connection;
+  private @Nullable TrackedConnection connection;
 
   /** Takes a new frame: header fields from the bytes, registers and metadata zero. */
   void begin(byte[] frame, int inPort) {
@@ -118,11 +118,11 @@ final class FlowKey implements Prerequisite.Header {
     return trackedZone;
   }
 
-  @Nullable Connection connection() {
+  @Nullable TrackedConnection connection() {
     return connection;
   }
 
-  void setTracked(int state, int zone, @Nullable Connection found) {
+  void setTracked(int state, int zone, @Nullable TrackedConnection found) {
     trackedState = state;
     trackedZone = zone;
     connection = found;

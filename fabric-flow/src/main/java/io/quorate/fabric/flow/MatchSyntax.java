@@ -27,7 +27,7 @@ final class MatchSyntax {
     if (isEveryFrame(item)) {
       return true;
     }
-    Protocol protocol = item.hasValue() ? null : Protocol.named(item.key());
+    ProtocolKeyword protocol = item.hasValue() ? null : ProtocolKeyword.named(item.key());
     if (protocol != null) {
       add(Field.ETH_TYPE, protocol.etherType(), Field.ETH_TYPE.ones(), item.key());
       if (protocol.number() >= 0) {

@@ -43,7 +43,7 @@ final class MatchText {
   }
 
   private String print() {
-    Protocol protocol = Protocol.of(match);
+    ProtocolKeyword protocol = ProtocolKeyword.of(match);
     if (protocol != null) {
       text.add(protocol.name());
     }
@@ -68,7 +68,7 @@ final class MatchText {
 
   /** The word that stands for the EtherType and protocol, or empty. */
   static String shortName(Match match) {
-    Protocol protocol = Protocol.of(match);
+    ProtocolKeyword protocol = ProtocolKeyword.of(match);
     return protocol == null ? "" : protocol.name();
   }
 

@@ -71,7 +71,7 @@ public final class PacketText {
           throw new IllegalArgumentException(
               field.matchName() + " has a mask, but a packet has one value");
         }
-        FrameWriter.set(frame, key, field, match.value(field), match.mask(field));
+        HeaderWriter.set(frame, key, field, match.value(field), match.mask(field));
       }
     }
     List<Field> unmet = Lookup.differing(match, key(frame.bytes()));

@@ -36,7 +36,7 @@ public final class Pipeline {
   private final SortedMap<Long, MeterState> meters = new TreeMap<>();
   private final LearnedAddresses addresses = new LearnedAddresses();
   private final ConnectionTable connections = new ConnectionTable();
-  private final Execution execution;
+  private final PipelineExecution execution;
   private boolean running;
   private int flows;
   private long frames;
@@ -46,7 +46,7 @@ public final class Pipeline {
   private long unlearned;
 
   public Pipeline(Datapath datapath) {
-    this.execution = new Execution(this, datapath);
+    this.execution = new PipelineExecution(this, datapath);
   }
 
   /** Sets the observer of all frames. Without one, {@code sample} actions do nothing. */
@@ -92,7 +92,7 @@ public final class Pipeline {
       Names names,
       Consumer<Lookup> lookups) {
     begin();
-    Execution traced = new Execution(this, outputs);
+    PipelineExecution traced = new PipelineExecution(this, outputs);
     traced.traceTo(
         (number, found, key) ->
             lookups.accept(Lookup.of(number, found, table(number).entries(), key, names)));

@@ -5,7 +5,7 @@ package io.quorate.fabric.reach;
  *
  * @param reached the actual result
  */
-public record Difference(Probe probe, boolean reached) {
+public record Difference(ReachProbe probe, boolean reached) {
 
   @Override
   public String toString() {

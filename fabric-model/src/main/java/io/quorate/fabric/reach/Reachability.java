@@ -11,7 +11,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** For each probe, whether it was answered. */
-public record Reachability(SequencedMap<Probe, Boolean> results) {
+public record Reachability(SequencedMap<ReachProbe, Boolean> results) {
 
   public Reachability {
     results = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(results));
@@ -21,8 +21,8 @@ public record Reachability(SequencedMap<Probe, Boolean> results) {
    * The results that the fabric's {@code expect} demands; probes that no rule covers are absent.
    */
   public static Reachability expected(Fabric fabric) {
-    SequencedMap<Probe, Boolean> results = new LinkedHashMap<>();
-    for (Probe probe : Probe.all(fabric)) {
+    SequencedMap<ReachProbe, Boolean> results = new LinkedHashMap<>();
+    for (ReachProbe probe : ReachProbe.all(fabric)) {
       fabric.expect().reversed().stream()
           .filter(probe::isCoveredBy)
           .findFirst()
@@ -32,7 +32,7 @@ public record Reachability(SequencedMap<Probe, Boolean> results) {
   }
 
   /** False also for a probe that was not sent. */
-  public boolean reached(Probe probe) {
+  public boolean reached(ReachProbe probe) {
     return results.getOrDefault(probe, false);
   }
 
@@ -54,12 +54,12 @@ public record Reachability(SequencedMap<Probe, Boolean> results) {
 
   /** A table with a row for each sender and a column for each destination. */
   public List<String> matrix() {
-    Map<String, Probe> columns = new LinkedHashMap<>();
+    Map<String, ReachProbe> columns = new LinkedHashMap<>();
     results.keySet().forEach(probe -> columns.putIfAbsent(probe.destination(), probe));
     List<String> order = List.copyOf(columns.keySet());
     List<String> senders =
         results.keySet().stream()
-            .map(Probe::from)
+            .map(ReachProbe::from)
             .distinct()
             .sorted(Comparator.comparingInt(order::indexOf))
             .toList();
@@ -67,13 +67,13 @@ public record Reachability(SequencedMap<Probe, Boolean> results) {
         Stream.concat(Stream.of("from \\ to", ""), senders.stream())
             .map(StringBuilder::new)
             .toList();
-    for (Probe column : columns.values()) {
+    for (ReachProbe column : columns.values()) {
       int start = lines.stream().mapToInt(StringBuilder::length).max().orElse(0) + 2;
       lines.forEach(line -> line.repeat(' ', start - line.length()));
       lines.get(0).append(column.to());
       lines.get(1).append(Objects.toString(column.port(), ""));
       for (int row = 0; row < senders.size(); row++) {
-        Boolean reached = results.get(new Probe(senders.get(row), column.to(), column.port()));
+        Boolean reached = results.get(new ReachProbe(senders.get(row), column.to(), column.port()));
         lines.get(row + 2).append(reached == null ? "-" : reached ? "ok" : "X");
       }
     }
@@ -83,7 +83,7 @@ public record Reachability(SequencedMap<Probe, Boolean> results) {
         .toList();
   }
 
-  /** The {@linkplain Probe#document document} of each probe. */
+  /** The {@linkplain ReachProbe#document document} of each probe. */
   public List<Map<String, Object>> documents() {
     return results.keySet().stream().map(probe -> probe.document(reached(probe))).toList();
   }

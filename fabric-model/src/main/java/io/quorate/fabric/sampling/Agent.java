@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Agent implements FrameObserver {
 
   private final List<Sampler> samplers;
-  private final List<Poller> pollers = new ArrayList<>();
+  private final List<CounterPoller> pollers = new ArrayList<>();
   private final int headerBytes;
   private final CollectorChannel receiver;
   private final SeededRandom random;
@@ -53,7 +53,7 @@ public final class Agent implements FrameObserver {
     this.clock = clock;
   }
 
-  public void add(Poller poller) {
+  public void add(CounterPoller poller) {
     pollers.add(poller);
   }
 

@@ -40,7 +40,7 @@ final class DeliveryProgress {
 
   private final Supplier<Replica> replica;
   private final ProgramHost host;
-  private final @Nullable Delivery delivery;
+  private final @Nullable PacketDelivery delivery;
 
   /** Hold the service hosts' position, which survives the process as queued packets do. */
   private final Registers registers;
@@ -56,7 +56,7 @@ final class DeliveryProgress {
       Supplier<Replica> replica,
       ProgramHost host,
       Registers registers,
-      @Nullable Delivery delivery) {
+      @Nullable PacketDelivery delivery) {
     this.replica = replica;
     this.host = host;
     this.registers = registers;
@@ -91,7 +91,7 @@ final class DeliveryProgress {
       host.delivered(deliver);
       return;
     }
-    Delivery hosts = deliver.outcome() == Execution.Outcome.EXECUTED ? delivery : null;
+    PacketDelivery hosts = deliver.outcome() == Execution.Outcome.EXECUTED ? delivery : null;
     if (hosts != null) {
       hosts.begin(); // Before progress is recorded, so that a crash cannot hide a lost packet.
     }

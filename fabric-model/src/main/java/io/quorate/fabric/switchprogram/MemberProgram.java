@@ -25,6 +25,6 @@ public sealed interface MemberProgram permits PaxosProcess, ProtocolProcess {
         ProgramHost host,
         ProgramCounters counters,
         Registers registers,
-        @Nullable Delivery delivery);
+        @Nullable PacketDelivery delivery);
   }
 }

@@ -27,7 +27,7 @@ public final class OnReply {
 
   private final Directory directory;
   private final ProgramCounters counters;
-  private final @Nullable Delivery delivery;
+  private final @Nullable PacketDelivery delivery;
   private final int node;
   private final int valueBytesMax;
 
@@ -42,7 +42,7 @@ public final class OnReply {
       Directory directory,
       ProgramCounters counters,
       AnswerNumbers numbers,
-      @Nullable Delivery delivery,
+      @Nullable PacketDelivery delivery,
       int node,
       int valueBytesMax) {
     this.directory = directory;

@@ -35,7 +35,7 @@ public final class PaxosProcess implements MemberProgram {
   private Replica replica;
   private final ProgramHost host;
   private final ProgramCounters counters;
-  private final @Nullable Delivery delivery;
+  private final @Nullable PacketDelivery delivery;
   private final long ownMac;
 
   /** The recipients of a broadcast; {@code peerMacs} holds their addresses. */
@@ -58,7 +58,7 @@ public final class PaxosProcess implements MemberProgram {
       ProgramHost host,
       ProgramCounters counters,
       Registers registers,
-      @Nullable Delivery delivery) {
+      @Nullable PacketDelivery delivery) {
     this.replica = replica;
     this.progress = new DeliveryProgress(this::replica, host, registers, delivery);
     this.host = host;

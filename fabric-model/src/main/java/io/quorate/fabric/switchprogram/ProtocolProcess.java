@@ -64,7 +64,7 @@ public final class ProtocolProcess implements MemberProgram {
   private final ProgramHost host;
   private final ProgramCounters counters;
   private final Registers registers;
-  private final Delivery delivery;
+  private final PacketDelivery delivery;
   private Member member;
   private long framesSent;
 
@@ -86,7 +86,7 @@ public final class ProtocolProcess implements MemberProgram {
       ProgramHost host,
       ProgramCounters counters,
       Registers registers,
-      Delivery delivery) {
+      PacketDelivery delivery) {
     this.place = place;
     this.protocols = protocols;
     this.disk = disk;

@@ -30,7 +30,7 @@ public final class SwitchPrograms {
   private final ProxyArp proxyArp;
   private final Ingress ingress;
   private final Consolidation consolidation;
-  private final @Nullable Delivery delivery;
+  private final @Nullable PacketDelivery delivery;
   private final @Nullable MemberProgram member;
   private final @Nullable OnReply onReply;
 
@@ -80,7 +80,9 @@ public final class SwitchPrograms {
     } else {
       AnswerNumbers numbers = new AnswerNumbers(directory, registers);
       this.delivery =
-          packets ? new Delivery(directory, of.name(), host, counters, registers, numbers) : null;
+          packets
+              ? new PacketDelivery(directory, of.name(), host, counters, registers, numbers)
+              : null;
       this.member = member.make(host, counters, registers, delivery);
       this.onReply =
           new OnReply(directory, counters, numbers, delivery, group.node(of.name()), valueBytesMax);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.export.CollectorChannel;
-import io.quorate.fabric.export.Decoder;
+import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.IpfixEncoder;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.packet.Udp;
@@ -29,7 +29,7 @@ final class SampledPipelineTest {
 
   private final List<byte[]> datagrams = new ArrayList<>();
   private final List<Sample> samples = new ArrayList<>();
-  private final Decoder decoder = new Decoder(samples::add);
+  private final DatagramDecoder decoder = new DatagramDecoder(samples::add);
 
   private static SamplerTables samplers(String rules) {
     Fabric fabric =

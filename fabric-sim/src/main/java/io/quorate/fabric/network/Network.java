@@ -5,7 +5,7 @@ import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.HostNode;
@@ -47,7 +47,7 @@ public final class Network {
   private final Controller controller;
   private final SimulatedController channels;
   private final SimulatedFabric fabric;
-  private final Map<String, Prober> probers = new LinkedHashMap<>();
+  private final Map<String, SimulatedProber> probers = new LinkedHashMap<>();
   private final List<Violation> violations = new ArrayList<>();
 
   /**
@@ -90,7 +90,7 @@ public final class Network {
         host.addHandler(client);
         simulator.at(probers.size() * HOST_SPACING_NS, client::start);
       }
-      Prober prober = new Prober(host);
+      SimulatedProber prober = new SimulatedProber(host);
       probers.put(host.name(), prober);
       host.addHandler(prober);
       host.addHandler(new Responder(host));
@@ -120,16 +120,16 @@ public final class Network {
    *
    * @return the time until the last one is sent
    */
-  public long send(List<Probe> probes, Consumer<Probe> onAnswer) {
+  public long send(List<ReachProbe> probes, Consumer<ReachProbe> onAnswer) {
     long delayNs = 0;
-    for (Probe probe : probes) {
+    for (ReachProbe probe : probes) {
       simulator.at(simulator.nowNs() + delayNs, () -> send(probe, onAnswer));
       delayNs += PROBE_SPACING_NS;
     }
     return delayNs;
   }
 
-  private void send(Probe probe, Consumer<Probe> onAnswer) {
+  private void send(ReachProbe probe, Consumer<ReachProbe> onAnswer) {
     int address = probe.toAddress().orElseGet(() -> host(probe.to()).ipv4());
     if (address != 0) {
       Objects.requireNonNull(probers.get(probe.from()))
@@ -138,13 +138,13 @@ public final class Network {
   }
 
   /** Sends each probe until it is answered, up to five times, a second apart. */
-  public Reachability measure(List<Probe> probes) {
-    Set<Probe> unanswered = new LinkedHashSet<>(probes);
+  public Reachability measure(List<ReachProbe> probes) {
+    Set<ReachProbe> unanswered = new LinkedHashSet<>(probes);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       long sendingNs = send(List.copyOf(unanswered), unanswered::remove);
       runUntil(unanswered::isEmpty, sendingNs + PROBE_TIMEOUT_NS);
     }
-    SequencedMap<Probe, Boolean> results = new LinkedHashMap<>();
+    SequencedMap<ReachProbe, Boolean> results = new LinkedHashMap<>();
     probes.forEach(probe -> results.put(probe, !unanswered.contains(probe)));
     return new Reachability(results);
   }

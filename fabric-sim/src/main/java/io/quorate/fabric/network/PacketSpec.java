@@ -84,11 +84,11 @@ final class PacketSpec {
         : Ipv4.PROTOCOL_ICMP) {
       case Ipv4.PROTOCOL_ICMP -> Icmp.echoRequest(0, mac, ip, to, 1, 1, new byte[0]);
       case Ipv4.PROTOCOL_TCP ->
-          Tcp.syn(mac, ip, to, Prober.SOURCE_PORT_MIN, required(match, Field.TP_DST), 0);
+          Tcp.syn(mac, ip, to, SimulatedProber.SOURCE_PORT_MIN, required(match, Field.TP_DST), 0);
       case Ipv4.PROTOCOL_UDP ->
           required(match, Field.TP_DST) == Dhcp.SERVER_PORT
               ? discover(sender)
-              : Udp.frame(0, mac, ip, to, Prober.SOURCE_PORT_MIN, 0, new byte[0]);
+              : Udp.frame(0, mac, ip, to, SimulatedProber.SOURCE_PORT_MIN, 0, new byte[0]);
       default -> throw unknownProtocol();
     };
   }

@@ -4,7 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.observe.Violation;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.sim.IpConfig;
 import java.util.LinkedHashMap;
@@ -27,12 +27,12 @@ public record PingAll(
     List<String> warnings) {
 
   /** With all links up. */
-  public static PingAll of(Fabric fabric, long seed, List<Probe> probes) {
+  public static PingAll of(Fabric fabric, long seed, List<ReachProbe> probes) {
     return measure(started(fabric, seed), probes);
   }
 
   /** The link fails after the switches have learned all hosts, so that stale entries show. */
-  public static PingAll withLinkDown(Fabric fabric, long seed, List<Probe> probes, Link link) {
+  public static PingAll withLinkDown(Fabric fabric, long seed, List<ReachProbe> probes, Link link) {
     Network network = started(fabric, seed);
     network.measure(probes);
     network.cable(link.name()).takeDown();
@@ -41,10 +41,10 @@ public record PingAll(
   }
 
   /** The probes of either fabric whose hosts exist in both. */
-  public static List<Probe> commonProbes(Fabric one, Fabric other) {
+  public static List<ReachProbe> commonProbes(Fabric one, Fabric other) {
     Set<String> hosts = new LinkedHashSet<>(one.hosts().stream().map(Host::name).toList());
     hosts.retainAll(other.hosts().stream().map(Host::name).toList());
-    return Stream.concat(Probe.all(one).stream(), Probe.all(other).stream())
+    return Stream.concat(ReachProbe.all(one).stream(), ReachProbe.all(other).stream())
         .distinct()
         .filter(
             probe ->
@@ -60,7 +60,7 @@ public record PingAll(
     return network;
   }
 
-  private static PingAll measure(Network network, List<Probe> probes) {
+  private static PingAll measure(Network network, List<ReachProbe> probes) {
     Reachability reachability = network.measure(probes);
     SequencedMap<String, IpConfig> addresses = new LinkedHashMap<>();
     network.fabric().hosts().values().stream()

@@ -1,7 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.sim.ServiceInstance;
+import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceEvent;
@@ -39,7 +39,7 @@ final class ChangeWatch {
     this.inForce = newest;
   }
 
-  void reconfigured(ServiceInstance at, Effect.Reconfigured told) {
+  void reconfigured(SimulatedInstance at, Effect.Reconfigured told) {
     Configuration each = told.configuration();
     newest = each.version() > newest.version() ? each : newest;
     inForce = told.inForce() && each.version() > inForce.version() ? each : inForce;
@@ -73,7 +73,7 @@ final class ChangeWatch {
     return nodes.isEmpty() ? "none" : String.join(" ", group.names(nodes));
   }
 
-  void asked(ServiceInstance at) {
+  void asked(SimulatedInstance at) {
     asked++;
     note(at.name(), "asked to change the group");
   }

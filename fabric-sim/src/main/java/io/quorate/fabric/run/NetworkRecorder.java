@@ -9,9 +9,9 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.ControllerListener;
 import io.quorate.fabric.sim.ControllerListener.Message;
+import io.quorate.fabric.sim.FabricNode;
 import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.Lane;
-import io.quorate.fabric.sim.Node;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.Tap;
 import io.quorate.fabric.trace.PcapngWriter;
@@ -112,7 +112,8 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
     frame(lane.from(), TraceEvent.Kind.DROP, lane.to(), frame, reason.text());
   }
 
-  private void frame(Node node, TraceEvent.Kind kind, Node peer, byte[] frame, String comment) {
+  private void frame(
+      FabricNode node, TraceEvent.Kind kind, FabricNode peer, byte[] frame, String comment) {
     String text = PacketText.of(frame) + (comment.isEmpty() ? "" : TraceEvent.REASON + comment);
     outputs
         .timeline()

@@ -9,7 +9,7 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.reach.Difference;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.sim.ControllerListener.Message;
 import io.quorate.fabric.sim.FaultInjection;
@@ -39,7 +39,7 @@ final class NetworkRun {
   private final NetworkRecorder recorder;
   private final FaultInjection faults;
   private final @Nullable SimulatedSampling sampling;
-  private final List<Probe> probes;
+  private final List<ReachProbe> probes;
   private final Reachability expected;
   private long sent;
   private long answered;
@@ -47,7 +47,7 @@ final class NetworkRun {
   NetworkRun(Scenario scenario, Outputs outputs, Progress progress) {
     this.scenario = scenario;
     this.progress = progress;
-    this.probes = Probe.all(scenario.fabric());
+    this.probes = ReachProbe.all(scenario.fabric());
     this.expected = Reachability.expected(scenario.fabric());
     this.network = new Network(scenario.fabric(), scenario.seed());
     this.recorder = new NetworkRecorder(network, outputs);
@@ -96,11 +96,11 @@ final class NetworkRun {
     return network.send(probes, this::onAnswer);
   }
 
-  private boolean isAllowed(Probe probe) {
+  private boolean isAllowed(ReachProbe probe) {
     return expected.results().getOrDefault(probe, true);
   }
 
-  private void onAnswer(Probe probe) {
+  private void onAnswer(ReachProbe probe) {
     if (isAllowed(probe)) {
       answered++;
     } else {

@@ -11,11 +11,11 @@ import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.Cable;
+import io.quorate.fabric.sim.FabricNode;
 import io.quorate.fabric.sim.FaultInjection;
 import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
-import io.quorate.fabric.sim.Node;
 import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.SimulatedSampling;
@@ -133,7 +133,7 @@ final class RunContext {
     return members;
   }
 
-  private static boolean isClient(Node node) {
+  private static boolean isClient(FabricNode node) {
     return node instanceof HostNode host && host.host().role() == Host.Role.CLIENT;
   }
 

@@ -10,7 +10,7 @@ import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.sim.ServedPort;
-import io.quorate.fabric.sim.ServiceInstance;
+import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.paxos.Counters;
@@ -193,7 +193,7 @@ final class RunEvaluator {
   private long journalled(ToLongFunction<Journal> count) {
     return context.serviceRuns.stream()
         .flatMap(each -> each.members().stream())
-        .map(ServiceInstance::journal)
+        .map(SimulatedInstance::journal)
         .filter(Objects::nonNull)
         .mapToLong(count)
         .sum();
@@ -202,7 +202,7 @@ final class RunEvaluator {
   private Map<String, Long> drops() {
     Map<String, Long> drops = new TreeMap<>();
     for (SwitchNode each : context.fabric.switches().values()) {
-      for (ServiceInstance instance : each.instances()) {
+      for (SimulatedInstance instance : each.instances()) {
         instance
             .programs()
             .counters()

@@ -5,7 +5,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.RecoveredState;
 import io.quorate.fabric.sim.FaultWatcher;
-import io.quorate.fabric.sim.ServiceInstance;
+import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.SwitchWatcher;
 import io.quorate.fabric.tally.SlotLog;
@@ -115,12 +115,12 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   // ---------------------------------------------------------------- switches
 
   @Override
-  public void submitted(ServiceInstance at, Value value) {
+  public void submitted(SimulatedInstance at, Value value) {
     observer.submitted(value);
   }
 
   @Override
-  public void received(ServiceInstance at, int from, Message message) {
+  public void received(SimulatedInstance at, int from, Message message) {
     observer.received(at.node(), from, message);
     if (message instanceof Message.Promise promise) {
       votesFound += promise.votes().size();
@@ -128,12 +128,12 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void ticked(ServiceInstance at) {
+  public void ticked(SimulatedInstance at) {
     observer.ticked(at.node());
   }
 
   @Override
-  public void sent(ServiceInstance at, int to, Message message) {
+  public void sent(SimulatedInstance at, int to, Message message) {
     observer.sent(at.node(), to, message);
     if (timeline.isOn() && message instanceof Message.Prepare prepare && to == 0) {
       timeline.log(
@@ -159,7 +159,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void delivered(ServiceInstance at, Effect.Deliver delivery) {
+  public void delivered(SimulatedInstance at, Effect.Deliver delivery) {
     digest.add(RecordKind.DELIVERED, at.node(), simulator.nowNs(), delivery.slot());
     digest.add(RecordKind.STATE, at.node(), simulator.nowNs(), delivery.stateDigest());
     if (tally.delivered(delivery)) {
@@ -180,7 +180,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void installed(ServiceInstance at, Effect.Installed installed) {
+  public void installed(SimulatedInstance at, Effect.Installed installed) {
     snapshots++;
     digest.add(RecordKind.INSTALLED, at.node(), simulator.nowNs(), installed.slot());
     digest.add(RecordKind.STATE, at.node(), simulator.nowNs(), installed.stateDigest());
@@ -198,13 +198,13 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void reconfigured(ServiceInstance at, Effect.Reconfigured told) {
+  public void reconfigured(SimulatedInstance at, Effect.Reconfigured told) {
     observer.reconfigured(at.node(), told);
     changes.reconfigured(at, told);
   }
 
   @Override
-  public void changeAsked(ServiceInstance at, Value change) {
+  public void changeAsked(SimulatedInstance at, Value change) {
     observer.submitted(change);
     changes.asked(at);
   }
@@ -215,7 +215,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void memoryLost(ServiceInstance at, List<Integer> members) {
+  public void memoryLost(SimulatedInstance at, List<Integer> members) {
     String found =
         members.isEmpty()
             ? "finds that memory was not lost after all"
@@ -230,12 +230,12 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void durable(ServiceInstance at, long from, byte[] bytes) {
+  public void durable(SimulatedInstance at, long from, byte[] bytes) {
     observer.durable(at.node(), LogReader.part(from, bytes));
   }
 
   @Override
-  public void diskExchanged(ServiceInstance at, Recovered holds) {
+  public void diskExchanged(SimulatedInstance at, Recovered holds) {
     long nextSlot = 0;
     for (StoreRecord record : holds.records()) {
       if (record instanceof StoreRecord.Checkpoint checkpoint) {
@@ -250,7 +250,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void started(ServiceInstance at, int incarnation) {
+  public void started(SimulatedInstance at, int incarnation) {
     digest.add(RecordKind.CONDITION, at.node(), simulator.nowNs(), "incarnation " + incarnation);
     reportLoss.remove(at.node());
     observer.started(at.node(), incarnation);
@@ -263,7 +263,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void recovered(ServiceInstance at, Replica replica) {
+  public void recovered(SimulatedInstance at, Replica replica) {
     Incarnations known = replica.incarnations();
     observer.recovered(
         at.node(),
@@ -284,7 +284,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void leaderChanged(ServiceInstance at, int leader, Ballot ballot) {
+  public void leaderChanged(SimulatedInstance at, int leader, Ballot ballot) {
     digest.add(RecordKind.LEADER, at.node(), simulator.nowNs(), leader);
     boolean elected = leaders.changed(at.node(), leader, ballot);
     if (timeline.isOn()) {
@@ -301,7 +301,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   @Override
-  public void conditionChanged(ServiceInstance at, String condition) {
+  public void conditionChanged(SimulatedInstance at, String condition) {
     if (!at.isRunning()) {
       leaders.stopped(at.node());
     }

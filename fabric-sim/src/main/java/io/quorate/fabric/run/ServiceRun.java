@@ -20,7 +20,7 @@ import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.ServedPort;
-import io.quorate.fabric.sim.ServiceInstance;
+import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.trace.TraceEvent;
@@ -294,7 +294,7 @@ final class ServiceRun {
 
   private record Trouble(String member, @Nullable String what) {}
 
-  List<ServiceInstance> members() {
+  List<SimulatedInstance> members() {
     return context.fabric.members(place);
   }
 
@@ -308,11 +308,11 @@ final class ServiceRun {
    */
   private boolean haveAll() {
     Configuration now = watch.changes().newest();
-    List<ServiceInstance> current =
+    List<SimulatedInstance> current =
         members().stream().filter(each -> now.isMember(each.node())).toList();
     long end =
         current.stream()
-            .mapToLong(ServiceInstance::nextSlot)
+            .mapToLong(SimulatedInstance::nextSlot)
             .reduce(watch.tally().slots(), Math::max);
     return current.stream().allMatch(each -> each.nextSlot() == end)
         && services.stream().filter(this::isServed).allMatch(this::hasAll);
@@ -325,7 +325,7 @@ final class ServiceRun {
   /** The progress of each replica and host, each followed by a comma. */
   String positions() {
     StringBuilder text = new StringBuilder();
-    for (ServiceInstance member : members()) {
+    for (SimulatedInstance member : members()) {
       text.append(member.name()).append(" at slot ").append(member.nextSlot());
       text.append(suffix).append(", ");
     }

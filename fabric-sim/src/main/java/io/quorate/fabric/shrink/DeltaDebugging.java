@@ -20,10 +20,10 @@ record DeltaDebugging<T>(
 
   /** Decides whether a candidate replaces the best scenario. */
   interface Acceptance {
-    boolean accept(Search search, Scenario candidate);
+    boolean accept(ShrinkSearch search, Scenario candidate);
   }
 
-  void in(Search search, Acceptance acceptance) {
+  void in(ShrinkSearch search, Acceptance acceptance) {
     int chunk = elements.apply(search.best()).size();
     while (chunk > 0 && !search.isOver()) {
       boolean fewer = without(chunk, search, acceptance);
@@ -32,7 +32,7 @@ record DeltaDebugging<T>(
   }
 
   /** Tries to remove each chunk, last first. */
-  private boolean without(int chunk, Search search, Acceptance acceptance) {
+  private boolean without(int chunk, ShrinkSearch search, Acceptance acceptance) {
     boolean fewer = false;
     for (int end = elements.apply(search.best()).size(); end > 0; end -= chunk) {
       List<T> rest = new ArrayList<>(elements.apply(search.best()));

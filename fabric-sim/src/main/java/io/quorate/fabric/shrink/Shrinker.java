@@ -39,10 +39,10 @@ public final class Shrinker {
   /** Random neighbours to try for a scenario that does not always fail. */
   private static final int MUTATIONS_MAX = 400;
 
-  private final Search search;
+  private final ShrinkSearch search;
   private final DeltaDebugging<TimedFault> removal;
 
-  private Shrinker(Search search) {
+  private Shrinker(ShrinkSearch search) {
     this.search = search;
     this.removal =
         new DeltaDebugging<>(
@@ -68,11 +68,11 @@ public final class Shrinker {
       Budget time) {
     Failure failure =
         Failure.of(result).orElseThrow(() -> new IllegalArgumentException("the run did not fail"));
-    Search search = new Search(run, failure, original, result, runsMax, time);
-    Shrunk found = new Shrinker(search).shrunk(failure, Search::acceptIfFailing);
+    ShrinkSearch search = new ShrinkSearch(run, failure, original, result, runsMax, time);
+    Shrunk found = new Shrinker(search).shrunk(failure, ShrinkSearch::acceptIfFailing);
     if (!found.odds().areHigh() && !search.isOver()) {
       search.restart(original, result);
-      Shrunk other = new Shrinker(search).shrunk(failure, Search::acceptIfNearlyAsReliable);
+      Shrunk other = new Shrinker(search).shrunk(failure, ShrinkSearch::acceptIfNearlyAsReliable);
       found = other.isBetterThan(found) ? other : found.after(search.runs(), other.isFinished());
     }
     return found;
@@ -103,7 +103,7 @@ public final class Shrinker {
     times.tryShortRuns(acceptance);
     removal.in(search, acceptance);
     if (search.best().faults().faults().size() > FEW_FAULTS) {
-      removal.in(search, Search::acceptIfAnySeedFails);
+      removal.in(search, ShrinkSearch::acceptIfAnySeedFails);
     }
     times.endWithTheFailure();
     times.startEarlier();
@@ -115,12 +115,12 @@ public final class Shrinker {
       before = search.best().faults().faults().size();
       new SmallerWorkload(search).run();
       times.shorter();
-      SmallerFabric.NODES.in(search, Search::acceptIfAsReliable);
+      SmallerFabric.NODES.in(search, ShrinkSearch::acceptIfAsReliable);
       search.recount();
       nameMoments();
       search.recount();
       amplify();
-      removal.in(search, Search::acceptIfNearlyAsReliable);
+      removal.in(search, ShrinkSearch::acceptIfNearlyAsReliable);
     } while (!search.isOver() && search.best().faults().faults().size() < before);
     times.rounder();
     if (!search.isOver()) {
@@ -159,7 +159,7 @@ public final class Shrinker {
         return;
       }
     }
-    removal.in(search, Search::acceptIfFailing);
+    removal.in(search, ShrinkSearch::acceptIfFailing);
   }
 
   private static Stream<Scenario> withoutOne(Scenario scenario) {

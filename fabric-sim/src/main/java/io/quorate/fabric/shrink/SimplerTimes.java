@@ -24,9 +24,9 @@ final class SimplerTimes {
   /** With another seed a violation may come about one election later. */
   private static final long MARGIN_NS = 150 * MS;
 
-  private final Search search;
+  private final ShrinkSearch search;
 
-  SimplerTimes(Search search) {
+  SimplerTimes(ShrinkSearch search) {
     this.search = search;
   }
 

@@ -26,9 +26,9 @@ final class SmallerWorkload {
           "appends=0",
           "reads=0");
 
-  private final Search search;
+  private final ShrinkSearch search;
 
-  SmallerWorkload(Search search) {
+  SmallerWorkload(ShrinkSearch search) {
     this.search = search;
   }
 

@@ -31,9 +31,9 @@ public final class Cable {
       SeededRandom random,
       Link link,
       int mtuBytes,
-      Node a,
+      FabricNode a,
       int portA,
-      Node b,
+      FabricNode b,
       int portB) {
     if (!a.name().equals(link.a()) || !b.name().equals(link.b())) {
       throw new IllegalArgumentException(
@@ -63,7 +63,7 @@ public final class Cable {
    *
    * @throws IllegalArgumentException when the node is at neither end
    */
-  public Lane from(Node node) {
+  public Lane from(FabricNode node) {
     if (forth.from().name().equals(node.name())) {
       return forth;
     }

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 /** A completed disk sync, handled at once or when a paused switch resumes. */
 final class HeldSync {
 
-  private final ServiceInstance instance;
+  private final SimulatedInstance instance;
   private @Nullable Runnable held;
 
-  HeldSync(ServiceInstance instance) {
+  HeldSync(SimulatedInstance instance) {
     this.instance = instance;
   }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Fragments that come in are dropped: no link of a fabric is narrower than another.
  */
 @SuppressWarnings("EnumOrdinal") // Only as an index of the counters, on the path of every frame.
-public final class HostNode implements Node, ClientHost {
+public final class HostNode implements FabricNode, ClientHost {
 
   private static final int PORT = 1;
 

@@ -31,9 +31,9 @@ public final class Lane implements EventTarget, Medium.Arrivals {
 
   private final Simulator simulator;
   private final String name;
-  private final Node from;
+  private final FabricNode from;
   private final int fromPort;
-  private final Node to;
+  private final FabricNode to;
   private final int toPort;
   private final int frameBytesMax;
   private final Medium medium;
@@ -54,9 +54,9 @@ public final class Lane implements EventTarget, Medium.Arrivals {
       SeededRandom random,
       Link link,
       int mtuBytes,
-      Node from,
+      FabricNode from,
       int fromPort,
-      Node to,
+      FabricNode to,
       int toPort) {
     this.simulator = simulator;
     this.name = from.name() + "->" + to.name();
@@ -73,7 +73,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     return name;
   }
 
-  public Node from() {
+  public FabricNode from() {
     return from;
   }
 
@@ -81,7 +81,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     return fromPort;
   }
 
-  public Node to() {
+  public FabricNode to() {
     return to;
   }
 

@@ -6,7 +6,7 @@ import io.quorate.fabric.export.CounterRecord;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.MacAddress;
-import io.quorate.fabric.sampling.Poller;
+import io.quorate.fabric.sampling.CounterPoller;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +61,8 @@ final class PortCounters implements Tap {
   }
 
   /** Starts counting on a port. */
-  static Poller poller(SimulatedFabric fabric, SwitchNode node, int datapathId, Switch.Port port) {
+  static CounterPoller poller(
+      SimulatedFabric fabric, SwitchNode node, int datapathId, Switch.Port port) {
     Lane lane = Objects.requireNonNull(node.lane(port.number()));
     Cable cable =
         fabric.cables().stream()
@@ -72,7 +73,7 @@ final class PortCounters implements Tap {
     PortCounters counters = new PortCounters(datapathId, port, link.bitsPerSecond(), lane);
     cable.forth().addWatcher(counters);
     cable.back().addWatcher(counters);
-    return new Poller(
+    return new CounterPoller(
         port.number(),
         List.of(
             CounterRecord.INTERFACE,

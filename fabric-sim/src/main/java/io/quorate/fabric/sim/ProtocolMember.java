@@ -6,7 +6,7 @@ import io.quorate.paxos.Event;
 /** A member that runs a user's protocol. */
 final class ProtocolMember implements GroupMember, DiskOwner {
 
-  private final ServiceInstance instance;
+  private final SimulatedInstance instance;
   private final ProtocolProcess process;
   private final SimulatedDisk disk;
   private final SwitchWatcher watcher;
@@ -18,7 +18,7 @@ final class ProtocolMember implements GroupMember, DiskOwner {
   private final HeldSync held;
 
   ProtocolMember(
-      ServiceInstance instance,
+      SimulatedInstance instance,
       ProtocolProcess process,
       SimulatedDisk disk,
       SwitchWatcher watcher) {

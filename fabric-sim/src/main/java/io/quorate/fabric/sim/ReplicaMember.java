@@ -31,7 +31,7 @@ final class ReplicaMember implements GroupMember, DiskOwner {
   /** It takes somebody so long to see that a disk is to be emptied. */
   private static final int TICKS_TO_EMPTY = 50;
 
-  private final ServiceInstance instance;
+  private final SimulatedInstance instance;
   private final SwitchPrograms programs;
   private final PaxosProcess paxos;
   private final Starter starter;
@@ -62,7 +62,7 @@ final class ReplicaMember implements GroupMember, DiskOwner {
    * @param disk what the replica keeps; null in a volatile group
    */
   ReplicaMember(
-      ServiceInstance instance,
+      SimulatedInstance instance,
       SwitchPrograms programs,
       PaxosProcess paxos,
       Starter starter,

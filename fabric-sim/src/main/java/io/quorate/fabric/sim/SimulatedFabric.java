@@ -97,7 +97,7 @@ public final class SimulatedFabric {
     List<Fabric> views = fabric.views();
     List<Directory> directories = views.stream().map(Directory::new).toList();
     for (Switch each : fabric.switches()) {
-      List<ServiceInstance.Assignment> assignments = new ArrayList<>();
+      List<SimulatedInstance.Assignment> assignments = new ArrayList<>();
       for (int place = 0; place < views.size(); place++) {
         assignments.add(
             assignment(
@@ -149,7 +149,7 @@ public final class SimulatedFabric {
     fabric.links().forEach(this::lay);
   }
 
-  private ServiceInstance.Assignment assignment(
+  private SimulatedInstance.Assignment assignment(
       String name, int place, Fabric view, Directory directory, SwitchWatcher watcher) {
     int node = view.group().node(name);
     ReplicaFactory replicas = new ReplicaFactory(view, place, random, machines);
@@ -166,7 +166,7 @@ public final class SimulatedFabric {
                         registers,
                         delivery)
                 : protocol(protocols, name, node, view, replicas.valueBytesMax(), disk);
-    return new ServiceInstance.Assignment(
+    return new SimulatedInstance.Assignment(
         place,
         directory,
         node,
@@ -214,15 +214,15 @@ public final class SimulatedFabric {
   private void lay(Link link) {
     int portA = port(link.a(), link.b());
     int portB = port(link.b(), link.a());
-    Node a = node(link.a());
-    Node b = node(link.b());
+    FabricNode a = node(link.a());
+    FabricNode b = node(link.b());
     Cable cable = new Cable(simulator, random, link, fabric.mtuBytes(), a, portA, b, portB);
     cables.add(cable);
     plug(a, portA, cable);
     plug(b, portB, cable);
   }
 
-  private void plug(Node node, int port, Cable cable) {
+  private void plug(FabricNode node, int port, Cable cable) {
     switch (node) {
       case SwitchNode each -> each.plug(port, cable);
       case HostNode each -> each.attach(cable.from(each));
@@ -244,8 +244,8 @@ public final class SimulatedFabric {
     throw new IllegalArgumentException("switch " + of + " has no port to " + peer);
   }
 
-  private Node node(String name) {
-    @Nullable Node found = switches.get(name);
+  private FabricNode node(String name) {
+    @Nullable FabricNode found = switches.get(name);
     if (found == null) {
       found = hosts.get(name);
     }
@@ -310,11 +310,11 @@ public final class SimulatedFabric {
    *
    * @param place of the service among the fabric's services
    */
-  public List<ServiceInstance> members(int place) {
+  public List<SimulatedInstance> members(int place) {
     return switches.values().stream()
         .map(each -> each.instances().get(place))
         .filter(each -> each.node() > 0)
-        .sorted(Comparator.comparingInt(ServiceInstance::node))
+        .sorted(Comparator.comparingInt(SimulatedInstance::node))
         .toList();
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedOperator {
 
   private final Simulator simulator;
-  private final List<ServiceInstance> members;
+  private final List<SimulatedInstance> members;
   private final Operator operator;
   private final long intervalNs;
   private boolean asking;
@@ -27,7 +27,10 @@ public final class SimulatedOperator {
    * @param members of the group, each with the instance that it has there
    */
   SimulatedOperator(
-      Simulator simulator, PaxosGroup group, List<ServiceInstance> members, SwitchWatcher watcher) {
+      Simulator simulator,
+      PaxosGroup group,
+      List<SimulatedInstance> members,
+      SwitchWatcher watcher) {
     this.simulator = simulator;
     this.members = List.copyOf(members);
     this.operator = new Operator(group, watcher::changeSettled);
@@ -59,7 +62,7 @@ public final class SimulatedOperator {
   /** The member that believes it leads; of several, the most recent. */
   private @Nullable LeadingSeat leader() {
     return members.stream()
-        .filter(ServiceInstance::isRunning)
+        .filter(SimulatedInstance::isRunning)
         .map(LeadingSeat::of)
         .filter(each -> each != null && each.replica.isLeader())
         .max(Comparator.comparingLong(each -> each.replica.promised().packed()))
@@ -74,9 +77,10 @@ public final class SimulatedOperator {
     }
   }
 
-  private record LeadingSeat(ServiceInstance instance, Replica replica) implements Operator.Leader {
+  private record LeadingSeat(SimulatedInstance instance, Replica replica)
+      implements Operator.Leader {
 
-    static @Nullable LeadingSeat of(ServiceInstance instance) {
+    static @Nullable LeadingSeat of(SimulatedInstance instance) {
       Replica replica = instance.replica();
       return replica == null ? null : new LeadingSeat(instance, replica);
     }

@@ -10,7 +10,7 @@ import io.quorate.fabric.export.Sflow;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sampling.Agent;
-import io.quorate.fabric.sampling.Poller;
+import io.quorate.fabric.sampling.CounterPoller;
 import io.quorate.fabric.sampling.SamplerResult;
 import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.sampling.SamplerTables;
@@ -71,8 +71,8 @@ public final class SimulatedSampling {
     }
   }
 
-  private static Poller switchPoller(SwitchNode node) {
-    return new Poller(
+  private static CounterPoller switchPoller(SwitchNode node) {
+    return new CounterPoller(
         SWITCH_SOURCE,
         List.of(CounterRecord.HOST, CounterRecord.APP_RESOURCES, CounterRecord.OVS_DATAPATH),
         values -> {

@@ -16,7 +16,7 @@ final class SwitchDatapath implements Datapath {
 
   private final SwitchNode node;
   private final SwitchControl control;
-  private final List<ServiceInstance> instances;
+  private final List<SimulatedInstance> instances;
 
   /** Null in a plain network, whose switches run no programs. */
   private final @Nullable Classifier classifier;
@@ -30,7 +30,7 @@ final class SwitchDatapath implements Datapath {
       SwitchNode node,
       SwitchControl control,
       @Nullable Classifier classifier,
-      List<ServiceInstance> instances) {
+      List<SimulatedInstance> instances) {
     this.node = node;
     this.control = control;
     this.classifier = classifier;
@@ -75,7 +75,7 @@ final class SwitchDatapath implements Datapath {
 
   /** Asks each service until one knows the address. */
   private Verdict answerArp(Frame frame) {
-    for (ServiceInstance instance : instances) {
+    for (SimulatedInstance instance : instances) {
       if (instance.programs().run(Programs.PROXY_ARP, frame) == Verdict.GO_ON) {
         return Verdict.GO_ON;
       }

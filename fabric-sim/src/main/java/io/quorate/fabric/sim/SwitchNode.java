@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A switch of the running fabric: ports, a flow pipeline, and for each of the fabric's services a
- * {@link ServiceInstance}, with the programs that flows run and, on a member of its group, a
+ * {@link SimulatedInstance}, with the programs that flows run and, on a member of its group, a
  * replica.
  */
-public final class SwitchNode implements Node, SwitchFaults {
+public final class SwitchNode implements FabricNode, SwitchFaults {
 
   /** Frames that wait at a switch that is paused; a further one is lost. */
   private static final int WAITING_MAX = 4096;
@@ -49,7 +49,7 @@ public final class SwitchNode implements Node, SwitchFaults {
   private final Pipeline pipeline;
 
   /** One for each of the fabric's services, in their order. */
-  private final List<ServiceInstance> instances = new ArrayList<>();
+  private final List<SimulatedInstance> instances = new ArrayList<>();
 
   private final Map<String, Lane> hostLanes = new LinkedHashMap<>();
 
@@ -74,12 +74,12 @@ public final class SwitchNode implements Node, SwitchFaults {
       Simulator simulator,
       Switch description,
       Classifier classifier,
-      List<ServiceInstance.Assignment> assignments,
+      List<SimulatedInstance.Assignment> assignments,
       ControlPlane plane,
       SwitchControl control) {
     this(simulator, description, control, classifier);
-    for (ServiceInstance.Assignment each : assignments) {
-      instances.add(new ServiceInstance(simulator, this, plane, each));
+    for (SimulatedInstance.Assignment each : assignments) {
+      instances.add(new SimulatedInstance(simulator, this, plane, each));
     }
   }
 
@@ -137,7 +137,7 @@ public final class SwitchNode implements Node, SwitchFaults {
   }
 
   /** One for each of the fabric's services, in their order. */
-  public List<ServiceInstance> instances() {
+  public List<SimulatedInstance> instances() {
     return Collections.unmodifiableList(instances);
   }
 
@@ -258,7 +258,7 @@ public final class SwitchNode implements Node, SwitchFaults {
     framesLostWhileDown += waiting.size();
     waiting.clear();
     fabricCables.forEach(Cable::takeDown);
-    instances.forEach(ServiceInstance::crash);
+    instances.forEach(SimulatedInstance::crash);
     instances.forEach(instance -> instance.conditionChanged("crashed"));
   }
 
@@ -266,32 +266,32 @@ public final class SwitchNode implements Node, SwitchFaults {
   public void restart() {
     fabricCables.forEach(Cable::bringUp);
     down = false;
-    instances.forEach(ServiceInstance::forgetOwedTicks);
+    instances.forEach(SimulatedInstance::forgetOwedTicks);
     instances.forEach(instance -> instance.conditionChanged("restarted"));
     control.restarted(this);
-    instances.forEach(ServiceInstance::startAgain);
+    instances.forEach(SimulatedInstance::startAgain);
   }
 
   @Override
   public void reboot() {
-    instances.forEach(ServiceInstance::crash);
-    instances.forEach(ServiceInstance::startAgain);
+    instances.forEach(SimulatedInstance::crash);
+    instances.forEach(SimulatedInstance::startAgain);
   }
 
   @Override
   public void tearLog() {
-    instances.forEach(ServiceInstance::tearLog);
-    instances.forEach(ServiceInstance::startAgain);
+    instances.forEach(SimulatedInstance::tearLog);
+    instances.forEach(SimulatedInstance::startAgain);
   }
 
   @Override
   public void loseLog(boolean on) {
     if (!down) {
-      instances.forEach(ServiceInstance::crash);
+      instances.forEach(SimulatedInstance::crash);
     }
     disks().forEach(on ? SimulatedDisk::lose : SimulatedDisk::putBack);
     if (isRunning()) {
-      instances.forEach(ServiceInstance::startAgain);
+      instances.forEach(SimulatedInstance::startAgain);
     }
   }
 
@@ -311,12 +311,12 @@ public final class SwitchNode implements Node, SwitchFaults {
 
   private void exchangeDisks(Consumer<SimulatedDisk> action) {
     if (!down) {
-      instances.forEach(ServiceInstance::crash);
+      instances.forEach(SimulatedInstance::crash);
     }
     disks().forEach(action);
-    instances.forEach(ServiceInstance::diskExchanged);
+    instances.forEach(SimulatedInstance::diskExchanged);
     if (isRunning()) {
-      instances.forEach(ServiceInstance::startAgain);
+      instances.forEach(SimulatedInstance::startAgain);
     }
   }
 
@@ -355,9 +355,9 @@ public final class SwitchNode implements Node, SwitchFaults {
   public void resume() {
     paused = false;
     instances.forEach(instance -> instance.conditionChanged("resumed"));
-    instances.forEach(ServiceInstance::resume);
+    instances.forEach(SimulatedInstance::resume);
     control.resumed(this);
-    instances.forEach(ServiceInstance::giveOwedTicks);
+    instances.forEach(SimulatedInstance::giveOwedTicks);
     for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
       receive(next.port, next.frame);
     }
@@ -379,7 +379,7 @@ public final class SwitchNode implements Node, SwitchFaults {
   }
 
   private List<SimulatedDisk> disks() {
-    return instances.stream().map(ServiceInstance::disk).filter(Objects::nonNull).toList();
+    return instances.stream().map(SimulatedInstance::disk).filter(Objects::nonNull).toList();
   }
 
   @Override

@@ -13,46 +13,46 @@ import org.jspecify.annotations.Nullable;
 public interface SwitchWatcher {
 
   /** A client's value was stamped at the fabric's edge. */
-  void submitted(ServiceInstance at, Value value);
+  void submitted(SimulatedInstance at, Value value);
 
   /** The replica of a switch read a message. */
-  void received(ServiceInstance at, int from, Message message);
+  void received(SimulatedInstance at, int from, Message message);
 
   /** The replica of a switch sends a message, to one node or (0) to all others. */
-  void sent(ServiceInstance at, int to, Message message);
+  void sent(SimulatedInstance at, int to, Message message);
 
   /** The replica of a switch is about to be given a tick of its clock. */
-  void ticked(ServiceInstance at);
+  void ticked(SimulatedInstance at);
 
   /** The replica of a switch delivered a slot. */
-  void delivered(ServiceInstance at, Effect.Deliver delivery);
+  void delivered(SimulatedInstance at, Effect.Deliver delivery);
 
   /** The replica of a switch went on at a later slot, with a snapshot of another's state. */
-  void installed(ServiceInstance at, Effect.Installed installed);
+  void installed(SimulatedInstance at, Effect.Installed installed);
 
   /**
    * A replica found that these members, too many to recover, have lost their state; an empty list
    * withdraws the report.
    */
-  void memoryLost(ServiceInstance at, List<Integer> members);
+  void memoryLost(SimulatedInstance at, List<Integer> members);
 
   /** The replica of a switch starts again and remembers nothing. */
-  void started(ServiceInstance at, int incarnation);
+  void started(SimulatedInstance at, int incarnation);
 
   /** The disk of a switch's replica was exchanged for one that holds no more than this. */
-  default void diskExchanged(ServiceInstance at, Recovered holds) {}
+  default void diskExchanged(SimulatedInstance at, Recovered holds) {}
 
   /** A replica has recovered its state; the watcher must not change it. */
-  void recovered(ServiceInstance at, Replica replica);
+  void recovered(SimulatedInstance at, Replica replica);
 
   /** These bytes of the log of a switch's replica, from this offset on, are durable now. */
-  void durable(ServiceInstance at, long from, byte[] bytes);
+  void durable(SimulatedInstance at, long from, byte[] bytes);
 
   /** The replica of a switch knows a configuration, or has it in force. */
-  void reconfigured(ServiceInstance at, Effect.Reconfigured reconfigured);
+  void reconfigured(SimulatedInstance at, Effect.Reconfigured reconfigured);
 
   /** The operator asks the switch for a reconfiguration. */
-  void changeAsked(ServiceInstance at, Value change);
+  void changeAsked(SimulatedInstance at, Value change);
 
   /**
    * A requested change is in force or was refused.
@@ -63,8 +63,8 @@ public interface SwitchWatcher {
   void changeSettled(String requested, @Nullable String outcome);
 
   /** The switch now points its client flows to this node; 0 = to nobody. */
-  void leaderChanged(ServiceInstance at, int leader, Ballot ballot);
+  void leaderChanged(SimulatedInstance at, int leader, Ballot ballot);
 
   /** The switch crashed, restarted, was paused or went on; one word. */
-  void conditionChanged(ServiceInstance at, String condition);
+  void conditionChanged(SimulatedInstance at, String condition);
 }

@@ -6,7 +6,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.reach.Difference;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ final class Campus {
 
   static List<String> differences(Network network) {
     Fabric fabric = network.fabric().description();
-    Reachability reached = network.measure(Probe.all(fabric));
+    Reachability reached = network.measure(ReachProbe.all(fabric));
     assertThat(network.violations()).isEmpty();
     return reached.differencesFrom(Reachability.expected(fabric)).stream()
         .map(Difference::toString)

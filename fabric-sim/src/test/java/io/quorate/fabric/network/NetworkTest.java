@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.observe.Violation;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.sim.ControllerListener.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ final class NetworkTest {
             .hosts("S3", "b")
             .build();
 
-    assertThat(PingAll.of(ring, 1, Probe.all(ring)).reachability().summary())
+    assertThat(PingAll.of(ring, 1, ReachProbe.all(ring)).reachability().summary())
         .isEqualTo("2 of 2 probes answered");
   }
 

@@ -25,11 +25,11 @@ final class SwitchBugs {
                   "waiting-packet-overtaken",
                   "Of several packets that wait for a host the last one is handed over first.")
               .in(
-                  "fabric/switchprogram/Delivery",
+                  "fabric/switchprogram/PacketDelivery",
                   "for (byte[] next = to.waiting.peek();",
                   "for (byte[] next = to.waiting.peekLast();")
               .in(
-                  "fabric/switchprogram/Delivery",
+                  "fabric/switchprogram/PacketDelivery",
                   "next = to.waiting.peek()) { to.waiting.poll();",
                   "next = to.waiting.peekLast()) { to.waiting.pollLast();"),
           named(

@@ -30,7 +30,7 @@ class FaultInjectionTest {
   private final FaultInjection injection =
       new FaultInjection(simulator, List.of(s1s2, s2s3, s1s3), switches(), watcher());
 
-  private Cable cable(Node a, Node b) {
+  private Cable cable(FabricNode a, FabricNode b) {
     String name = a.name() + "-" + b.name();
     Link link = new Link(name, a.name(), b.name(), new Latency.Constant(1), 0, 10, 0, false);
     return new Cable(simulator, new SeededRandom(1), link, 1500, a, 1, b, 1);

@@ -5,7 +5,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** A node that writes down what reaches it, as {@code time:first payload byte in hex}. */
-final class RecordingNode implements Node {
+final class RecordingNode implements FabricNode {
 
   private final String name;
   private final Simulator simulator;

@@ -152,55 +152,55 @@ final class RunningFabric implements SwitchWatcher {
   // ---------------------------------------------------------------- what switches do
 
   @Override
-  public void submitted(ServiceInstance at, Value value) {}
+  public void submitted(SimulatedInstance at, Value value) {}
 
   @Override
-  public void received(ServiceInstance at, int from, Message message) {}
+  public void received(SimulatedInstance at, int from, Message message) {}
 
   @Override
-  public void ticked(ServiceInstance at) {}
+  public void ticked(SimulatedInstance at) {}
 
   @Override
-  public void sent(ServiceInstance at, int to, Message message) {}
+  public void sent(SimulatedInstance at, int to, Message message) {}
 
   @Override
-  public void delivered(ServiceInstance at, Effect.Deliver delivery) {}
+  public void delivered(SimulatedInstance at, Effect.Deliver delivery) {}
 
   @Override
-  public void installed(ServiceInstance at, Effect.Installed installed) {}
+  public void installed(SimulatedInstance at, Effect.Installed installed) {}
 
   @Override
-  public void memoryLost(ServiceInstance at, List<Integer> members) {}
+  public void memoryLost(SimulatedInstance at, List<Integer> members) {}
 
   @Override
-  public void reconfigured(ServiceInstance at, Effect.Reconfigured reconfigured) {}
+  public void reconfigured(SimulatedInstance at, Effect.Reconfigured reconfigured) {}
 
   @Override
-  public void changeAsked(ServiceInstance at, Value change) {}
+  public void changeAsked(SimulatedInstance at, Value change) {}
 
   @Override
   public void changeSettled(String wish, @Nullable String outcome) {}
 
   @Override
-  public void durable(ServiceInstance at, long from, byte[] bytes) {}
+  public void durable(SimulatedInstance at, long from, byte[] bytes) {}
 
   @Override
-  public void started(ServiceInstance at, int incarnation) {
+  public void started(SimulatedInstance at, int incarnation) {
     notes.add(at.name() + " starts without memory, incarnation " + incarnation);
   }
 
   @Override
-  public void recovered(ServiceInstance at, Replica replica) {
+  public void recovered(SimulatedInstance at, Replica replica) {
     notes.add(at.name() + " has won its memory back");
   }
 
   @Override
-  public void leaderChanged(ServiceInstance at, int leader, Ballot ballot) {
+  public void leaderChanged(SimulatedInstance at, int leader, Ballot ballot) {
     notes.add(at.name() + " trusts " + leader);
   }
 
   @Override
-  public void conditionChanged(ServiceInstance at, String condition) {
+  public void conditionChanged(SimulatedInstance at, String condition) {
     notes.add(at.name() + " " + condition);
   }
 }

@@ -51,41 +51,41 @@ final class Bundle {
 
   private void oneByOne(List<Change> changes) {
     if (!changes.isEmpty()) {
-      List<Message> messages = changes.stream().map(this::encodable).toList();
+      List<OpenFlowMessage> messages = changes.stream().map(this::encodable).toList();
       check(tell(messages), changes, 0);
     }
   }
 
   private void atomically(List<Change> changes, List<Long> cookies) {
     int number = NUMBERS.incrementAndGet();
-    List<Message> messages = new ArrayList<>();
+    List<OpenFlowMessage> messages = new ArrayList<>();
     messages.add(control(number, OPEN));
     for (Change change : changes) {
-      messages.add(new Message.BundleAdd(number, ATOMIC_ORDERED, encodable(change)));
+      messages.add(new OpenFlowMessage.BundleAdd(number, ATOMIC_ORDERED, encodable(change)));
     }
     for (long cookie : cookies) {
       SwitchFlow all =
           new SwitchFlow(ALL_TABLES, 0, cookie, 0, 0, false, SwitchMatch.of(Match.ANY), List.of());
-      Message delete = new Message.FlowMod(Message.FlowCommand.DELETE, all);
-      messages.add(new Message.BundleAdd(number, ATOMIC_ORDERED, delete));
+      OpenFlowMessage delete = new OpenFlowMessage.FlowMod(OpenFlowMessage.FlowCommand.DELETE, all);
+      messages.add(new OpenFlowMessage.BundleAdd(number, ATOMIC_ORDERED, delete));
     }
     // One transaction id names a change while it is put in and when it is carried out, so errors
     // of both kinds are told here; what was refused must be known before the rest is committed.
-    List<Message> commit = List.of(control(number, CLOSE), control(number, COMMIT));
+    List<OpenFlowMessage> commit = List.of(control(number, CLOSE), control(number, COMMIT));
     List<Refusal> refusals =
-        Answers.forAnswer(
+        ReplyWait.forAnswer(
             connection.tellInTwo(messages, commit, List.of(control(number, DISCARD))),
             timeout,
             "a bundle of " + changes.size() + " changes");
     check(refusals, changes, 1);
   }
 
-  private static Message control(int number, int type) {
-    return new Message.BundleControl(number, type, ATOMIC_ORDERED);
+  private static OpenFlowMessage control(int number, int type) {
+    return new OpenFlowMessage.BundleControl(number, type, ATOMIC_ORDERED);
   }
 
-  private List<Refusal> tell(List<Message> messages) {
-    return Answers.forAnswer(connection.tell(messages), timeout, messages.size() + " changes");
+  private List<Refusal> tell(List<OpenFlowMessage> messages) {
+    return ReplyWait.forAnswer(connection.tell(messages), timeout, messages.size() + " changes");
   }
 
   private void check(List<Refusal> refusals, List<Change> changes, int first) {
@@ -115,36 +115,40 @@ final class Bundle {
   }
 
   /** Encodes on trial, so that an error is found before anything is sent. */
-  private Message encodable(Change change) {
+  private OpenFlowMessage encodable(Change change) {
     return encodable(change, connection.version());
   }
 
-  static Message encodable(Change change, OpenFlowVersion version) {
-    Message message = message(change);
-    new MessageCodec(version).write(ByteBufs.buffer(), new Envelope(version.wire(), 0, message));
+  static OpenFlowMessage encodable(Change change, OpenFlowVersion version) {
+    OpenFlowMessage message = message(change);
+    new MessageCodec(version)
+        .write(ByteBufs.buffer(), new NumberedMessage(version.wire(), 0, message));
     return message;
   }
 
-  static Message message(Change change) {
+  static OpenFlowMessage message(Change change) {
     return switch (change) {
-      case Change.AddFlow(SwitchFlow flow) -> new Message.FlowMod(Message.FlowCommand.ADD, flow);
+      case Change.AddFlow(SwitchFlow flow) ->
+          new OpenFlowMessage.FlowMod(OpenFlowMessage.FlowCommand.ADD, flow);
       case Change.ModifyFlow(SwitchFlow flow) ->
-          new Message.FlowMod(Message.FlowCommand.MODIFY_STRICT, flow);
+          new OpenFlowMessage.FlowMod(OpenFlowMessage.FlowCommand.MODIFY_STRICT, flow);
       case Change.DeleteFlow(SwitchFlow flow) ->
-          new Message.FlowMod(Message.FlowCommand.DELETE_STRICT, flow.doing(List.of()));
+          new OpenFlowMessage.FlowMod(
+              OpenFlowMessage.FlowCommand.DELETE_STRICT, flow.doing(List.of()));
       case Change.AddGroup(SwitchGroup group) ->
-          new Message.GroupMod(Message.EntryCommand.ADD, group);
+          new OpenFlowMessage.GroupMod(OpenFlowMessage.EntryCommand.ADD, group);
       case Change.ModifyGroup(SwitchGroup group) ->
-          new Message.GroupMod(Message.EntryCommand.MODIFY, group);
+          new OpenFlowMessage.GroupMod(OpenFlowMessage.EntryCommand.MODIFY, group);
       case Change.DeleteGroup(SwitchGroup group) ->
-          new Message.GroupMod(
-              Message.EntryCommand.DELETE, new SwitchGroup(group.id(), group.type(), List.of()));
+          new OpenFlowMessage.GroupMod(
+              OpenFlowMessage.EntryCommand.DELETE,
+              new SwitchGroup(group.id(), group.type(), List.of()));
       case Change.AddMeter(SwitchMeter meter) ->
-          new Message.MeterMod(Message.EntryCommand.ADD, meter);
+          new OpenFlowMessage.MeterMod(OpenFlowMessage.EntryCommand.ADD, meter);
       case Change.ModifyMeter(SwitchMeter meter) ->
-          new Message.MeterMod(Message.EntryCommand.MODIFY, meter);
+          new OpenFlowMessage.MeterMod(OpenFlowMessage.EntryCommand.MODIFY, meter);
       case Change.DeleteMeter(SwitchMeter meter) ->
-          new Message.MeterMod(Message.EntryCommand.DELETE, meter);
+          new OpenFlowMessage.MeterMod(OpenFlowMessage.EntryCommand.DELETE, meter);
     };
   }
 }

@@ -93,7 +93,7 @@ final class Connector {
 
   void awaitFirst() {
     try {
-      Answers.forAnswer(first, settings.timeout(), "connecting to " + address);
+      ReplyWait.forAnswer(first, settings.timeout(), "connecting to " + address);
     } catch (OpenFlowException e) {
       throw unreachable.isEmpty()
           ? e
@@ -106,7 +106,7 @@ final class Connector {
     synchronized (lock) {
       waited = next;
     }
-    Answers.forAnswer(waited.copy(), settings.timeout(), "a connection"); // Others wait, too.
+    ReplyWait.forAnswer(waited.copy(), settings.timeout(), "a connection"); // Others wait, too.
   }
 
   // ---------------------------------------------------------------- dialling
@@ -184,13 +184,13 @@ final class Connector {
 
   /** Configures the connection and requests the switch's features. */
   static CompletableFuture<SwitchFeatures> introduction(OpenFlowConnection with) {
-    List<Message> wishes =
+    List<OpenFlowMessage> wishes =
         with.version() == OpenFlowVersion.V10
             ? List.of(
-                new Message.FlowFormat(EXTENDED_MATCHES),
-                new Message.FlowModTableId(),
-                new Message.SetConfig(0, WHOLE_FRAMES))
-            : List.of(new Message.SetConfig(0, WHOLE_FRAMES));
+                new OpenFlowMessage.FlowFormat(EXTENDED_MATCHES),
+                new OpenFlowMessage.FlowModTableId(),
+                new OpenFlowMessage.SetConfig(0, WHOLE_FRAMES))
+            : List.of(new OpenFlowMessage.SetConfig(0, WHOLE_FRAMES));
     return with.tell(wishes)
         .thenCompose(
             refusals -> {
@@ -198,11 +198,11 @@ final class Connector {
                 String error = ErrorNames.text(with.version(), refusals.getFirst().error());
                 throw new OpenFlowException("the switch refused how it is spoken to: " + error);
               }
-              return with.ask("its features", new Message.FeaturesRequest());
+              return with.ask("its features", new OpenFlowMessage.FeaturesRequest());
             })
         .thenApply(
             answer -> {
-              if (answer instanceof Message.FeaturesReply reply) {
+              if (answer instanceof OpenFlowMessage.FeaturesReply reply) {
                 return reply.features();
               }
               throw new OpenFlowException("no answer to the question for features");

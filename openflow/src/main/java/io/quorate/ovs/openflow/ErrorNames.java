@@ -88,7 +88,7 @@ final class ErrorNames {
     return List.of(text.strip().split("\\s+"));
   }
 
-  static String text(OpenFlowVersion version, Message.ErrorReply error) {
+  static String text(OpenFlowVersion version, OpenFlowMessage.ErrorReply error) {
     int type = error.type();
     int code = error.code();
     if (type == EXPERIMENTER || type == NICIRA) {

@@ -57,12 +57,13 @@ final class Events {
   }
 
   /** Dispatches an asynchronous message. */
-  void hear(Message message) {
+  void hear(OpenFlowMessage message) {
     switch (message) {
-      case Message.PacketIn(PacketIn packet) -> tellOfFrame(listener -> listener.packetIn(packet));
-      case Message.PortStatus(PortChange change, SwitchPort port) ->
+      case OpenFlowMessage.PacketIn(PacketIn packet) ->
+          tellOfFrame(listener -> listener.packetIn(packet));
+      case OpenFlowMessage.PortStatus(PortChange change, SwitchPort port) ->
           tell(listener -> listener.portChanged(change, port));
-      case Message.FlowRemovedEvent(FlowRemoved removed) ->
+      case OpenFlowMessage.FlowRemovedEvent(FlowRemoved removed) ->
           tellOfFrame(listener -> listener.flowRemoved(removed));
       default -> {
         // An answer that came too late, or something that this version says and we need not know.

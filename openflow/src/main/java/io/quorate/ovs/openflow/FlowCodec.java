@@ -4,8 +4,8 @@ import static io.quorate.ovs.openflow.OpenFlowVersion.V10;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.fabric.flow.Ports;
-import io.quorate.ovs.openflow.Message.FlowMod;
-import io.quorate.ovs.openflow.Message.FlowRemovedEvent;
+import io.quorate.ovs.openflow.OpenFlowMessage.FlowMod;
+import io.quorate.ovs.openflow.OpenFlowMessage.FlowRemovedEvent;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,7 +64,8 @@ final class FlowCodec {
       return;
     }
     SwitchFlow flow = mod.flow();
-    out.writeLong(flow.cookie()).writeLong(mod.command() == Message.FlowCommand.DELETE ? -1 : 0);
+    out.writeLong(flow.cookie())
+        .writeLong(mod.command() == OpenFlowMessage.FlowCommand.DELETE ? -1 : 0);
     out.writeByte(flow.table()).writeByte(mod.command().wire);
     out.writeShort(flow.idleTimeoutS()).writeShort(flow.hardTimeoutS());
     out.writeShort(flow.priority()).writeInt(NO_BUFFER);

@@ -39,7 +39,7 @@ final class MessageCodec {
     this.ports = new PortCodec(version);
   }
 
-  void write(ByteBuf out, Envelope envelope) {
+  void write(ByteBuf out, NumberedMessage envelope) {
     int start = out.writerIndex();
     out.writeByte(envelope.version()).writeByte(0).writeShort(0).writeInt(envelope.xid());
     int type = body(out, envelope);
@@ -52,61 +52,63 @@ final class MessageCodec {
   }
 
   /** Writes what follows the header; returns the message's type. */
-  private int body(ByteBuf out, Envelope envelope) {
+  private int body(ByteBuf out, NumberedMessage envelope) {
     boolean old = version == V10;
     return switch (envelope.message()) {
-      case Message.Hello(int bitmap) -> {
+      case OpenFlowMessage.Hello(int bitmap) -> {
         out.writeShort(BITMAP).writeShort(8).writeInt(bitmap);
         yield 0;
       }
-      case Message.ErrorReply error -> {
+      case OpenFlowMessage.ErrorReply error -> {
         out.writeShort(error.type()).writeShort(error.code());
         yield plain(out, error.data(), 1);
       }
-      case Message.EchoRequest(Bytes data) -> plain(out, data, 2);
-      case Message.EchoReply(Bytes data) -> plain(out, data, 3);
-      case Message.FeaturesRequest _ -> 5;
-      case Message.SetConfig(int flags, int missSendLength) -> {
+      case OpenFlowMessage.EchoRequest(Bytes data) -> plain(out, data, 2);
+      case OpenFlowMessage.EchoReply(Bytes data) -> plain(out, data, 3);
+      case OpenFlowMessage.FeaturesRequest _ -> 5;
+      case OpenFlowMessage.SetConfig(int flags, int missSendLength) -> {
         out.writeShort(flags).writeShort(missSendLength);
         yield 9;
       }
-      case Message.PacketOut packet -> packetOut(out, packet);
-      case Message.FlowMod mod -> {
+      case OpenFlowMessage.PacketOut packet -> packetOut(out, packet);
+      case OpenFlowMessage.FlowMod mod -> {
         int type = old ? nicira(out, FLOW_MOD) : 14;
         flows.write(out, mod);
         yield type;
       }
-      case Message.GroupMod mod -> groupMod(out, mod);
-      case Message.MeterMod mod -> meterMod(out, mod);
-      case Message.BarrierRequest _ -> old ? 18 : 20;
-      case Message.StatisticsRequest(Message.Statistics of) -> old ? ask10(out) : ask13(out, of);
-      case Message.BundleControl control -> {
+      case OpenFlowMessage.GroupMod mod -> groupMod(out, mod);
+      case OpenFlowMessage.MeterMod mod -> meterMod(out, mod);
+      case OpenFlowMessage.BarrierRequest _ -> old ? 18 : 20;
+      case OpenFlowMessage.StatisticsRequest(OpenFlowMessage.Statistics of) ->
+          old ? ask10(out) : ask13(out, of);
+      case OpenFlowMessage.BundleControl control -> {
         int type = bundle(out, BUNDLE_CONTROL, control.bundle());
         out.writeShort(control.type()).writeShort(control.flags());
         yield type;
       }
-      case Message.BundleAdd add -> {
+      case OpenFlowMessage.BundleAdd add -> {
         int type = bundle(out, BUNDLE_ADD, add.bundle());
         out.writeZero(2).writeShort(add.flags());
-        write(out, new Envelope(version.wire(), envelope.xid(), add.message()));
+        write(out, new NumberedMessage(version.wire(), envelope.xid(), add.message()));
         yield type;
       }
-      case Message.FlowModTableId _ -> {
+      case OpenFlowMessage.FlowModTableId _ -> {
         int type = nicira(out, FLOW_MOD_TABLE_ID);
         out.writeByte(1).writeZero(7);
         yield type;
       }
-      case Message.FlowFormat(int format) -> {
+      case OpenFlowMessage.FlowFormat(int format) -> {
         int type = nicira(out, FLOW_FORMAT);
         out.writeInt(format);
         yield type;
       }
-      case Message.ControllerId(int id) -> {
+      case OpenFlowMessage.ControllerId(int id) -> {
         int type = nicira(out, SET_CONTROLLER_ID);
         out.writeZero(6).writeShort(id);
         yield type;
       }
-      case Message answer -> throw new IllegalArgumentException("only a switch says " + answer);
+      case OpenFlowMessage answer ->
+          throw new IllegalArgumentException("only a switch says " + answer);
     };
   }
 
@@ -132,7 +134,7 @@ final class MessageCodec {
     }
   }
 
-  private int packetOut(ByteBuf out, Message.PacketOut packet) {
+  private int packetOut(ByteBuf out, OpenFlowMessage.PacketOut packet) {
     out.writeInt((int) NO_BUFFER);
     if (version == V10) {
       out.writeShort(packet.inPort());
@@ -148,7 +150,7 @@ final class MessageCodec {
     return 13;
   }
 
-  private int groupMod(ByteBuf out, Message.GroupMod mod) {
+  private int groupMod(ByteBuf out, OpenFlowMessage.GroupMod mod) {
     requireNew("groups");
     out.writeShort(mod.command().wire);
     GroupCodec.writeType(out, mod.group().type());
@@ -157,7 +159,7 @@ final class MessageCodec {
     return 15;
   }
 
-  private int meterMod(ByteBuf out, Message.MeterMod mod) {
+  private int meterMod(ByteBuf out, OpenFlowMessage.MeterMod mod) {
     requireNew("meters");
     out.writeShort(mod.command().wire).writeShort(mod.meter().flags());
     out.writeInt((int) mod.meter().id());
@@ -172,7 +174,7 @@ final class MessageCodec {
     return 16;
   }
 
-  private int ask13(ByteBuf out, Message.Statistics of) {
+  private int ask13(ByteBuf out, OpenFlowMessage.Statistics of) {
     out.writeShort(of.wire).writeShort(0).writeZero(4);
     switch (of) {
       case FLOWS -> {
@@ -190,7 +192,7 @@ final class MessageCodec {
   // ---------------------------------------------------------------- reading
 
   /** Reads a message that fills the buffer. */
-  Envelope read(ByteBuf in) {
+  NumberedMessage read(ByteBuf in) {
     try {
       int wireVersion = in.readUnsignedByte();
       int type = in.readUnsignedByte();
@@ -200,37 +202,38 @@ final class MessageCodec {
         throw new MalformedMessageException("a message claims a length of " + length);
       }
       ByteBuf body = ByteBufs.slice(in, length - HEADER_BYTES, "a message");
-      return new Envelope(wireVersion, xid, body(type, body));
+      return new NumberedMessage(wireVersion, xid, body(type, body));
     } catch (IndexOutOfBoundsException e) {
       throw new MalformedMessageException("a message of " + version + " ends too early");
     }
   }
 
-  private Message body(int type, ByteBuf in) {
+  private OpenFlowMessage body(int type, ByteBuf in) {
     boolean old = version == V10;
     return switch (type) {
       case 0 -> hello(in);
       case 1 ->
-          new Message.ErrorReply(in.readUnsignedShort(), in.readUnsignedShort(), Bytes.rest(in));
-      case 2 -> new Message.EchoRequest(Bytes.rest(in));
-      case 3 -> new Message.EchoReply(Bytes.rest(in));
+          new OpenFlowMessage.ErrorReply(
+              in.readUnsignedShort(), in.readUnsignedShort(), Bytes.rest(in));
+      case 2 -> new OpenFlowMessage.EchoRequest(Bytes.rest(in));
+      case 3 -> new OpenFlowMessage.EchoReply(Bytes.rest(in));
       case 4 ->
           old && in.readInt() == ActionWriter.NICIRA && in.readInt() == FLOW_REMOVED
               ? flows.readRemoved(in)
-              : new Message.Unknown(type);
+              : new OpenFlowMessage.Unknown(type);
       case 6 -> features(in);
       case 10 -> packetIn(in);
       case 12 -> portStatus(in);
-      case 17 -> old ? statistics(in) : new Message.Unknown(type);
-      case 19 -> old ? new Message.BarrierReply() : statistics(in);
-      case 11 -> old ? new Message.Unknown(type) : flows.readRemoved(in);
-      case 21 -> old ? new Message.Unknown(type) : new Message.BarrierReply();
-      default -> new Message.Unknown(type);
+      case 17 -> old ? statistics(in) : new OpenFlowMessage.Unknown(type);
+      case 19 -> old ? new OpenFlowMessage.BarrierReply() : statistics(in);
+      case 11 -> old ? new OpenFlowMessage.Unknown(type) : flows.readRemoved(in);
+      case 21 -> old ? new OpenFlowMessage.Unknown(type) : new OpenFlowMessage.BarrierReply();
+      default -> new OpenFlowMessage.Unknown(type);
     };
   }
 
   /** Elements that we do not know are passed over, as the specification asks. */
-  private static Message hello(ByteBuf in) {
+  private static OpenFlowMessage hello(ByteBuf in) {
     int bitmap = -1;
     while (in.readableBytes() >= 4) {
       int type = in.readUnsignedShort();
@@ -244,35 +247,37 @@ final class MessageCodec {
         bitmap = element.readInt();
       }
     }
-    return new Message.Hello(bitmap);
+    return new OpenFlowMessage.Hello(bitmap);
   }
 
-  private Message features(ByteBuf in) {
+  private OpenFlowMessage features(ByteBuf in) {
     long id = in.readLong();
     long buffers = in.readUnsignedInt();
     int tables = in.readUnsignedByte();
     SwitchFeatures features = new SwitchFeatures(id, buffers, tables, in.skipBytes(3).readInt());
     in.skipBytes(4);
-    return new Message.FeaturesReply(features, version == V10 ? ports.readAll(in) : List.of());
+    return new OpenFlowMessage.FeaturesReply(
+        features, version == V10 ? ports.readAll(in) : List.of());
   }
 
-  private Message packetIn(ByteBuf in) {
+  private OpenFlowMessage packetIn(ByteBuf in) {
     in.skipBytes(6); // The buffer's number, and the length of the whole frame.
     if (version == V10) {
       int port = in.readUnsignedShort();
       int reason = in.readUnsignedByte();
       Bytes frame = Bytes.rest(in.skipBytes(1));
-      return new Message.PacketIn(new SwitchListener.PacketIn(port, reason, 0, 0, frame));
+      return new OpenFlowMessage.PacketIn(new SwitchListener.PacketIn(port, reason, 0, 0, frame));
     }
     int reason = in.readUnsignedByte();
     int table = in.readUnsignedByte();
     long cookie = in.readLong();
     int port = (int) flows.readMatch(in).match().value(Field.IN_PORT);
     Bytes frame = Bytes.rest(in.skipBytes(2));
-    return new Message.PacketIn(new SwitchListener.PacketIn(port, reason, table, cookie, frame));
+    return new OpenFlowMessage.PacketIn(
+        new SwitchListener.PacketIn(port, reason, table, cookie, frame));
   }
 
-  private Message portStatus(ByteBuf in) {
+  private OpenFlowMessage portStatus(ByteBuf in) {
     int reason = in.readUnsignedByte();
     SwitchListener.PortChange change =
         switch (reason) {
@@ -281,19 +286,19 @@ final class MessageCodec {
           case 2 -> SwitchListener.PortChange.MODIFIED;
           default -> throw new MalformedMessageException("a port's status of kind " + reason);
         };
-    return new Message.PortStatus(change, ports.read(in.skipBytes(7)));
+    return new OpenFlowMessage.PortStatus(change, ports.read(in.skipBytes(7)));
   }
 
-  private Message statistics(ByteBuf in) {
+  private OpenFlowMessage statistics(ByteBuf in) {
     int type = in.readUnsignedShort();
     boolean more = (in.readUnsignedShort() & 1) != 0;
     if (version == V10) {
       boolean flowsOfNicira = type == VENDOR_STATISTICS && in.readInt() == ActionWriter.NICIRA;
-      return new Message.StatisticsReply(
+      return new OpenFlowMessage.StatisticsReply(
           more, flowsOfNicira ? flows.readStatistics(in.skipBytes(8)) : List.of());
     }
     in.skipBytes(4);
-    return new Message.StatisticsReply(
+    return new OpenFlowMessage.StatisticsReply(
         more,
         switch (type) {
           case 1 -> flows.readStatistics(in);

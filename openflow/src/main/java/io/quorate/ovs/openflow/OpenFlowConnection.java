@@ -25,7 +25,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int ERROR_HELLO = 0;
 
   private final List<OpenFlowVersion> versions;
-  private final Consumer<Message> unasked;
+  private final Consumer<OpenFlowMessage> unasked;
   private final CompletableFuture<OpenFlowVersion> greeted = new CompletableFuture<>();
   private final CompletableFuture<OpenFlowException> ended = new CompletableFuture<>();
   private final Map<Integer, PendingRequest> pending = new HashMap<>();
@@ -37,7 +37,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private boolean probing;
 
   /** {@code unasked} receives asynchronous messages on the connection's thread. */
-  OpenFlowConnection(List<OpenFlowVersion> versions, Consumer<Message> unasked) {
+  OpenFlowConnection(List<OpenFlowVersion> versions, Consumer<OpenFlowMessage> unasked) {
     this.versions = List.copyOf(versions);
     this.unasked = unasked;
   }
@@ -65,37 +65,37 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   // ---------------------------------------------------------------- asking
 
-  CompletableFuture<Message> ask(String what, Message question) {
-    CompletableFuture<Message> answer = new CompletableFuture<>();
+  CompletableFuture<OpenFlowMessage> ask(String what, OpenFlowMessage question) {
+    CompletableFuture<OpenFlowMessage> answer = new CompletableFuture<>();
     run(answer, () -> send(question, new PendingRequest.Single(what, answer)));
     return answer;
   }
 
   /** Sends a multipart request and collects all parts. */
-  CompletableFuture<List<Object>> askForAll(String what, Message.Statistics of) {
+  CompletableFuture<List<Object>> askForAll(String what, OpenFlowMessage.Statistics of) {
     CompletableFuture<List<Object>> answer = new CompletableFuture<>();
-    Message request = new Message.StatisticsRequest(of);
+    OpenFlowMessage request = new OpenFlowMessage.StatisticsRequest(of);
     run(answer, () -> send(request, new PendingRequest.Parts(what, answer)));
     return answer;
   }
 
   /** Sends the messages and a barrier; completes with the errors. */
-  CompletableFuture<List<PendingRequest.Refusal>> tell(List<Message> messages) {
+  CompletableFuture<List<PendingRequest.Refusal>> tell(List<OpenFlowMessage> messages) {
     CompletableFuture<List<PendingRequest.Refusal>> answer = new CompletableFuture<>();
     run(answer, () -> tell(messages, answer));
     return answer;
   }
 
   private void tell(
-      List<Message> messages, CompletableFuture<List<PendingRequest.Refusal>> answer) {
+      List<OpenFlowMessage> messages, CompletableFuture<List<PendingRequest.Refusal>> answer) {
     demandRoom(messages.size() + 1);
     List<PendingRequest.Refusal> refusals = new ArrayList<>();
     List<Integer> xids = new ArrayList<>();
     for (int i = 0; i < messages.size(); i++) {
       xids.add(send(messages.get(i), new PendingRequest.Told(i, refusals)));
     }
-    CompletableFuture<Message> barrier = new CompletableFuture<>();
-    send(new Message.BarrierRequest(), new PendingRequest.Single("a barrier", barrier));
+    CompletableFuture<OpenFlowMessage> barrier = new CompletableFuture<>();
+    send(new OpenFlowMessage.BarrierRequest(), new PendingRequest.Single("a barrier", barrier));
     var _ =
         barrier.whenComplete(
             (done, failure) -> {
@@ -113,7 +113,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
    * the caller gave up. Completes with all errors; those of the first list may arrive late.
    */
   CompletableFuture<List<PendingRequest.Refusal>> tellInTwo(
-      List<Message> first, List<Message> then, List<Message> orElse) {
+      List<OpenFlowMessage> first, List<OpenFlowMessage> then, List<OpenFlowMessage> orElse) {
     CompletableFuture<List<PendingRequest.Refusal>> answer = new CompletableFuture<>();
     run(
         answer,
@@ -129,7 +129,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
                   .thenCompose(
                       none -> {
                         boolean goesOn = refusals.isEmpty() && !answer.isDone();
-                        List<Message> next = goesOn ? then : orElse;
+                        List<OpenFlowMessage> next = goesOn ? then : orElse;
                         return tell(next).thenApply(later -> shifted(later, first.size()));
                       })
                   .whenComplete(
@@ -182,7 +182,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
-  private int send(Message message, @Nullable PendingRequest exchange) {
+  private int send(OpenFlowMessage message, @Nullable PendingRequest exchange) {
     demandRoom(1);
     lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
     write(message, lastXid);
@@ -192,7 +192,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     return lastXid;
   }
 
-  private void write(Message message, int xid) {
+  private void write(OpenFlowMessage message, int xid) {
     Channel open = channel;
     MessageCodec speaks = codec;
     if (open == null || speaks == null) {
@@ -201,7 +201,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     ByteBuf out = open.alloc().buffer();
     boolean written = false;
     try {
-      speaks.write(out, new Envelope(version().wire(), xid, message));
+      speaks.write(out, new NumberedMessage(version().wire(), xid, message));
       written = true;
     } finally {
       if (!written) {
@@ -226,12 +226,12 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
       bitmap |= 1 << version.wire();
       highest = Math.max(highest, version.wire());
     }
-    hello(context, highest, new Message.Hello(bitmap));
+    hello(context, highest, new OpenFlowMessage.Hello(bitmap));
   }
 
-  private static void hello(ChannelHandlerContext context, int version, Message message) {
+  private static void hello(ChannelHandlerContext context, int version, OpenFlowMessage message) {
     ByteBuf out = context.alloc().buffer();
-    new MessageCodec(OpenFlowVersion.V13).write(out, new Envelope(version, 0, message));
+    new MessageCodec(OpenFlowVersion.V13).write(out, new NumberedMessage(version, 0, message));
     var _ = context.writeAndFlush(out);
   }
 
@@ -242,9 +242,9 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
       greet(context, new MessageCodec(OpenFlowVersion.V13).read(in));
       return;
     }
-    Envelope envelope = speaks.read(in);
+    NumberedMessage envelope = speaks.read(in);
     boolean mine = envelope.version() == version().wire();
-    if (!mine && !(envelope.message() instanceof Message.Hello)) {
+    if (!mine && !(envelope.message() instanceof OpenFlowMessage.Hello)) {
       throw new MalformedMessageException(
           "a message of version %d in a conversation of %s"
               .formatted(envelope.version(), version()));
@@ -252,12 +252,13 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     hear(envelope);
   }
 
-  private void hear(Envelope envelope) {
-    Message message = envelope.message();
+  private void hear(NumberedMessage envelope) {
+    OpenFlowMessage message = envelope.message();
     switch (message) {
-      case Message.EchoRequest(Bytes data) -> write(new Message.EchoReply(data), envelope.xid());
-      case Message.EchoReply _ -> probing = false;
-      case Message.Hello _ -> {}
+      case OpenFlowMessage.EchoRequest(Bytes data) ->
+          write(new OpenFlowMessage.EchoReply(data), envelope.xid());
+      case OpenFlowMessage.EchoReply _ -> probing = false;
+      case OpenFlowMessage.Hello _ -> {}
       default -> {
         PendingRequest exchange = pending.get(envelope.xid());
         if (exchange == null || isUnasked(message)) {
@@ -269,18 +270,21 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
-  private static boolean isUnasked(Message message) {
-    return message instanceof Message.PacketIn
-        || message instanceof Message.PortStatus
-        || message instanceof Message.FlowRemovedEvent;
+  private static boolean isUnasked(OpenFlowMessage message) {
+    return message instanceof OpenFlowMessage.PacketIn
+        || message instanceof OpenFlowMessage.PortStatus
+        || message instanceof OpenFlowMessage.FlowRemovedEvent;
   }
 
-  private void greet(ChannelHandlerContext context, Envelope envelope) {
+  private void greet(ChannelHandlerContext context, NumberedMessage envelope) {
     switch (envelope.message()) {
-      case Message.Hello(int bitmap) -> {
+      case OpenFlowMessage.Hello(int bitmap) -> {
         OpenFlowVersion common = common(envelope.version(), bitmap);
         if (common == null) {
-          hello(context, envelope.version(), new Message.ErrorReply(ERROR_HELLO, 0, Bytes.NONE));
+          hello(
+              context,
+              envelope.version(),
+              new OpenFlowMessage.ErrorReply(ERROR_HELLO, 0, Bytes.NONE));
           throw new OpenFlowException(
               "the switch speaks no version of OpenFlow that was asked for (%s); name one in the"
                       .formatted(versions)
@@ -289,7 +293,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
         codec = new MessageCodec(common);
         greeted.complete(common);
       }
-      case Message.ErrorReply(int type, int code, Bytes _) ->
+      case OpenFlowMessage.ErrorReply(int type, int code, Bytes _) ->
           throw new OpenFlowException(
               "the switch refused the versions %s (type %d, code %d); name one in the bridge's"
                       .formatted(versions, type, code)
@@ -322,7 +326,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
         end(context.channel(), new OpenFlowException("the switch has fallen silent"));
       } else {
         probing = true;
-        write(new Message.EchoRequest(Bytes.NONE), 0);
+        write(new OpenFlowMessage.EchoRequest(Bytes.NONE), 0);
       }
     }
   }

@@ -99,7 +99,7 @@ public final class OpenFlowListener implements AutoCloseable {
 
   private ChannelHandler[] accept() {
     AtomicReference<@Nullable Known> owner = new AtomicReference<>();
-    List<Message> early = new ArrayList<>();
+    List<OpenFlowMessage> early = new ArrayList<>();
     OpenFlowConnection connection =
         new OpenFlowConnection(
             settings.versions(),
@@ -121,7 +121,9 @@ public final class OpenFlowListener implements AutoCloseable {
   }
 
   private void introduce(
-      OpenFlowConnection with, AtomicReference<@Nullable Known> owner, List<Message> early) {
+      OpenFlowConnection with,
+      AtomicReference<@Nullable Known> owner,
+      List<OpenFlowMessage> early) {
     var _ =
         Connector.introduction(with)
             .whenComplete(

@@ -1,7 +1,7 @@
 package io.quorate.ovs.openflow;
 
 import io.quorate.fabric.flow.Ports;
-import io.quorate.ovs.openflow.Message.Statistics;
+import io.quorate.ovs.openflow.OpenFlowMessage.Statistics;
 import io.quorate.ovs.peer.Sockets;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class OpenFlowSwitch implements AutoCloseable {
    * new connection starts with id 0; see ovs-actions(7).
    */
   public void setControllerId(int id) {
-    send(new Message.ControllerId(id), "a controller id");
+    send(new OpenFlowMessage.ControllerId(id), "a controller id");
   }
 
   public boolean isConnected() {
@@ -104,12 +104,12 @@ public final class OpenFlowSwitch implements AutoCloseable {
     return featuresReply().features();
   }
 
-  private Message.FeaturesReply featuresReply() {
-    Message answer =
+  private OpenFlowMessage.FeaturesReply featuresReply() {
+    OpenFlowMessage answer =
         await(
-            connector.connection().ask("its features", new Message.FeaturesRequest()),
+            connector.connection().ask("its features", new OpenFlowMessage.FeaturesRequest()),
             "its features");
-    if (answer instanceof Message.FeaturesReply reply) {
+    if (answer instanceof OpenFlowMessage.FeaturesReply reply) {
       return reply;
     }
     throw new OpenFlowException("the switch answered the question for its features with " + answer);
@@ -269,13 +269,14 @@ public final class OpenFlowSwitch implements AutoCloseable {
    * @param actions {@code Output(0xfff9)} sends it through the tables
    */
   public void packetOut(byte[] frame, int inPort, List<SwitchAction> actions) {
-    Message message = new Message.PacketOut(inPort, actions, Bytes.of(frame));
+    OpenFlowMessage message = new OpenFlowMessage.PacketOut(inPort, actions, Bytes.of(frame));
     OpenFlowVersion version = version();
-    new MessageCodec(version).write(ByteBufs.buffer(), new Envelope(version.wire(), 0, message));
+    new MessageCodec(version)
+        .write(ByteBufs.buffer(), new NumberedMessage(version.wire(), 0, message));
     send(message, "a packet-out");
   }
 
-  private void send(Message message, String what) {
+  private void send(OpenFlowMessage message, String what) {
     OpenFlowConnection connection = connector.connection();
     List<PendingRequest.Refusal> refusals = await(connection.tell(List.of(message)), what);
     if (!refusals.isEmpty()) {
@@ -301,10 +302,10 @@ public final class OpenFlowSwitch implements AutoCloseable {
    * them, and fails if it rejects one or the connection breaks.
    */
   public CompletableFuture<Void> packetsOut(List<FrameOut> frames) {
-    List<Message> messages =
+    List<OpenFlowMessage> messages =
         frames.stream()
-            .<Message>map(
-                each -> new Message.PacketOut(each.inPort(), each.actions(), each.frame()))
+            .<OpenFlowMessage>map(
+                each -> new OpenFlowMessage.PacketOut(each.inPort(), each.actions(), each.frame()))
             .toList();
     try {
       return connector
@@ -324,7 +325,7 @@ public final class OpenFlowSwitch implements AutoCloseable {
   }
 
   private <T> T await(CompletableFuture<T> answer, String what) {
-    return Answers.forAnswer(answer, settings.timeout(), what);
+    return ReplyWait.forAnswer(answer, settings.timeout(), what);
   }
 
   @Override

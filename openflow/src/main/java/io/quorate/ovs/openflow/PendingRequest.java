@@ -1,7 +1,7 @@
 package io.quorate.ovs.openflow;
 
-import io.quorate.ovs.openflow.Message.ErrorReply;
-import io.quorate.ovs.openflow.Message.StatisticsReply;
+import io.quorate.ovs.openflow.OpenFlowMessage.ErrorReply;
+import io.quorate.ovs.openflow.OpenFlowMessage.StatisticsReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,15 +10,15 @@ import java.util.concurrent.CompletableFuture;
 sealed interface PendingRequest {
 
   /** Accepts a message with this transaction id; returns true if it is the last. */
-  boolean take(Message message, OpenFlowVersion version);
+  boolean take(OpenFlowMessage message, OpenFlowVersion version);
 
   /** The connection is gone. */
   void fail(OpenFlowException reason);
 
   /** One answer, or an error. */
-  record Single(String what, CompletableFuture<Message> answer) implements PendingRequest {
+  record Single(String what, CompletableFuture<OpenFlowMessage> answer) implements PendingRequest {
     @Override
-    public boolean take(Message message, OpenFlowVersion version) {
+    public boolean take(OpenFlowMessage message, OpenFlowVersion version) {
       if (message instanceof ErrorReply error) {
         answer.completeExceptionally(refused(what, error, version));
       } else {
@@ -43,7 +43,7 @@ sealed interface PendingRequest {
     }
 
     @Override
-    public boolean take(Message message, OpenFlowVersion version) {
+    public boolean take(OpenFlowMessage message, OpenFlowVersion version) {
       if (message instanceof StatisticsReply(boolean more, List<?> entries)) {
         soFar.addAll(entries);
         if (soFar.size() > ENTRIES_MAX) {
@@ -71,7 +71,7 @@ sealed interface PendingRequest {
   /** A message that is answered only by an error; a barrier completes it. */
   record Told(int place, List<Refusal> refusals) implements PendingRequest {
     @Override
-    public boolean take(Message message, OpenFlowVersion version) {
+    public boolean take(OpenFlowMessage message, OpenFlowVersion version) {
       if (message instanceof ErrorReply error) {
         refusals.add(new Refusal(place, error));
       }

@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
 final class DatabaseCopy {
   private static final int ROWS_MAX = 1_000_000;
 
-  private final Map<Table, Map<String, Row>> tables;
+  private final Map<OvsdbTable, Map<String, Row>> tables;
 
-  private DatabaseCopy(Map<Table, Map<String, Row>> tables) {
+  private DatabaseCopy(Map<OvsdbTable, Map<String, Row>> tables) {
     this.tables = tables;
   }
 
   static DatabaseCopy empty() {
-    Map<Table, Map<String, Row>> tables = new EnumMap<>(Table.class);
-    for (Table table : Table.values()) {
+    Map<OvsdbTable, Map<String, Row>> tables = new EnumMap<>(OvsdbTable.class);
+    for (OvsdbTable table : OvsdbTable.values()) {
       tables.put(table, new LinkedHashMap<>());
     }
     return new DatabaseCopy(tables);
   }
 
-  Map<String, Row> rows(Table table) {
+  Map<String, Row> rows(OvsdbTable table) {
     return Collections.unmodifiableMap(tables.getOrDefault(table, Map.of()));
   }
 
-  @Nullable Row row(Table table, String uuid) {
+  @Nullable Row row(OvsdbTable table, String uuid) {
     return rows(table).get(uuid);
   }
 
@@ -43,8 +43,8 @@ final class DatabaseCopy {
    */
   DatabaseCopy updated(@Nullable Object updates) {
     Map<?, ?> byTable = object(updates);
-    Map<Table, Map<String, Row>> next = new EnumMap<>(tables);
-    for (Table table : Table.values()) {
+    Map<OvsdbTable, Map<String, Row>> next = new EnumMap<>(tables);
+    for (OvsdbTable table : OvsdbTable.values()) {
       Object changes = byTable.get(table.title);
       if (changes != null) {
         Map<String, Row> rows = new LinkedHashMap<>(rows(table));
@@ -58,7 +58,8 @@ final class DatabaseCopy {
     return new DatabaseCopy(next);
   }
 
-  private static void apply(Table table, Map<String, Row> rows, String uuid, Map<?, ?> change) {
+  private static void apply(
+      OvsdbTable table, Map<String, Row> rows, String uuid, Map<?, ?> change) {
     if (change.containsKey("delete") || (change.containsKey("old") && !change.containsKey("new"))) {
       rows.remove(uuid);
       return;

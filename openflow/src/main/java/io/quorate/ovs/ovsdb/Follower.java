@@ -100,7 +100,7 @@ final class Follower {
       since = lastTransaction;
     }
     List<Object> parameters =
-        RpcConnection.parameters(Ovsdb.DATABASE, MONITOR, Table.requests(), since);
+        RpcConnection.parameters(Ovsdb.DATABASE, MONITOR, OvsdbTable.requests(), since);
     var _ =
         with.call("monitor_cond_since", parameters)
             .thenAccept(answer -> monitoredSince(with, answer))
@@ -124,7 +124,8 @@ final class Follower {
   }
 
   private void monitorPlainly(RpcConnection with) {
-    List<Object> parameters = RpcConnection.parameters(Ovsdb.DATABASE, MONITOR, Table.requests());
+    List<Object> parameters =
+        RpcConnection.parameters(Ovsdb.DATABASE, MONITOR, OvsdbTable.requests());
     var _ =
         with.call("monitor", parameters)
             .thenAccept(answer -> begin(with, false, answer, NO_TRANSACTION))

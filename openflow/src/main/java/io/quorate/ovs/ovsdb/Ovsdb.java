@@ -200,7 +200,7 @@ public final class Ovsdb implements AutoCloseable {
    */
   public void deletePort(String bridge, String port) {
     boolean there = view().bridge(bridge).map(one -> one.ports().contains(port)).orElse(false);
-    String uuid = view().uuid(Table.PORT, port).orElse("");
+    String uuid = view().uuid(OvsdbTable.PORT, port).orElse("");
     if (!there || uuid.isEmpty()) {
       throw new OvsdbException("bridge " + bridge + " has no port " + port);
     }
@@ -218,7 +218,7 @@ public final class Ovsdb implements AutoCloseable {
   public void deleteBridge(String name) {
     String uuid =
         view()
-            .uuid(Table.BRIDGE, name)
+            .uuid(OvsdbTable.BRIDGE, name)
             .orElseThrow(() -> new OvsdbException("there is no bridge " + name));
     Object gone = Atoms.set(List.of(Atoms.uuid(uuid)));
     carryOut(

@@ -11,18 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A row of the copy; immutable. */
 final class Row {
-  private final Table table;
+  private final OvsdbTable table;
   private final Map<String, Set<Object>> values;
   private final Map<String, Map<String, String>> maps;
 
-  private Row(Table table, Map<String, Set<Object>> values, Map<String, Map<String, String>> maps) {
+  private Row(
+      OvsdbTable table, Map<String, Set<Object>> values, Map<String, Map<String, String>> maps) {
     this.table = table;
     this.values = values;
     this.maps = maps;
   }
 
   /** With all columns that are given; others have their default, which is nothing. */
-  static Row of(Table table, Map<?, ?> columns) {
+  static Row of(OvsdbTable table, Map<?, ?> columns) {
     Row empty = new Row(table, new LinkedHashMap<>(), new LinkedHashMap<>());
     return empty.changed(columns, false);
   }
@@ -37,7 +38,7 @@ final class Row {
     Row next = new Row(table, new LinkedHashMap<>(values), new LinkedHashMap<>(maps));
     columns.forEach(
         (name, value) -> {
-          Table.Kind kind = table.columns.get(String.valueOf(name));
+          OvsdbTable.Kind kind = table.columns.get(String.valueOf(name));
           if (kind != null) {
             next.change(String.valueOf(name), kind, value, differences);
           }
@@ -45,7 +46,8 @@ final class Row {
     return next;
   }
 
-  private void change(String name, Table.Kind kind, @Nullable Object value, boolean differences) {
+  private void change(
+      String name, OvsdbTable.Kind kind, @Nullable Object value, boolean differences) {
     switch (kind) {
       case ONE -> values.put(name, Atoms.members(value));
       case SET -> values.put(name, differences ? toggled(name, value) : Atoms.members(value));

@@ -16,7 +16,7 @@ public final class View {
 
   /** All bridges. */
   public List<OvsdbBridge> bridges() {
-    return copy.rows(Table.BRIDGE).values().stream().map(this::bridge).toList();
+    return copy.rows(OvsdbTable.BRIDGE).values().stream().map(this::bridge).toList();
   }
 
   /** A bridge by its name. */
@@ -31,13 +31,15 @@ public final class View {
         row.textOrEmpty("datapath_id"),
         row.textOrEmpty("fail_mode"),
         row.texts("protocols"),
-        rows(row, "ports", Table.PORT).map(port -> port.textOrEmpty("name")).toList(),
-        rows(row, "controller", Table.CONTROLLER).map(one -> one.textOrEmpty("target")).toList(),
+        rows(row, "ports", OvsdbTable.PORT).map(port -> port.textOrEmpty("name")).toList(),
+        rows(row, "controller", OvsdbTable.CONTROLLER)
+            .map(one -> one.textOrEmpty("target"))
+            .toList(),
         row.map("external_ids"));
   }
 
   /** The rows that a column names and that are there. */
-  private java.util.stream.Stream<Row> rows(Row of, String column, Table table) {
+  private java.util.stream.Stream<Row> rows(Row of, String column, OvsdbTable table) {
     return of.texts(column).stream()
         .flatMap(uuid -> Optional.ofNullable(copy.row(table, uuid)).stream());
   }
@@ -45,11 +47,11 @@ public final class View {
   /** The interfaces of all bridges. */
   public List<OvsdbInterface> interfaces() {
     List<OvsdbInterface> all = new ArrayList<>();
-    for (Row bridge : copy.rows(Table.BRIDGE).values()) {
-      rows(bridge, "ports", Table.PORT)
+    for (Row bridge : copy.rows(OvsdbTable.BRIDGE).values()) {
+      rows(bridge, "ports", OvsdbTable.PORT)
           .forEach(
               port ->
-                  rows(port, "interfaces", Table.INTERFACE)
+                  rows(port, "interfaces", OvsdbTable.INTERFACE)
                       .forEach(one -> all.add(read(one, port, bridge))));
     }
     return List.copyOf(all);
@@ -83,14 +85,14 @@ public final class View {
 
   /** Number of the last configuration that ovs-vswitchd has carried out. */
   long carriedOut() {
-    return copy.rows(Table.OPEN_VSWITCH).values().stream()
+    return copy.rows(OvsdbTable.OPEN_VSWITCH).values().stream()
         .mapToLong(row -> row.number("cur_cfg").orElse(0))
         .max()
         .orElse(0);
   }
 
   /** Uuid of the row with this name. */
-  Optional<String> uuid(Table table, String name) {
+  Optional<String> uuid(OvsdbTable table, String name) {
     return copy.rows(table).entrySet().stream()
         .filter(entry -> entry.getValue().textOrEmpty("name").equals(name))
         .map(java.util.Map.Entry::getKey)

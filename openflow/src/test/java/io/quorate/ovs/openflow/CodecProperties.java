@@ -120,9 +120,9 @@ class CodecProperties {
     }
   }
 
-  private static ByteBuf written(OpenFlowVersion version, Message message) {
+  private static ByteBuf written(OpenFlowVersion version, OpenFlowMessage message) {
     ByteBuf out = ByteBufs.buffer();
-    new MessageCodec(version).write(out, new Envelope(version.wire(), 1, message));
+    new MessageCodec(version).write(out, new NumberedMessage(version.wire(), 1, message));
     return out;
   }
 
@@ -146,7 +146,8 @@ class CodecProperties {
     for (OpenFlowVersion version : OpenFlowVersion.values()) {
       assertThat(new MessageCodec(version).read(statistics(version, flow)).message())
           .isEqualTo(
-              new Message.StatisticsReply(false, List.of(new FlowStatistics(flow, 1, 2, 3, 0))));
+              new OpenFlowMessage.StatisticsReply(
+                  false, List.of(new FlowStatistics(flow, 1, 2, 3, 0))));
     }
   }
 

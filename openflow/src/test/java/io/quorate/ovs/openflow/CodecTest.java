@@ -31,11 +31,11 @@ class CodecTest {
   /** Types of what a switch says in 1.3: hello, errors, echoes, features, … barriers. */
   private static final Set<Integer> ANSWERS = Set.of(0, 1, 2, 3, 6, 10, 11, 12, 19, 21);
 
-  private static Envelope read(OpenFlowVersion version, byte[] bytes) {
+  private static NumberedMessage read(OpenFlowVersion version, byte[] bytes) {
     return new MessageCodec(version).read(Unpooled.wrappedBuffer(bytes));
   }
 
-  private static byte[] write(OpenFlowVersion version, Envelope envelope) {
+  private static byte[] write(OpenFlowVersion version, NumberedMessage envelope) {
     ByteBuf out = ByteBufs.buffer();
     new MessageCodec(version).write(out, envelope);
     byte[] bytes = new byte[out.readableBytes()];
@@ -61,10 +61,11 @@ class CodecTest {
         if (!ANSWERS.contains((int) bytes[1])) {
           continue;
         }
-        Message message = read(V13, bytes).message();
-        assertThat(message).isNotInstanceOf(Message.Unknown.class);
+        OpenFlowMessage message = read(V13, bytes).message();
+        assertThat(message).isNotInstanceOf(OpenFlowMessage.Unknown.class);
         messages++;
-        entries += message instanceof Message.StatisticsReply reply ? reply.entries().size() : 0;
+        entries +=
+            message instanceof OpenFlowMessage.StatisticsReply reply ? reply.entries().size() : 0;
       }
     }
     assertThat(messages).isEqualTo(7);
@@ -176,8 +177,8 @@ class CodecTest {
     var reader = OFFactories.getFactory(OFVersion.OF_13).getReader();
     for (String text : flows) {
       SwitchFlow flow = SwitchFlow.of(FlowSyntax.flow(text, Names.NONE));
-      Message mod = Bundle.message(new Change.AddFlow(flow));
-      byte[] ours = write(V13, new Envelope(V13.wire(), 77, mod));
+      OpenFlowMessage mod = Bundle.message(new Change.AddFlow(flow));
+      byte[] ours = write(V13, new NumberedMessage(V13.wire(), 77, mod));
       OFMessage theirs = reader.readFrom(Unpooled.wrappedBuffer(ours));
       assertThat(theirs).as(text).isNotNull();
       ByteBuf again = Unpooled.buffer();
@@ -204,7 +205,7 @@ class CodecTest {
           continue;
         }
         OFMessage theirs = reader.readFrom(Unpooled.wrappedBuffer(bytes));
-        Envelope ours = read(V13, bytes);
+        NumberedMessage ours = read(V13, bytes);
         assertThat(theirs.getXid()).isEqualTo(ours.xid());
       }
     }

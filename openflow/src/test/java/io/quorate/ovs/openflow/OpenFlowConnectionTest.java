@@ -56,7 +56,9 @@ final class OpenFlowConnectionTest {
 
   private CompletableFuture<List<PendingRequest.Refusal>> tellInTwo() {
     return connection.tellInTwo(
-        List.of(), List.of(new Message.FeaturesRequest()), List.of(new Message.SetConfig(0, 0)));
+        List.of(),
+        List.of(new OpenFlowMessage.FeaturesRequest()),
+        List.of(new OpenFlowMessage.SetConfig(0, 0)));
   }
 
   @Test
@@ -95,7 +97,7 @@ final class OpenFlowConnectionTest {
 
   @Test
   void whatIsTooMuchAtOnceIsRefusedWholeAndTheNextQuestionIsAsked() {
-    Message wish = new Message.SetConfig(0, 0);
+    OpenFlowMessage wish = new OpenFlowMessage.SetConfig(0, 0);
     CompletableFuture<List<PendingRequest.Refusal>> answer =
         connection.tell(Collections.nCopies(100_001, wish));
 

@@ -173,7 +173,7 @@ final class ManagedSwitch implements SwitchListener {
     return channel.submit(
         () -> {
           try {
-            return apply(Changes.of(update, connection), update.staleCookies());
+            return apply(UpdateTranslator.of(update, connection), update.staleCookies());
           } catch (OpenFlowException e) {
             failed(e);
             throw e;
@@ -208,14 +208,17 @@ final class ManagedSwitch implements SwitchListener {
     auditQueued.set(false);
     readPorts(this::reportPort);
     SwitchTables installed = connection.readTables();
-    OpenFlowController.Target target = owner.target(of.name(), Changes.entries(installed));
+    OpenFlowController.Target target = owner.target(of.name(), UpdateTranslator.entries(installed));
     if (synced && pendingUpdates.get() > 0) {
       return; // The differences are already queued.
     }
     List<Change> repairs =
         new ArrayList<>(
             FlowSync.diff(
-                installed, Changes.tables(target.entries()), target.scope(), OpenFlowVersion.V13));
+                installed,
+                UpdateTranslator.tables(target.entries()),
+                target.scope(),
+                OpenFlowVersion.V13));
     repairs.removeIf(change -> synced && isExpired(change));
     if (apply(repairs, List.of()) > 0 || !synced) {
       owner.log(of.name() + " is synchronised: " + repairs.size() + " changes");

@@ -179,7 +179,7 @@ public final class OpenFlowController implements AutoCloseable {
   synchronized Target target(String switchName, Entries installed) {
     return new Target(
         apps.desired(switchName),
-        Changes.scope(apps.sync(switchName, installed), fabric.hasPaxos()));
+        UpdateTranslator.scope(apps.sync(switchName, installed), fabric.hasPaxos()));
   }
 
   /** Runs under the lock, so that every switch gets its updates in the controller's order. */

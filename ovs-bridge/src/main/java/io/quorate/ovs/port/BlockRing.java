@@ -40,7 +40,7 @@ final class BlockRing implements FrameReceiver {
 
   private final Arena arena = Arena.ofShared();
   private final MemorySegment memory;
-  private final Counters counters;
+  private final RawPortCounters counters;
   private final FrameDelivery handout;
   private final long blockBytes;
   private final long end;
@@ -48,7 +48,7 @@ final class BlockRing implements FrameReceiver {
   private long next;
   private int left;
 
-  BlockRing(PacketSocket socket, PortOptions options, Counters counters) {
+  BlockRing(PacketSocket socket, PortOptions options, RawPortCounters counters) {
     this.counters = counters;
     // A block holds any one frame. The timer closes a block however few frames are in it, so the
     // number of blocks is how many timeouts a reader may be late.

@@ -21,9 +21,9 @@ final class FrameDelivery {
 
   private final MemorySegment memory;
   private final int frameBytesMax;
-  private final Counters counters;
+  private final RawPortCounters counters;
 
-  FrameDelivery(MemorySegment memory, int frameBytesMax, Counters counters) {
+  FrameDelivery(MemorySegment memory, int frameBytesMax, RawPortCounters counters) {
     this.memory = memory;
     this.frameBytesMax = frameBytesMax;
     this.counters = counters;

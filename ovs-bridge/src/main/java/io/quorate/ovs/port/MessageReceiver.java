@@ -50,10 +50,10 @@ final class MessageReceiver implements FrameReceiver {
   private final FrameDelivery handout;
   private final long slotBytes;
   private final int descriptor;
-  private final Counters counters;
+  private final RawPortCounters counters;
   private boolean more;
 
-  MessageReceiver(PacketSocket socket, PortOptions options, Counters counters) {
+  MessageReceiver(PacketSocket socket, PortOptions options, RawPortCounters counters) {
     this.counters = counters;
     descriptor = socket.descriptor();
     slotBytes = (HEADROOM + options.frameBytesMax() + 63L) / 64 * 64;

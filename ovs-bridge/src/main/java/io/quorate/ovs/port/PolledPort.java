@@ -8,7 +8,7 @@ abstract sealed class PolledPort implements RawPort permits PacketPort, PcapPort
   /** Polling interval for an interface that is down or reports no state changes. */
   static final long LOOK_NS = 20_000_000;
 
-  final Counters counters = new Counters();
+  final RawPortCounters counters = new RawPortCounters();
   final PollSet waits = new PollSet();
   private volatile @Nullable PollSet pollers;
   private PortState seen = PortState.UP;

@@ -35,12 +35,12 @@ final class SendBatch implements AutoCloseable {
   private final MemorySegment frames;
   private final int frameBytesMax;
   private final int descriptor;
-  private final Counters counters;
+  private final RawPortCounters counters;
   private int count;
   private long used;
   private long reportedUnsent;
 
-  SendBatch(PacketSocket socket, PortOptions options, Counters counters) {
+  SendBatch(PacketSocket socket, PortOptions options, RawPortCounters counters) {
     this.counters = counters;
     descriptor = socket.descriptor();
     frameBytesMax = options.frameBytesMax();

@@ -28,7 +28,7 @@ public final class UdpTap implements AutoCloseable {
 
   private final PacketSocket socket = new PacketSocket();
   private final PollSet waits = new PollSet();
-  private final Counters counters = new Counters();
+  private final RawPortCounters counters = new RawPortCounters();
   private final MessageReceiver receiver;
 
   /** Opens the tap in the calling thread's namespace; throws {@link PortException} if it cannot. */

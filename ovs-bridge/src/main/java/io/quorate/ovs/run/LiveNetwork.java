@@ -2,12 +2,12 @@ package io.quorate.ovs.run;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.host.DhcpClients;
+import io.quorate.ovs.host.KernelProber;
 import io.quorate.ovs.host.Listeners;
-import io.quorate.ovs.host.Prober;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.sampling.LiveSampling;
 import io.quorate.ovs.topology.LiveFabric;
@@ -101,7 +101,7 @@ public final class LiveNetwork {
         sampling.start();
       }
       FaultPlayer player = new FaultPlayer(injector::inject, logger);
-      Set<Probe> earlier =
+      Set<ReachProbe> earlier =
           probeDuring(() -> player.play(faults, System.nanoTime(), durationNs, _ -> false));
       controller.awaitSynced();
       Reachability found = probeUntil(expected);
@@ -130,13 +130,13 @@ public final class LiveNetwork {
   }
 
   /** Returns the probes that were answered at least once. */
-  private Set<Probe> probeDuring(Runnable work) {
-    List<Probe> probes = Probe.all(live.fabric());
-    Set<Probe> answered = new HashSet<>();
+  private Set<ReachProbe> probeDuring(Runnable work) {
+    List<ReachProbe> probes = ReachProbe.all(live.fabric());
+    Set<ReachProbe> answered = new HashSet<>();
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       CompletableFuture<Void> done = CompletableFuture.runAsync(work, thread);
       do {
-        answered.addAll(Prober.answered(live, probes, PROBE_TIMEOUT_MS));
+        answered.addAll(KernelProber.answered(live, probes, PROBE_TIMEOUT_MS));
         Wait.sleep(PROBE_PAUSE_MS);
       } while (!done.isDone());
       done.join();
@@ -148,8 +148,8 @@ public final class LiveNetwork {
 
   /** Repeats all unanswered probes, so that forbidden ones are also tried on a working network. */
   private Reachability probeUntil(Reachability expected) {
-    SequencedMap<Probe, Boolean> results = new LinkedHashMap<>();
-    List<Probe> open = new ArrayList<>(Probe.all(live.fabric()));
+    SequencedMap<ReachProbe, Boolean> results = new LinkedHashMap<>();
+    List<ReachProbe> open = new ArrayList<>(ReachProbe.all(live.fabric()));
     open.forEach(each -> results.put(each, false));
     for (int round = 0; round < ROUNDS_MAX; round++) {
       if (round >= ROUNDS_MIN && open.stream().noneMatch(expected::reached)) {
@@ -157,7 +157,7 @@ public final class LiveNetwork {
       }
       // An ICMP error fails a probe at once, so time-outs alone would leave no time to recover.
       Wait.sleep(round < ROUNDS_MIN ? 0 : (long) round * PROBE_TIMEOUT_MS);
-      Set<Probe> answered = Prober.answered(live, open, PROBE_TIMEOUT_MS << round);
+      Set<ReachProbe> answered = KernelProber.answered(live, open, PROBE_TIMEOUT_MS << round);
       answered.forEach(each -> results.put(each, true));
       open.removeAll(answered);
     }

@@ -1,6 +1,6 @@
 package io.quorate.ovs.sampling;
 
-import io.quorate.fabric.export.Decoder;
+import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
@@ -73,7 +73,7 @@ public final class CollectorSocket implements AutoCloseable {
   }
 
   /** Waits for datagrams, at least a millisecond, and decodes them; returns how many. */
-  public int poll(Decoder decoder, long timeoutMs) {
+  public int poll(DatagramDecoder decoder, long timeoutMs) {
     try {
       selector.select(_ -> {}, Math.max(1, timeoutMs));
       int count = 0;

@@ -3,8 +3,8 @@ package io.quorate.ovs.sampling;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.collector.Collector;
+import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.DatagramSink;
-import io.quorate.fabric.export.Decoder;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.CountedFlow;
@@ -44,7 +44,7 @@ public final class LiveSampling implements AutoCloseable {
   private final CollectorSocket socket;
   private final ExportSocket export;
   private final SampleCapture capture;
-  private final Decoder decoder;
+  private final DatagramDecoder decoder;
   private final List<CopiedFrames> copies = new ArrayList<>();
   private final Set<Integer> copiedIds = new HashSet<>();
   private final CompletableFuture<Void> receiving;
@@ -70,7 +70,7 @@ public final class LiveSampling implements AutoCloseable {
     subscribeToCopies(live, sink, logger);
     SampleRelay relay = new SampleRelay(live.fabric(), sink);
     this.decoder =
-        new Decoder(
+        new DatagramDecoder(
             sample -> {
               if (started) {
                 relay.accept(sample);

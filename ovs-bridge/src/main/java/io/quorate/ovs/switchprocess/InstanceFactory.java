@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Opens a {@link ServiceInstance}: opens its registers, counts the start, and opens its log. {@code
+ * Opens a {@link LiveInstance}: opens its registers, counts the start, and opens its log. {@code
  * failed} is called on the loop when a log fails permanently.
  */
 public record InstanceFactory(
@@ -25,13 +25,13 @@ public record InstanceFactory(
     Consumer<String> failed,
     Consumer<String> logger) {
 
-  ServiceInstance open(int place, InstanceOutput output) {
+  LiveInstance open(int place, InstanceOutput output) {
     InstanceMachine.Position position = new InstanceMachine.Position(fabric, place, switchName);
     MappedRegisters registers =
         files.openRegisters(place, Registers.Places.count(new Directory(position.view())));
     int start = files.countStart(place);
-    return new ServiceInstance(
-        new ServiceInstance.Config(
+    return new LiveInstance(
+        new LiveInstance.Config(
             position,
             FabricFile.write(fabric),
             // A restored image repeats the count of starts, but must not repeat the nonce.
@@ -52,16 +52,16 @@ public record InstanceFactory(
     return new LogIdentity(position.fabric().name(), position.view().group().id(), position.node());
   }
 
-  private ServiceInstance.Log log(InstanceMachine.Position position) {
+  private LiveInstance.Log log(InstanceMachine.Position position) {
     if (!isDurable(position)) {
-      return ServiceInstance.Log.NONE;
+      return LiveInstance.Log.NONE;
     }
     try {
-      return ServiceInstance.Log.of(
+      return LiveInstance.Log.of(
           WriteAheadLog.open(
               files.log(position.place()), identity(position), options.log(), loop, failed));
     } catch (BadFile refused) {
-      return ServiceInstance.Log.refused(String.valueOf(refused.getMessage()));
+      return LiveInstance.Log.refused(String.valueOf(refused.getMessage()));
     }
   }
 }

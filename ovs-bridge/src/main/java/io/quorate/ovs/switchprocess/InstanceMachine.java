@@ -28,7 +28,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deterministic part of a {@link ServiceInstance}: a switch's programs and replica for one
+ * The deterministic part of a {@link LiveInstance}: a switch's programs and replica for one
  * service. Replaying its recorded inputs must give the same digest. Not thread-safe.
  */
 public final class InstanceMachine implements ProgramHost {

@@ -12,7 +12,7 @@ final class InstanceStatus {
 
   private InstanceStatus() {}
 
-  static Map<String, Object> of(ServiceInstance instance, TickClock clock) {
+  static Map<String, Object> of(LiveInstance instance, TickClock clock) {
     Map<String, Object> status = new LinkedHashMap<>();
     status.put("place", (long) instance.position().place());
     status.put("node", (long) instance.machine().node());
@@ -28,7 +28,7 @@ final class InstanceStatus {
     return status;
   }
 
-  private static void replica(ServiceInstance instance, Map<String, Object> status) {
+  private static void replica(LiveInstance instance, Map<String, Object> status) {
     Replica replica = instance.machine().replica();
     status.put("leads", replica != null && replica.isLeader());
     status.put("hands-over", replica != null && replica.isHandingOver());
@@ -53,7 +53,7 @@ final class InstanceStatus {
     }
   }
 
-  private static void programs(ServiceInstance instance, Map<String, Object> status) {
+  private static void programs(LiveInstance instance, Map<String, Object> status) {
     SwitchPrograms programs = instance.machine().programs();
     status.put("waiting", programs.isWaiting());
     status.put("stamped", programs.stamped());

@@ -22,12 +22,11 @@ import java.util.function.Supplier;
  */
 public final class SwitchCommands {
 
-  private final ServiceInstances instances;
+  private final LiveInstances instances;
   private final Supplier<Map<String, Object>> status;
   private final Runnable notice;
 
-  SwitchCommands(
-      ServiceInstances instances, Supplier<Map<String, Object>> status, Runnable notice) {
+  SwitchCommands(LiveInstances instances, Supplier<Map<String, Object>> status, Runnable notice) {
     this.instances = instances;
     this.status = status;
     this.notice = notice;

@@ -60,7 +60,7 @@ public final class SwitchProcess implements AutoCloseable {
   private final Switch of;
   private final Classifier classifier;
   private final Detours detours = new Detours();
-  private final ServiceInstances instances;
+  private final LiveInstances instances;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final RawPort port;
   private final FlowReconciler flows;
@@ -87,7 +87,7 @@ public final class SwitchProcess implements AutoCloseable {
       Access access,
       Consumer<String> logger) {
     this.fabric = live.fabric();
-    this.instances = new ServiceInstances(fabric);
+    this.instances = new LiveInstances(fabric);
     this.logger = logger;
     this.classifier = new Classifier(fabric);
     this.of = live.switchNamed(switchName);
@@ -182,14 +182,14 @@ public final class SwitchProcess implements AutoCloseable {
     }
     instances.tick(System.nanoTime());
     startAgainWhereThereIsRoom();
-    instances.all().forEach(ServiceInstance::pump);
+    instances.all().forEach(LiveInstance::pump);
     port.flush();
-    instances.all().forEach(ServiceInstance::sync);
+    instances.all().forEach(LiveInstance::sync);
     line.flush();
     if (line.isIdle()) {
       instances.all().forEach(each -> each.machine().programs().handedOver());
     }
-    instances.all().forEach(ServiceInstance::tellTrouble);
+    instances.all().forEach(LiveInstance::tellTrouble);
   }
 
   /**
@@ -212,7 +212,7 @@ public final class SwitchProcess implements AutoCloseable {
         instances.at(place).machine().programs().handedOver(); // The line is idle.
         instances.at(place).close();
         flows.trust(place, 0);
-        ServiceInstance next = factory.open(place, new PortOutput(place));
+        LiveInstance next = factory.open(place, new PortOutput(place));
         instances.replace(place, next);
         faults.on(next.log());
         next.step(new Event.Booted());
@@ -247,13 +247,13 @@ public final class SwitchProcess implements AutoCloseable {
   public void close() {
     control.close();
     flows.close();
-    instances.all().forEach(ServiceInstance::close);
+    instances.all().forEach(LiveInstance::close);
     port.close();
   }
 
   private void hostsInDoubt() {
     logger.accept("nobody knows which packets the service hosts were handed: they are given up");
-    instances.all().forEach(ServiceInstance::doubt);
+    instances.all().forEach(LiveInstance::doubt);
   }
 
   // ---------------------------------------------------------------- frames

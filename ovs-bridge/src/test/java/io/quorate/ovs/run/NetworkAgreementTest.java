@@ -8,7 +8,7 @@ import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.plan.FlowBook;
-import io.quorate.fabric.reach.Probe;
+import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.IpConfig;
 import io.quorate.fabric.sim.Lane;
@@ -130,9 +130,9 @@ final class NetworkAgreementTest {
     List<HostFrame> sent = record(network, Lane::from);
     network.powerOn();
     network.settle();
-    List<Probe> probes = new ArrayList<>(Probe.all(fabric));
-    probes.add(new Probe("h1", "10.0.1.1", null));
-    probes.add(new Probe("h1", "10.7.7.7", null));
+    List<ReachProbe> probes = new ArrayList<>(ReachProbe.all(fabric));
+    probes.add(new ReachProbe("h1", "10.0.1.1", null));
+    probes.add(new ReachProbe("h1", "10.7.7.7", null));
     network.runFor(network.send(probes, _ -> {}) + STEP_NS);
     return sent;
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.export.CaptureReader;
-import io.quorate.fabric.export.Decoder;
+import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.export.Statistic;
@@ -49,7 +49,7 @@ final class OvsSamplingTest {
   private DummyOvs ovs;
   private final CollectorSocket socket = CollectorSocket.bind(new Endpoint("127.0.0.1", 0));
   private final List<Sample> samples = new ArrayList<>();
-  private final Decoder collector = new Decoder(samples::add);
+  private final DatagramDecoder collector = new DatagramDecoder(samples::add);
 
   @BeforeEach
   void start() throws IOException {
@@ -109,7 +109,7 @@ final class OvsSamplingTest {
         fabric, (_, sender, datagram) -> collector.decode(sender, datagram, datagram.length));
   }
 
-  private void await(Decoder decoder, int count) {
+  private void await(DatagramDecoder decoder, int count) {
     Wait.until(
         "samples are missing", () -> socket.poll(decoder, 10) == 0 && samples.size() >= count);
   }
@@ -117,7 +117,7 @@ final class OvsSamplingTest {
   @Test
   void eachSampleFindsItsSamplerByItsObservationPoint() throws IOException {
     exportTo(socket.local().port());
-    Decoder decoder = new Decoder(install(1));
+    DatagramDecoder decoder = new DatagramDecoder(install(1));
     for (int port = 1; port <= 3; port++) {
       ovs.control("netdev-dummy/receive", "br0-" + port, FRAME);
     }
@@ -138,7 +138,7 @@ final class OvsSamplingTest {
     install(1_000);
     ovs.control("netdev-dummy/receive", "br0-3", FRAME);
     awaitCached("sample=0.1%");
-    Decoder decoder = new Decoder(install(2));
+    DatagramDecoder decoder = new DatagramDecoder(install(2));
     awaitCached("sample=50.0%");
     ovs.control(("netdev-dummy/receive br0-3" + (" " + FRAME).repeat(90)).split(" "));
     await(decoder, 15);

@@ -86,13 +86,13 @@ final class Compactor {
     while (start < Math.min(from + bytes, disk.durable())) {
       ByteBuffer block = reader.readIntact(start);
       while (block.hasRemaining()) {
-        copyIfLive(Entry.next(block));
+        copyIfLive(LogEntry.next(block));
       }
       start += block.limit();
     }
   }
 
-  private void copyIfLive(Entry entry) {
+  private void copyIfLive(LogEntry entry) {
     GroupLog group = groups.get(entry.group());
     if (group != null && group.live().contains(entry.sequence(), start)) {
       writer.reserve(entry.length()).put(entry.bytes());

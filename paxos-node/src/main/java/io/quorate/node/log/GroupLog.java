@@ -75,11 +75,11 @@ public final class GroupLog {
   /** Appends a record of any length, and returns its ticket. */
   public long append(StoreRecord record) {
     int length = RecordCodec.unframedLength(record);
-    RecordCodec.writeUnframed(record, begin(Entry.RECORD, length));
+    RecordCodec.writeUnframed(record, begin(LogEntry.RECORD, length));
     lastRecordSequence = lastSequence;
     long ticket = nextTicket();
     if (record instanceof StoreRecord.Checkpoint) {
-      long bytesBefore = bytesWritten - Entry.HEADER_BYTES - length;
+      long bytesBefore = bytesWritten - LogEntry.HEADER_BYTES - length;
       checkpoints.add(new Position(ticket, lastSequence, log.writer().offset(), bytesBefore));
     }
     return ticket;
@@ -123,7 +123,7 @@ public final class GroupLog {
 
   /** Deletes the group and returns a ticket. Its name is free for a new group at once. */
   public long drop() {
-    begin(Entry.DROP, 0);
+    begin(LogEntry.DROP, 0);
     dropped = true;
     checkpoints.clear();
     discardIndex();
@@ -148,7 +148,7 @@ public final class GroupLog {
 
   private void describe(Descriptor next) {
     byte[] body = next.encode();
-    begin(Entry.DESCRIPTOR, body.length).put(body);
+    begin(LogEntry.DESCRIPTOR, body.length).put(body);
     descriptor = next;
   }
 
@@ -157,12 +157,12 @@ public final class GroupLog {
     if (dropped) {
       throw new IllegalStateException("the group was dropped");
     }
-    if (lastSequence == 0 && kind != Entry.DESCRIPTOR) {
+    if (lastSequence == 0 && kind != LogEntry.DESCRIPTOR) {
       describe(descriptor);
     }
-    int length = Math.addExact(Entry.HEADER_BYTES, bodyBytes);
+    int length = Math.addExact(LogEntry.HEADER_BYTES, bodyBytes);
     ByteBuffer out = log.writer().reserve(length);
-    Entry.putHeader(out, bodyBytes, kind, number, ++lastSequence);
+    LogEntry.putHeader(out, bodyBytes, kind, number, ++lastSequence);
     live.add(length, log.writer().offset());
     bytesWritten += length;
     return out;
@@ -185,7 +185,7 @@ public final class GroupLog {
   }
 
   /** Compaction has copied an entry into the block at this offset. */
-  void copied(Entry entry, long offset) {
+  void copied(LogEntry entry, long offset) {
     live.copied(entry.sequence(), offset, lastSequence);
     if (index != null) {
       index.locate(entry, offset);

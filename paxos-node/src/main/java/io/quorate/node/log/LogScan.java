@@ -65,11 +65,12 @@ record LogScan(Map<Integer, StoredGroup> groups, int lastNumber, long end) {
   }
 
   /** Passes on each entry with its block's offset. Returns the end of the last intact block. */
-  private static long forEachEntry(BlockReader reader, long start, ObjLongConsumer<Entry> action) {
+  private static long forEachEntry(
+      BlockReader reader, long start, ObjLongConsumer<LogEntry> action) {
     long offset = start;
     for (ByteBuffer block = reader.read(offset); block != null; block = reader.read(offset)) {
       while (block.hasRemaining()) {
-        action.accept(Entry.next(block), offset);
+        action.accept(LogEntry.next(block), offset);
       }
       offset += block.limit();
     }

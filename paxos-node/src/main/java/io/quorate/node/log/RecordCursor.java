@@ -58,7 +58,7 @@ final class RecordCursor implements Iterator<StoreRecord> {
     }
     ByteBuffer block = reader.readIntact(offset);
     while (block.hasRemaining() && sequence <= index.lastSequence()) {
-      Entry entry = Entry.next(block);
+      LogEntry entry = LogEntry.next(block);
       if (entry.group() == group.number() && entry.sequence() == sequence) {
         take(entry);
       }
@@ -68,9 +68,9 @@ final class RecordCursor implements Iterator<StoreRecord> {
     }
   }
 
-  private void take(Entry entry) {
+  private void take(LogEntry entry) {
     try {
-      if (entry.kind() == Entry.RECORD) {
+      if (entry.kind() == LogEntry.RECORD) {
         ready.add(RecordCodec.readUnframed(entry.body()));
       }
       sequence++;

@@ -18,18 +18,18 @@ final class StoredGroup {
   private long[] offsets = {};
 
   /** The first pass finds the range of live sequence numbers. */
-  void survey(Entry entry) {
+  void survey(LogEntry entry) {
     entriesSeen++;
     lastSequence = Math.max(lastSequence, entry.sequence());
     switch (entry.kind()) {
-      case Entry.DESCRIPTOR -> {
+      case LogEntry.DESCRIPTOR -> {
         if (entry.sequence() > descriptorSequence) {
           descriptorSequence = entry.sequence();
           descriptor = Descriptor.decode(entry.body());
         }
       }
-      case Entry.DROP -> dropped = true;
-      case Entry.RECORD -> {}
+      case LogEntry.DROP -> dropped = true;
+      case LogEntry.RECORD -> {}
       default -> throw new IllegalArgumentException("an entry of unknown kind " + entry.kind());
     }
   }
@@ -42,7 +42,7 @@ final class StoredGroup {
   }
 
   /** The second pass, and compaction after it, tell in which block an entry is. */
-  void locate(Entry entry, long offset) {
+  void locate(LogEntry entry, long offset) {
     if (entry.sequence() >= descriptor.baseSequence() && entry.sequence() <= lastSequence) {
       int index = index(entry.sequence());
       liveBytes += offsets[index] == MISSING ? entry.length() : 0;

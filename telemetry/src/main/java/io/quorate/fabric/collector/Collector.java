@@ -1,9 +1,9 @@
 package io.quorate.fabric.collector;
 
+import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.DatagramSink;
-import io.quorate.fabric.export.Decoder;
 import io.quorate.fabric.export.Endpoint;
-import io.quorate.fabric.export.Observation;
+import io.quorate.fabric.export.ObservationPeriod;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.export.Statistic;
 import java.util.List;
@@ -23,15 +23,15 @@ public final class Collector implements DatagramSink {
   public record Row(Sample.Key key, Estimator traffic) {}
 
   private final Grouping grouping;
-  private final Decoder decoder = new Decoder(this::add);
-  private final FlowTable interval = new FlowTable(decoder.statistics());
-  private final FlowTable total = new FlowTable(decoder.statistics());
+  private final DatagramDecoder decoder = new DatagramDecoder(this::add);
+  private final FlowTotals interval = new FlowTotals(decoder.statistics());
+  private final FlowTotals total = new FlowTotals(decoder.statistics());
 
   public Collector(Grouping grouping) {
     this.grouping = grouping;
   }
 
-  public Decoder decoder() {
+  public DatagramDecoder decoder() {
     return decoder;
   }
 
@@ -67,7 +67,7 @@ public final class Collector implements DatagramSink {
 
   /** The time that the datagrams given to {@link #accept} cover; zero if it cannot be told. */
   public Estimate seconds() {
-    Observation.Seconds seconds = decoder.observation().seconds();
+    ObservationPeriod.Seconds seconds = decoder.observation().seconds();
     return new Estimate(seconds.value(), seconds.low(), seconds.high());
   }
 }

@@ -143,7 +143,7 @@ final class CapturedPackets {
     }
     int port = udp.i32() & 0xffff;
     udp.skip(4);
-    return Format.of(udp).isRead() || COLLECTOR_PORTS.contains(port);
+    return ExportFormat.of(udp).isRead() || COLLECTOR_PORTS.contains(port);
   }
 
   private void countIncomplete(Cursor beginning) {

@@ -100,7 +100,7 @@ enum Element {
   SAMPLING_POPULATION(310),
   SAMPLING_PROBABILITY(Type.FLOAT, 311),
 
-  /** Any scope field of an options template that {@link Scope} does not compare with data. */
+  /** Any scope field of an options template that {@link RecordScope} does not compare with data. */
   OTHER_SCOPE(Type.BYTES);
 
   private enum Type {

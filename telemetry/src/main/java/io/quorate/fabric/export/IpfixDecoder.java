@@ -17,9 +17,10 @@ final class IpfixDecoder {
   private final Rates rates;
   private final IpfixRecord record = new IpfixRecord();
   private final TrafficReader traffic;
-  private final Map<Session, LossDetector> sequences = new BoundedMap<>(Decoder.AGENTS_MAX);
+  private final Map<ExportSession, LossDetector> sequences =
+      new BoundedMap<>(DatagramDecoder.AGENTS_MAX);
 
-  IpfixDecoder(Consumer<Sample> samples, Statistics statistics, Observation observation) {
+  IpfixDecoder(Consumer<Sample> samples, Statistics statistics, ObservationPeriod observation) {
     this.statistics = statistics;
     this.templates = new Templates(statistics);
     this.rates = new Rates(statistics);
@@ -34,12 +35,12 @@ final class IpfixDecoder {
       in.skip(4); // Export time.
       int sequence = in.i32();
       IpfixMessage message =
-          new IpfixMessage(new Session(sender, in.u32(), false), sequence, templates);
+          new IpfixMessage(new ExportSession(sender, in.u32(), false), sequence, templates);
       boolean whole = bytes <= in.remaining();
       read(message, in.slice(Math.min(bytes, in.remaining())), 0, whole);
       apply(message);
       countLosses(message.session, sequence, message.records, false);
-    } while (Format.of(in) == Format.IPFIX && in.remaining() >= HEADER_BYTES);
+    } while (ExportFormat.of(in) == ExportFormat.IPFIX && in.remaining() >= HEADER_BYTES);
     statistics.add(Statistic.UNKNOWN_RECORDS, in.isZero() ? 0 : 1);
   }
 
@@ -49,7 +50,7 @@ final class IpfixDecoder {
     in.skip(8); // Uptime and export time.
     int sequence = in.i32();
     IpfixMessage message =
-        new IpfixMessage(new Session(sender, in.u32(), true), sequence, templates);
+        new IpfixMessage(new ExportSession(sender, in.u32(), true), sequence, templates);
     read(message, in, announced, true);
     apply(message);
     statistics.add(Statistic.LOST_DATAGRAMS, losses(message.session).received(sequence, 1, false));
@@ -73,7 +74,7 @@ final class IpfixDecoder {
   }
 
   private void apply(IpfixMessage message) {
-    Session session = message.session;
+    ExportSession session = message.session;
     statistics.add(Statistic.UNKNOWN_RECORDS, message.unknownSets);
     for (IpfixMessage.DataSet set : message.data) {
       statistics.add(
@@ -99,7 +100,7 @@ final class IpfixDecoder {
     }
   }
 
-  private boolean define(Session session, int id, IpfixTemplate template) {
+  private boolean define(ExportSession session, int id, IpfixTemplate template) {
     statistics.add(template.isRefused() ? Statistic.REFUSED_TEMPLATES : Statistic.TEMPLATES, 1);
     if (template.kind() == IpfixTemplate.Kind.OPEN_VSWITCH_FLOWS) {
       // Open vSwitch 3.1 has one sequence for all domains.
@@ -140,7 +141,8 @@ final class IpfixDecoder {
     }
   }
 
-  private void readRecords(Session session, int id, IpfixTemplate template, Cursor in, int count) {
+  private void readRecords(
+      ExportSession session, int id, IpfixTemplate template, Cursor in, int count) {
     statistics.add(Statistic.RECORDS, count);
     for (int i = 0; i < count; i++) {
       statistics.add(Statistic.UNREADABLE_FIELDS, record.read(template, in));
@@ -156,14 +158,14 @@ final class IpfixDecoder {
   }
 
   /** IPFIX numbers its records, NetFlow version 9 its datagrams. */
-  private void countLosses(Session session, int sequence, int records, boolean heldBack) {
+  private void countLosses(ExportSession session, int sequence, int records, boolean heldBack) {
     if (records > 0 && !session.netflow9()) {
       statistics.add(Statistic.LOST_RECORDS, losses(session).received(sequence, records, heldBack));
     }
   }
 
-  private LossDetector losses(Session session) {
-    Session all = session.inAllDomains();
+  private LossDetector losses(ExportSession session) {
+    ExportSession all = session.inAllDomains();
     return sequences.computeIfAbsent(
         sequences.containsKey(all) ? all : session, _ -> new LossDetector());
   }

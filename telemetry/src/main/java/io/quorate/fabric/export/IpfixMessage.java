@@ -15,7 +15,7 @@ final class IpfixMessage {
   /** A data set; without a template its records cannot be counted. */
   record DataSet(int id, @Nullable IpfixTemplate template, Cursor content, int records) {}
 
-  final Session session;
+  final ExportSession session;
   final int sequence;
   final Map<Integer, IpfixTemplate> defined = new LinkedHashMap<>();
   final List<DataSet> data = new ArrayList<>();
@@ -24,7 +24,7 @@ final class IpfixMessage {
 
   private final Templates templates;
 
-  IpfixMessage(Session session, int sequence, Templates templates) {
+  IpfixMessage(ExportSession session, int sequence, Templates templates) {
     this.session = session;
     this.sequence = sequence;
     this.templates = templates;

@@ -54,7 +54,8 @@ record IpfixTemplate(List<Field> fields, Kind kind) {
       int enterprise = (id & Ipfix.ENTERPRISE_BIT) == 0 ? 0 : in.i32();
       boolean reverse = enterprise == Ipfix.REVERSE_ENTERPRISE;
       Element element = Element.of(reverse ? id & ~Ipfix.ENTERPRISE_BIT : id);
-      fields.add(new Field(i < scopeCount ? Scope.element(element) : element, reverse, bytes));
+      fields.add(
+          new Field(i < scopeCount ? RecordScope.element(element) : element, reverse, bytes));
     }
     boolean openVSwitch =
         fields.subList(0, Math.min(count, OPEN_VSWITCH.size())).equals(OPEN_VSWITCH);

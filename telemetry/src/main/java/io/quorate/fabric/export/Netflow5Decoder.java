@@ -15,10 +15,10 @@ final class Netflow5Decoder {
 
   private final Consumer<Sample> samples;
   private final Statistics statistics;
-  private final Observation observation;
-  private final Map<Engine, LossDetector> sequences = new BoundedMap<>(Decoder.AGENTS_MAX);
+  private final ObservationPeriod observation;
+  private final Map<Engine, LossDetector> sequences = new BoundedMap<>(DatagramDecoder.AGENTS_MAX);
 
-  Netflow5Decoder(Consumer<Sample> samples, Statistics statistics, Observation observation) {
+  Netflow5Decoder(Consumer<Sample> samples, Statistics statistics, ObservationPeriod observation) {
     this.samples = samples;
     this.statistics = statistics;
     this.observation = observation;

@@ -16,7 +16,7 @@ final class Rates {
    * @param selectors those of a selection sequence, whose rates multiply; or none
    * @param version of the table when this was stated
    */
-  private record Rule(Scope scope, double oneIn, List<Long> selectors, long version) {}
+  private record Rule(RecordScope scope, double oneIn, List<Long> selectors, long version) {}
 
   /** The best rule's rate, or NaN; {@code ambiguous} if equally good ones disagree. */
   private record Match(int fit, boolean ambiguous, double oneIn) {
@@ -25,11 +25,11 @@ final class Rates {
     }
   }
 
-  private static final Match NO_MATCH = new Match(Scope.NO_FIT, false, Double.NaN);
+  private static final Match NO_MATCH = new Match(RecordScope.NO_FIT, false, Double.NaN);
 
   private final Statistics statistics;
-  private final ExporterMap<Scope, Rule> rules;
-  private final ExporterMap<Scope, OpenRate> open =
+  private final ExporterMap<RecordScope, Rule> rules;
+  private final ExporterMap<RecordScope, OpenRate> open =
       new ExporterMap<>(EACH_MAX, TOTAL_MAX, _ -> 1, _ -> {});
   private final Set<Element> named = EnumSet.noneOf(Element.class);
   private long version;
@@ -41,16 +41,16 @@ final class Rates {
   }
 
   /** An options template with a rate shows that its domain samples, before any record says how. */
-  void announce(Session session, IpfixTemplate template) {
+  void announce(ExportSession session, IpfixTemplate template) {
     if (template.isOptions()
         && template.fields().stream()
             .anyMatch(
                 each -> each.element() != null && StatedRate.ELEMENTS.contains(each.element()))) {
-      put(session, Scope.ofAnnouncement(session), Double.NaN, List.of());
+      put(session, RecordScope.ofAnnouncement(session), Double.NaN, List.of());
     }
   }
 
-  void readOptions(Session session, IpfixTemplate template, IpfixRecord record) {
+  void readOptions(ExportSession session, IpfixTemplate template, IpfixRecord record) {
     double oneIn = StatedRate.of(record);
     List<Long> selectors = List.of();
     if (oneIn == StatedRate.NONE) {
@@ -61,16 +61,16 @@ final class Rates {
       }
       oneIn = 1;
     }
-    put(session, Scope.ofOptions(session, template, record), oneIn, selectors);
+    put(session, RecordScope.ofOptions(session, template, record), oneIn, selectors);
   }
 
-  private void put(Session session, Scope scope, double oneIn, List<Long> selectors) {
+  private void put(ExportSession session, RecordScope scope, double oneIn, List<Long> selectors) {
     Rule old = rules.get(session.exporter(), scope);
     if (old == null || Double.compare(old.oneIn, oneIn) != 0 || !old.selectors.equals(selectors)) {
       if (old != null) {
         // Records that came before the old rate must get it before it is gone.
         for (OpenRate each : open.values(session.exporter())) {
-          if (each.match.fit == Scope.NO_FIT && scope.fit(each.scope) != Scope.NO_FIT) {
+          if (each.match.fit == RecordScope.NO_FIT && scope.fit(each.scope) != RecordScope.NO_FIT) {
             each.refresh();
           }
         }
@@ -85,9 +85,9 @@ final class Rates {
    *
    * @param sampled the record itself shows that it was sampled
    */
-  Rate of(Session session, int template, IpfixRecord record, boolean sampled) {
+  Rate of(ExportSession session, int template, IpfixRecord record, boolean sampled) {
     String exporter = session.exporter();
-    Scope scope = Scope.ofData(session, template, record, named);
+    RecordScope scope = RecordScope.ofData(session, template, record, named);
     OpenRate rate = open.get(exporter, scope);
     if (rate == null || rate.isOutdated()) {
       rate = new OpenRate(exporter, scope, sampled || scope.namesSelection());
@@ -97,13 +97,15 @@ final class Rates {
     return rate;
   }
 
-  private Match match(String exporter, Scope data, boolean bySelector) {
+  private Match match(String exporter, RecordScope data, boolean bySelector) {
     Rule best = null;
-    int bestFit = Scope.NO_FIT;
+    int bestFit = RecordScope.NO_FIT;
     boolean ambiguous = false;
     for (Rule each : rules.values(exporter)) {
       int fit = each.scope.fit(data);
-      if (fit == Scope.NO_FIT || fit < bestFit || (bySelector && !Scope.isBySelector(fit))) {
+      if (fit == RecordScope.NO_FIT
+          || fit < bestFit
+          || (bySelector && !RecordScope.isBySelector(fit))) {
         continue;
       }
       if (best == null || fit > bestFit) {
@@ -133,14 +135,14 @@ final class Rates {
    */
   private final class OpenRate implements Rate {
     private final String exporter;
-    private final Scope scope;
+    private final RecordScope scope;
     private boolean sampled;
     private Match match = NO_MATCH;
     private long checked = -1;
     private boolean outdated;
     private long records;
 
-    OpenRate(String exporter, Scope scope, boolean sampled) {
+    OpenRate(String exporter, RecordScope scope, boolean sampled) {
       this.exporter = exporter;
       this.scope = scope;
       this.sampled = sampled;
@@ -195,7 +197,7 @@ final class Rates {
       sampled |=
           rules.values(exporter).stream()
               .anyMatch(each -> each.oneIn != 1 && each.scope.coversDomainOf(scope));
-      sampled |= match.fit != Scope.NO_FIT;
+      sampled |= match.fit != RecordScope.NO_FIT;
       count(records);
     }
   }

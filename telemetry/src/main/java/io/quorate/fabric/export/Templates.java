@@ -23,9 +23,9 @@ final class Templates {
    *
    * @param sequence the number of its message, plus the records that were decoded of that
    */
-  record WaitingSet(Session session, int id, int sequence, Cursor content) {}
+  record WaitingSet(ExportSession session, int id, int sequence, Cursor content) {}
 
-  private record Key(Session session, int id) {}
+  private record Key(ExportSession session, int id) {}
 
   private final ExporterMap<Key, IpfixTemplate> known;
   private final ExporterMap<WaitingSet, WaitingSet> waiting =
@@ -44,7 +44,7 @@ final class Templates {
             _ -> statistics.add(Statistic.FORGOTTEN, 1));
   }
 
-  @Nullable IpfixTemplate find(Session session, int id) {
+  @Nullable IpfixTemplate find(ExportSession session, int id) {
     IpfixTemplate own = known.get(session.exporter(), new Key(session, id));
     return own == null ? known.get(session.exporter(), new Key(wider(session), id)) : own;
   }
@@ -53,12 +53,12 @@ final class Templates {
    * NetFlow's templates hold for every source port (RFC 3954, section 5.1). Open vSwitch 3.1 sends
    * templates for only one of its domains.
    */
-  private static Session wider(Session session) {
+  private static ExportSession wider(ExportSession session) {
     return session.netflow9() ? session.fromAllPorts() : session.inAllDomains();
   }
 
   /** Returns false if the template was known already. */
-  boolean define(Session session, int id, IpfixTemplate template) {
+  boolean define(ExportSession session, int id, IpfixTemplate template) {
     Key key = new Key(session, id);
     boolean changed = !template.equals(known.get(session.exporter(), key));
     if (changed) {

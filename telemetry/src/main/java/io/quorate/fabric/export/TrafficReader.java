@@ -57,7 +57,7 @@ final class TrafficReader {
   private final RecordFlow flow;
   private final Consumer<Sample> samples;
   private final Statistics statistics;
-  private final Observation observation;
+  private final ObservationPeriod observation;
   private final Rates rates;
   private final RunningTotals totals;
 
@@ -67,7 +67,7 @@ final class TrafficReader {
       Rates rates,
       Consumer<Sample> samples,
       Statistics statistics,
-      Observation observation) {
+      ObservationPeriod observation) {
     this.record = record;
     this.flow = new RecordFlow(record);
     this.rates = rates;
@@ -77,7 +77,7 @@ final class TrafficReader {
     this.totals = new RunningTotals(statistics);
   }
 
-  void read(Session session, int templateId, IpfixTemplate.Kind kind) {
+  void read(ExportSession session, int templateId, IpfixTemplate.Kind kind) {
     Direction forward = direction(false);
     Direction reverse = direction(true);
     if (!reverse.isCounted() && !hasOwnCounts(forward)) {
@@ -140,7 +140,8 @@ final class TrafficReader {
   }
 
   /** Null if the direction has no new traffic. */
-  private @Nullable Sample counted(Session session, IpfixTemplate.Kind kind, Direction direction) {
+  private @Nullable Sample counted(
+      ExportSession session, IpfixTemplate.Kind kind, Direction direction) {
     long packets = number(direction.packets, direction);
     long bytes = number(direction.bytes, direction);
     if (packets <= 0 && bytes <= 0) {
@@ -195,7 +196,7 @@ final class TrafficReader {
     return element != null && elements.contains(element);
   }
 
-  private RunningTotals.Flow identity(Session session, Sample.Key key, Direction direction) {
+  private RunningTotals.Flow identity(ExportSession session, Sample.Key key, Direction direction) {
     long others = 2 * session.domain() + (direction.reverse ? 1 : 0);
     others = others * MULTIPLIER + record.hash(Element.OTHER_KEY);
     others = others * MULTIPLIER + (isEgress() ? record.number(Element.EGRESS_INTERFACE) : 0);
@@ -207,7 +208,7 @@ final class TrafficReader {
     return new RunningTotals.Flow(whole, flow.start(), others);
   }
 
-  private @Nullable Sample packetReport(Session session, IpfixTemplate.Kind kind) {
+  private @Nullable Sample packetReport(ExportSession session, IpfixTemplate.Kind kind) {
     if (!flow.isPacketReport()) {
       return null;
     }
@@ -234,7 +235,8 @@ final class TrafficReader {
     };
   }
 
-  private Sample.Key key(Session session, IpfixTemplate.Kind kind, FlowId id, Sample.Layer layer) {
+  private Sample.Key key(
+      ExportSession session, IpfixTemplate.Kind kind, FlowId id, Sample.Layer layer) {
     long status = record.number(Element.FORWARDING_STATUS);
     String dropped =
         status == Ipfix.DROPPED_BY_ACL
@@ -243,14 +245,14 @@ final class TrafficReader {
     return new Sample.Key(agent(session), sampler(session, kind), id, dropped, layer);
   }
 
-  private String agent(Session session) {
+  private String agent(ExportSession session) {
     Bits128 ipv4 = flow.address(Element.EXPORTER_IPV4);
     Bits128 address = ipv4.isZero() ? flow.address(Element.EXPORTER_IPV6) : ipv4;
     return address.isZero() ? session.exporter() : FlowId.addressText(address, ipv4.isZero());
   }
 
   /** Names all that can see one packet twice. */
-  private String sampler(Session session, IpfixTemplate.Kind kind) {
+  private String sampler(ExportSession session, IpfixTemplate.Kind kind) {
     Cursor stated = record.value(Element.SELECTOR_NAME);
     String name = stated == null ? "" : stated.name();
     if (name.isEmpty()) {

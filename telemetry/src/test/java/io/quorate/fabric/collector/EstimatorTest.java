@@ -54,11 +54,11 @@ final class EstimatorTest {
     IpfixEncoder encoder = new IpfixEncoder();
     Sample sample =
         new Sample(new Sample.Key("10.0.0.1", "", FlowId.ANY, "", Sample.Layer.FRAME), 1, 60, 1);
-    for (int point = 0; point < FlowTable.FLOWS_MAX + 5; point++) {
+    for (int point = 0; point < FlowTotals.FLOWS_MAX + 5; point++) {
       collector.accept(0, CollectorChannel.IPFIX_EXPORTER, encoder.message(1, point, sample, 0));
     }
     List<Collector.Row> rows = collector.endInterval();
-    assertThat(rows.size()).isEqualTo(FlowTable.FLOWS_MAX + 1);
+    assertThat(rows.size()).isEqualTo(FlowTotals.FLOWS_MAX + 1);
     assertThat(rows.getFirst().traffic().samples()).isEqualTo(5);
   }
 }

@@ -241,7 +241,7 @@ final class CaptureReaderTest {
     int refused = 0;
     for (int i = 0; i < Integer.getInteger("tries", 900); i++) {
       try {
-        read(DecoderTest.damaged(originals.get(i % 3), random));
+        read(DatagramDecoderTest.damaged(originals.get(i % 3), random));
       } catch (BadFile e) {
         refused++;
       }

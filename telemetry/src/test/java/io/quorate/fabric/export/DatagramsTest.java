@@ -255,7 +255,7 @@ final class DatagramsTest {
     long seed = Long.getLong("seed", 1);
     SeededRandom random = new SeededRandom(seed);
     for (int i = 0; i < Integer.getInteger("tries", 14_000); i++) {
-      byte[] damaged = DecoderTest.damaged(originals.get(i % originals.size()), random);
+      byte[] damaged = DatagramDecoderTest.damaged(originals.get(i % originals.size()), random);
       collected.send(
           i % 11 == 0 ? Arrays.copyOf(damaged, random.nextInt(damaged.length)) : damaged);
     }

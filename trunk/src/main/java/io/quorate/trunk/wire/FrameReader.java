@@ -41,7 +41,7 @@ public final class FrameReader {
    * @return that frame, or null if the input ended first
    * @throws FrameException if the bytes are not a valid frame
    */
-  public @Nullable Frame read(ByteBuffer input) {
+  public @Nullable TrunkFrame read(ByteBuffer input) {
     if (header.hasRemaining() && !readHeader(input)) {
       return null;
     }
@@ -57,7 +57,7 @@ public final class FrameReader {
       checkCrc(FrameHeader.BODY_CRC_AT, "body");
     }
     ByteBuffer plain = hasFlag(FrameHeader.FLAG_LZ4) ? decompress(length) : body.rewind();
-    return new Frame(FrameHeader.read(header), plain, FrameHeader.BYTES + length);
+    return new TrunkFrame(FrameHeader.read(header), plain, FrameHeader.BYTES + length);
   }
 
   /** Frees the buffers if no frame has needed them since the last call. */

@@ -45,7 +45,7 @@ final class FrameTest {
     return bytes;
   }
 
-  private static Frame decode(byte[] bytes) {
+  private static TrunkFrame decode(byte[] bytes) {
     return Objects.requireNonNull(new FrameReader().read(ByteBuffer.wrap(bytes)));
   }
 
@@ -88,7 +88,7 @@ final class FrameTest {
     int frames = 0;
     for (int offset = 0; offset < bytes.length; offset += piece) {
       ByteBuffer input = ByteBuffer.wrap(bytes, offset, Math.min(piece, bytes.length - offset));
-      for (Frame frame = reader.read(input); frame != null; frame = reader.read(input)) {
+      for (TrunkFrame frame = reader.read(input); frame != null; frame = reader.read(input)) {
         assertThat(frame.body()).isEqualTo(ByteBuffer.wrap(bodies.get(frames++)));
       }
       reader.trim();
@@ -105,7 +105,7 @@ final class FrameTest {
       byte[] bytes = encode(body(new byte[random.nextInt(300)]), random.nextBoolean(), false);
       bytes[random.nextInt(FrameHeader.BYTES, bytes.length)] = (byte) random.nextInt();
       try {
-        Frame frame = decode(bytes);
+        TrunkFrame frame = decode(bytes);
         for (MessageHeader message = new MessageHeader(HEADER, frame.body()); message.next(); ) {
           assertThat(message.payloadOffset() + message.length()).isBetween(0, frame.body().limit());
         }

@@ -1,0 +1,235 @@
+package io.quorate.fabric.shrink;
+
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.RunResult;
+import io.quorate.fabric.run.Scenario;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the best failing scenario so far and the remaining budget. The reliability of a scenario is
+ * the number of its {@link Perturbations} that fail in the same way.
+ */
+final class ShrinkSearch {
+
+  /** The last tenth of the time is reserved for measuring the result. */
+  private static final int LAST_PART = 10;
+
+  /** A candidate whose first runs all pass is unlikely to be reliable, and is not run further. */
+  private static final int PASSES_TO_REJECT = 3;
+
+  private final Function<Scenario, RunResult> run;
+  private final Failure failure;
+  private final int runsMax;
+  private final Budget time;
+  private final long beganNs;
+  private Perturbations perturbations;
+
+  /** Every scenario that was run, and whether it failed. */
+  private final Map<Scenario, Boolean> tried = new LinkedHashMap<>();
+
+  /** A non-linearizable history may not grow longer than the original. */
+  private final long operationsMax;
+
+  private Scenario best;
+  private RunResult result;
+
+  /** Reliability of the best scenario; -1 until it is measured. */
+  private int failureCount = -1;
+
+  private int runs;
+
+  ShrinkSearch(
+      Function<Scenario, RunResult> run,
+      Failure failure,
+      Scenario original,
+      RunResult result,
+      int runsMax,
+      Budget time) {
+    this.run = run;
+    this.failure = failure;
+    this.best = original;
+    this.result = result;
+    this.operationsMax =
+        result.violations().isEmpty() ? result.count(Figure.OPERATIONS) : Long.MAX_VALUE;
+    this.runsMax = runsMax;
+    this.time = time;
+    this.beganNs = time.clockNs().getAsLong();
+    this.perturbations = new Perturbations(original.seed(), Perturbations.FEW);
+  }
+
+  Scenario best() {
+    return best;
+  }
+
+  RunResult result() {
+    return result;
+  }
+
+  boolean alwaysFails() {
+    return failureCount() == perturbations.count();
+  }
+
+  /** True if the best scenario passes with at least half of the perturbations. */
+  boolean failsRarely() {
+    return failureCount() * 2 <= perturbations.count();
+  }
+
+  private int failureCount() {
+    if (failureCount < 0) {
+      failureCount = (int) perturbations.of(best).stream().filter(this::fails).count();
+    }
+    return failureCount;
+  }
+
+  /** Returns to the original scenario but keeps the cached results. */
+  void restart(Scenario original, RunResult itsResult) {
+    best = original;
+    result = itsResult;
+    failureCount = -1;
+    perturbations = new Perturbations(original.seed(), Perturbations.FEW);
+  }
+
+  void useFreshSeeds() {
+    perturbations = perturbations.others();
+    failureCount = -1;
+  }
+
+  int runs() {
+    return runs;
+  }
+
+  /** True once only the reserve for measuring the result is left. */
+  boolean isOver() {
+    return runs >= runsMax - Perturbations.MANY
+        || leftNs() <= time.timeNs() / LAST_PART
+        || time.cancelled().getAsBoolean();
+  }
+
+  private long leftNs() {
+    return time.since(beganNs).timeNs();
+  }
+
+  /** Measures the best scenario with as many perturbations as there is time for. */
+  Odds odds() {
+    int failing = 0;
+    int asked = 0;
+    for (Scenario each : perturbations.of(best)) {
+      Boolean known = tried.get(each);
+      if (known == null && (leftNs() == 0 || time.cancelled().getAsBoolean())) {
+        continue;
+      }
+      asked++;
+      failing += Boolean.TRUE.equals(known) || (known == null && result(each) != null) ? 1 : 0;
+    }
+    return new Odds(failing, asked);
+  }
+
+  boolean acceptIfFailing(Scenario candidate) {
+    RunResult outcome = failed(candidate);
+    return outcome != null && take(candidate, outcome, -1);
+  }
+
+  /** Accepts the candidate with the first seed that fails. */
+  boolean acceptIfAnySeedFails(Scenario candidate) {
+    return perturbations.plain(candidate).stream().anyMatch(this::acceptIfFailing);
+  }
+
+  /**
+   * Accepts a candidate that fails at least as often as the best. While the best fails rarely, one
+   * failing run is enough: small scenarios are cheaper to amplify.
+   */
+  boolean acceptIfAsReliable(Scenario candidate) {
+    if (!failsRarely()) {
+      return accept(candidate, failureCount());
+    }
+    int lucky = failureCount();
+    boolean taken = !candidate.equals(best) && acceptIfFailing(candidate);
+    failureCount = lucky;
+    return taken;
+  }
+
+  /** Discards the reliability, which is stale after candidates were accepted on one run. */
+  void recount() {
+    failureCount = -1;
+  }
+
+  boolean acceptIfNearlyAsReliable(Scenario candidate) {
+    return accept(candidate, Math.max(1, failureCount() * 3 / 4));
+  }
+
+  boolean acceptIfMoreReliable(Scenario candidate) {
+    return accept(candidate, failureCount() + 1);
+  }
+
+  private boolean accept(Scenario candidate, int least) {
+    if (candidate.equals(best)) {
+      return false;
+    }
+    Scenario chosen = null;
+    RunResult outcome = null;
+    List<Scenario> all = perturbations.of(candidate);
+    int failing = 0;
+    for (int i = 0; i < all.size() && failing + all.size() - i >= least; i++) {
+      if (i == PASSES_TO_REJECT && failing == 0) {
+        return false;
+      }
+      Scenario each = all.get(i);
+      boolean asked = chosen == null && perturbations.isPlain(i);
+      RunResult now = asked ? failed(each) : null;
+      if (asked ? now != null : fails(each)) {
+        failing++;
+        chosen = asked ? each : chosen;
+        outcome = asked ? now : outcome;
+      }
+    }
+    return failing >= least && chosen != null && outcome != null && take(chosen, outcome, failing);
+  }
+
+  private boolean take(Scenario taken, RunResult outcome, int failing) {
+    if (outcome.count(Figure.OPERATIONS) > operationsMax) {
+      return false;
+    }
+    best = taken;
+    result = outcome;
+    failureCount = failing;
+    return true;
+  }
+
+  /** The best scenario with each seed, its own first. */
+  List<Scenario> seeds() {
+    List<Scenario> all = new ArrayList<>(List.of(best));
+    all.addAll(perturbations.plain(best));
+    return all;
+  }
+
+  /** True if a scenario fails in the same way. */
+  boolean fails(Scenario scenario) {
+    Boolean known = tried.get(scenario);
+    return known == null ? failed(scenario) != null : known;
+  }
+
+  /** Runs a scenario; null if it does not fail in the same way or the budget is spent. */
+  private @Nullable RunResult failed(Scenario scenario) {
+    return isOver() || Boolean.FALSE.equals(tried.get(scenario)) ? null : result(scenario);
+  }
+
+  private @Nullable RunResult result(Scenario scenario) {
+    runs++;
+    RunResult outcome = null;
+    try {
+      outcome = run.apply(scenario);
+    } catch (BadFile | IllegalArgumentException unfit) {
+      // An invalid fabric or workload counts as a scenario that does not fail.
+    }
+    boolean failed = outcome != null && failure.isIn(outcome);
+    tried.put(scenario, failed);
+    return failed ? outcome : null;
+  }
+}

@@ -1,3 +1,0 @@
-package io.quorate.ovs.openflow;
-
-record Envelope(int version, int xid, Message message) {}

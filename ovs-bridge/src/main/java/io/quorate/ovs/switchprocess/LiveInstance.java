@@ -1,0 +1,267 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.program.LogDisk;
+import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.node.log.WriteAheadLog;
+import io.quorate.ovs.record.Input;
+import io.quorate.ovs.record.InputHeader;
+import io.quorate.ovs.record.InputLogWriter;
+import io.quorate.ovs.record.RecordedDisk;
+import io.quorate.paxos.Event;
+import io.quorate.paxos.Replica;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One service on one live switch: an {@link InstanceMachine} with its log. Every input is recorded
+ * before it is applied. For the switch's thread only.
+ */
+final class LiveInstance implements AutoCloseable {
+
+  /** Free log space that a member needs to restart after a full disk. */
+  private static final long ROOM_BYTES = 1 << 14;
+
+  /** {@code incarnation} counts starts from 1; {@code recording} is null to record nothing. */
+  record Config(
+      InstanceMachine.Position position,
+      String fabricText,
+      long seed,
+      int incarnation,
+      Log log,
+      MappedRegisters registers,
+      @Nullable Path recording,
+      Consumer<String> logger) {}
+
+  /** A member's open log, or the reason why it was rejected. */
+  record Log(@Nullable WriteAheadLog open, String refusal) {
+
+    /** For non-members and volatile members. */
+    static final Log NONE = new Log(null, "");
+
+    static Log of(WriteAheadLog log) {
+      return new Log(log, "");
+    }
+
+    static Log refused(String why) {
+      return new Log(null, why);
+    }
+
+    /** The stand-in for a rejected log; null otherwise. */
+    @Nullable LogDisk refusedDisk() {
+      return refusal.isEmpty() ? null : new UnreadableLog();
+    }
+  }
+
+  private final Config config;
+  private final InstanceMachine machine;
+  private final @Nullable InputLogWriter recorder;
+  private String refusal = "";
+
+  private boolean full;
+  private boolean closed;
+
+  /** The problem that was logged last, if any. */
+  private @Nullable String trouble;
+
+  LiveInstance(Config config, InstanceOutput output) {
+    this.config = config;
+    Path file = config.recording();
+    this.recorder =
+        file == null
+            ? null
+            : InputLogWriter.open(
+                file,
+                header(config),
+                InputLogWriter.Options.DEFAULT,
+                this::digest,
+                config.logger());
+    long[] left = config.registers().toArray();
+    WriteAheadLog log = config.log().open();
+    this.machine =
+        new InstanceMachine(
+            config.position(),
+            config.seed(),
+            config.incarnation(),
+            log == null
+                ? config.log().refusedDisk()
+                : recorder == null ? log : new RecordedDisk(log, recorder, System::nanoTime),
+            config.registers(),
+            output,
+            this::portRefused);
+    machine.syncOnRequest();
+    this.refusal = refusal();
+    if (!refusal.isEmpty()) {
+      refuse();
+      return;
+    }
+    record(
+        new Input.Started(
+            System.nanoTime(),
+            config.incarnation(),
+            config.seed(),
+            log == null ? 0 : log.salt(),
+            log == null ? 0 : log.start(),
+            log == null ? new byte[0] : log.read(),
+            left));
+  }
+
+  /** Why the member is not started; empty if it is. */
+  private String refusal() {
+    Journal journal = machine.journal();
+    boolean opened = config.log().refusal().isEmpty();
+    return opened ? (journal == null ? "" : journal.damage()) : config.log().refusal();
+  }
+
+  /** A member that does not start leaves no recording. */
+  private void refuse() {
+    config
+        .logger()
+        .accept(
+            "node "
+                + machine.node()
+                + " takes no part: "
+                + refusal
+                + "; replace the member, as if its node were lost for good");
+    Path file = config.recording();
+    if (recorder != null && file != null) {
+      recorder.close();
+      try {
+        Files.deleteIfExists(file);
+      } catch (IOException e) {
+        config.logger().accept("cannot delete " + file + ": " + e.getMessage());
+      }
+    }
+  }
+
+  private static InputHeader header(Config of) {
+    InstanceMachine.Position position = of.position();
+    return new InputHeader(
+        InputHeader.digestOf(of.fabricText()),
+        position.switchName(),
+        position.node(),
+        position.place());
+  }
+
+  private long digest() {
+    return machine.digest();
+  }
+
+  private void record(Input input) {
+    if (recorder != null && refusal.isEmpty()) {
+      recorder.append(input);
+    }
+  }
+
+  private void portRefused(long count) {
+    record(new Input.Refused(System.nanoTime(), Input.Asked.PORT, count));
+  }
+
+  InstanceMachine machine() {
+    return machine;
+  }
+
+  InstanceMachine.Position position() {
+    return config.position();
+  }
+
+  /** Inputs that were not recorded because the disk did not keep up. */
+  long unrecorded() {
+    return recorder == null ? 0 : recorder.lost();
+  }
+
+  /** Null if the member is volatile or its log was rejected. */
+  @Nullable WriteAheadLog log() {
+    return config.log().open();
+  }
+
+  /** Why the member's log was rejected; empty if it was not. */
+  String refused() {
+    return refusal;
+  }
+
+  /** True if the member stopped on a full disk that has space again. */
+  boolean couldStartAgain() {
+    WriteAheadLog log = log();
+    return full && log != null && log.hasRoom(ROOM_BYTES) && !machine.programs().isWaiting();
+  }
+
+  Verdict arrived(int program, Frame frame) {
+    record(new Input.Arrived(System.nanoTime(), program, frame.bytes()));
+    return machine.arrived(program, frame);
+  }
+
+  void step(Event event) {
+    if (machine.node() > 0) {
+      record(new Input.Stepped(System.nanoTime(), event));
+      machine.step(event);
+    }
+  }
+
+  void pump() {
+    if (machine.programs().isWaiting()) {
+      record(new Input.Pumped(System.nanoTime()));
+      machine.pump();
+    }
+  }
+
+  /** Starts one sync for all records so far, if anything waits for them. */
+  void sync() {
+    Journal journal = machine.journal();
+    if (journal != null && journal.needsSync()) {
+      record(new Input.SyncStarted(System.nanoTime()));
+      machine.startSync();
+    }
+  }
+
+  void doubt() {
+    record(new Input.Doubted(System.nanoTime()));
+    machine.doubt();
+  }
+
+  /** True if a record found no room: the member takes no part until it is started again. */
+  boolean isFull() {
+    Journal journal = machine.journal();
+    return journal != null && journal.isFull();
+  }
+
+  /** Logs a full disk, or a problem that needs an operator, once. */
+  void tellTrouble() {
+    Replica replica = machine.replica();
+    String now = replica == null ? null : replica.trouble();
+    if (now != null && !now.equals(trouble)) {
+      config.logger().accept("node " + machine.node() + " needs help: " + now);
+    }
+    trouble = now;
+    if (!full && isFull()) {
+      full = true;
+      config
+          .logger()
+          .accept(
+              "there is no room for the log of node "
+                  + machine.node()
+                  + ": it takes no part until there is");
+    }
+  }
+
+  @Override
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    record(new Input.Stopped(System.nanoTime()));
+    machine.stop();
+    if (recorder != null && refusal.isEmpty()) {
+      recorder.close();
+    }
+    WriteAheadLog log = log();
+    if (log != null) {
+      log.close();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.quorate.node;
+
+import io.quorate.node.RefusedException.Reason;
+import io.quorate.paxos.Event;
+import io.quorate.paxos.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Answers queries from this node's own state machine. For linearizable ones it asks the leader for
+ * a read index and waits until that slot is applied (Ongaro, "Consensus: Bridging Theory and
+ * Practice", 2014, section 6.4). Reads that arrive during one such request share the next.
+ */
+final class LocalQueries {
+
+  private record Indexed(long slot, List<Request> requests) {}
+
+  private final GroupContext group;
+  private final ReplicaDriver driver;
+  private final ReplicatedState state;
+  private final List<Indexed> indexed = new ArrayList<>();
+  private List<Request> local = new ArrayList<>();
+  private List<Request> waiting = new ArrayList<>();
+  private List<Request> asked = new ArrayList<>();
+
+  /** Starts at random, so that an answer to an earlier start of this node does not match. */
+  private long id;
+
+  private long resendAt;
+
+  LocalQueries(GroupContext group, ReplicaDriver driver, ReplicatedState state) {
+    this.group = group;
+    this.driver = driver;
+    this.state = state;
+    this.id = group.random().nextLong();
+  }
+
+  void add(Request request, boolean isLocal) {
+    (isLocal ? local : waiting).add(request);
+  }
+
+  void dropEnded() {
+    List.of(local, waiting, asked).forEach(requests -> requests.removeIf(Request::isDone));
+    indexed.forEach(each -> each.requests().removeIf(Request::isDone));
+    indexed.removeIf(each -> each.requests().isEmpty());
+  }
+
+  void resend() {
+    resendAt = 0;
+  }
+
+  /** Asks the leader for an index, if reads need one. */
+  void flush(int leader) {
+    if (asked.isEmpty() && !waiting.isEmpty()) {
+      asked = waiting;
+      waiting = new ArrayList<>();
+      id++;
+      resend();
+    }
+    if (!asked.isEmpty() && group.now() >= resendAt) {
+      resendAt = group.now() + Ticks.HEARTBEAT;
+      if (leader == group.self()) {
+        onIndexRequest(leader, id);
+      } else {
+        group.send(leader, new NodeFrame.ReadIndexRequest(id));
+      }
+    }
+  }
+
+  /** At the leader: has the replica confirm that it still leads. */
+  void onIndexRequest(int node, long requestId) {
+    driver.step(new Event.Asked(Value.of(node, requestId, new byte[0])));
+  }
+
+  /** At the leader: what the replica has delivered by now is enough for the read. */
+  void onConfirmed(int node, long requestId) {
+    driver.afterDeliveries(
+        0,
+        () -> {
+          if (node == group.self()) {
+            onIndex(requestId, state.nextSlot());
+          } else {
+            group.send(node, new NodeFrame.ReadIndex(requestId, state.nextSlot()));
+          }
+        });
+  }
+
+  void onIndex(long requestId, long slot) {
+    if (requestId == id && !asked.isEmpty()) {
+      indexed.add(new Indexed(slot, asked));
+      asked = new ArrayList<>();
+    }
+  }
+
+  /** Answers the reads for which the state is recent enough. */
+  void answer() {
+    if (driver.isPaused()) {
+      return;
+    }
+    if (!local.isEmpty()) {
+      local.forEach(this::query);
+      local = new ArrayList<>();
+    }
+    while (!indexed.isEmpty() && indexed.getFirst().slot() <= state.nextSlot()) {
+      indexed.removeFirst().requests().forEach(this::query);
+    }
+  }
+
+  /** A query changes nothing, so one that throws fails only its own request. */
+  private void query(Request request) {
+    try {
+      byte[] answer = group.machine().query(((GroupOperation.Read) request.operation()).question());
+      request.answer(Objects.requireNonNull(answer, "StateMachine.query returned null"));
+    } catch (RuntimeException e) {
+      request.refuse(Reason.FAILED, "the query threw " + e, e);
+    }
+  }
+}

@@ -1,0 +1,385 @@
+package io.quorate.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.node.RefusedException.Reason;
+import io.quorate.paxos.Configuration;
+import io.quorate.paxos.Event;
+import io.quorate.paxos.Replica;
+import io.quorate.paxos.ReplicaConfig;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running member of a group. It routes requests, frames and the replica's effects to its parts.
+ *
+ * <p>A command goes from {@link Proposals} to the leader's {@link Sequencer}, through the replicas
+ * ({@link ReplicaDriver}), and into every member's {@link ReplicatedState}.
+ */
+final class RunningMember implements ReplicaDriver.Listener {
+
+  /** With this much unsynced, a member ignores further values and fetches them later. */
+  private static final long UNSYNCED_BYTES_MAX = 64 << 20;
+
+  private static final String NOT_A_MEMBER = "this node is not a member; a member can add it";
+
+  private final GroupContext group;
+  private final OpenRequests requests;
+  private final StatusPublisher status;
+  private final ReplicatedState state;
+  private final RecentValues recent;
+  private final ReplicaDriver driver;
+  private final Replica replica;
+  private final Sequencer sequencer;
+  private final Proposals proposals;
+  private final LocalQueries reads;
+  private final Reconfigurer reconfigurer;
+  private final PendingChanges changes;
+  private final AddressBook addresses;
+  private final CreationGuard guard;
+  private final Compaction snapshots;
+  private final CatchUpServer catchUpServer;
+  private final CatchUpClient catchUpClient;
+  private Roster roster;
+  private boolean statusChanged = true;
+  private boolean removed;
+  private boolean resigning;
+  private long chosenBelow;
+  private long nextMaintenance;
+  private long lastLedAt;
+
+  RunningMember(
+      GroupContext group, Loader.Loaded loaded, OpenRequests requests, StatusPublisher status) {
+    this.group = group;
+    this.requests = requests;
+    this.status = status;
+    state = loaded.state();
+    recent = loaded.recent();
+    roster = state.roster();
+    ReplicaConfig config = loaded.identity().replicaConfig(group.self(), group.name());
+    driver = new ReplicaDriver(group, config, loaded.records(), this);
+    replica = driver.replica();
+    sequencer = new Sequencer(group, driver);
+    proposals = new Proposals(group, state, sequencer, this::onResult);
+    reads = new LocalQueries(group, driver, state);
+    reconfigurer = new Reconfigurer(group, driver, state);
+    changes = new PendingChanges(group, driver, state);
+    addresses = new AddressBook(group, replica, state, loaded.metadata());
+    guard = new CreationGuard(group, replica, loaded.identity().founders());
+    snapshots = new Compaction(group, driver, loaded);
+    catchUpServer = new CatchUpServer(group, replica, recent, snapshots);
+    catchUpClient = new CatchUpClient(group, replica, snapshots, proposals::snapshotInstalled);
+  }
+
+  void start(Loader.Loaded loaded) {
+    addresses.update();
+    driver.step(new Event.Booted());
+    // A crash may have come between a snapshot's download and the replica's record of it.
+    loaded.snapshot().ifPresent(snapshot -> driver.install(snapshot.header()));
+    nextMaintenance = group.now() + Ticks.ELECTION;
+    lastLedAt = group.now();
+    publishStatus();
+  }
+
+  // ---------------------------------------------------------------- input
+
+  /** Only queues the request; the end of the turn or the next tick acts on it. */
+  void submit(Request request) {
+    switch (request.operation()) {
+      case GroupOperation.Read read when read.local() -> reads.add(request, true);
+      case GroupOperation.Create _ -> request.answer();
+      case GroupOperation.Snapshot _ -> snapshots.request(request);
+      case GroupOperation _ when removed -> request.fail(Reason.NOT_A_MEMBER, NOT_A_MEMBER);
+      case Command.Add add -> {
+        if (guard.admits(request, add.node(), state.roster())) {
+          proposals.add(request);
+        }
+      }
+      case Command _ -> proposals.add(request);
+      case GroupOperation.Read _ -> reads.add(request, false);
+      case GroupOperation.TransferLeadership _ -> changes.add(request);
+    }
+  }
+
+  void dropEndedRequests() {
+    proposals.dropEnded();
+    reads.dropEnded();
+  }
+
+  void receive(int peer, int clusterId, NodeFrame frame) {
+    if (clusterId == group.clusterId() || Discovery.isQuestion(clusterId, frame)) {
+      receive(peer, frame);
+    } else if (frame instanceof NodeFrame.Paxos(Envelope envelope)) {
+      driver.step(new Event.Received(envelope)); // The replica drops it, and reports the mismatch.
+    }
+  }
+
+  private void receive(int peer, NodeFrame frame) {
+    switch (frame) {
+      case NodeFrame.Paxos(Envelope envelope) -> onPaxos(peer, envelope);
+      case NodeFrame.Forward(byte[] batch) -> sequencer.add(batch);
+      case NodeFrame.ReadIndexRequest(long id) -> reads.onIndexRequest(peer, id);
+      case NodeFrame.ReadIndex(long id, long slot) -> reads.onIndex(id, slot);
+      case NodeFrame.Discover _, NodeFrame.Describe _ ->
+          group.send(peer, addresses.describe(changes.votingAt()));
+      case NodeFrame.Description description -> {
+        addresses.onDescription(description);
+        publishStatus();
+        changes.onVoting(peer, description.votingAt());
+      }
+      case NodeFrame.Absent _ -> {}
+      case NodeFrame.DiskLost _ -> reconfigurer.onDiskLost(peer);
+      case NodeFrame.HandOver(int to) -> driver.step(new Event.HandOver(to));
+      case NodeFrame.SnapshotPending _ -> catchUpClient.onPending(peer);
+      case NodeFrame.SnapshotOffer offer -> catchUpClient.onOffer(peer, offer);
+      case NodeFrame.SnapshotFetch fetch -> catchUpServer.onFetch(peer, fetch);
+      case NodeFrame.SnapshotChunk chunk -> catchUpClient.onChunk(peer, chunk);
+      case NodeFrame.SnapshotDamaged(long slot) -> catchUpServer.onDamaged(slot, "wrong checksum");
+    }
+  }
+
+  private void onPaxos(int peer, Envelope envelope) {
+    switch (envelope.message()) {
+      case Message.Repair repair -> {
+        catchUpServer.onRepair(peer, repair);
+        return;
+      }
+      case Message.Accept _, Message.Chosen _
+          when group.node().log().unsyncedBytes() > UNSYNCED_BYTES_MAX -> {
+        return;
+      }
+      case Message.Chosen _ -> catchUpClient.heardFrom(peer);
+      case Message.Ack ack -> reconfigurer.onAck(peer, ack.deliveredBelow());
+      case Message.Trust trust -> onHeartbeat(peer, trust);
+      default -> {}
+    }
+    driver.step(new Event.Received(envelope));
+  }
+
+  private void onHeartbeat(int leader, Message.Trust trust) {
+    chosenBelow = Math.max(chosenBelow, trust.chosenBelow());
+    if (replica.isRecovering()) {
+      group.send(leader, new NodeFrame.DiskLost());
+    }
+  }
+
+  void linkChanged(int peer, boolean up) {
+    if (replica.audience().contains(peer)) {
+      driver.step(new Event.Link(peer, up));
+    }
+    if (!up) {
+      catchUpClient.onLinkDown(peer);
+    } else if (peer == replica.trusted()) {
+      leaderChanged();
+    }
+  }
+
+  // ---------------------------------------------------------------- turns and ticks
+
+  void release() {
+    if (statusChanged) {
+      publishStatus();
+    }
+    driver.release();
+    reads.answer();
+  }
+
+  void flush() {
+    driver.tick();
+    if (!roster.equals(state.roster())) {
+      roster = state.roster();
+      addresses.onMembersChanged();
+    }
+    int leader = driver.reachableLeader();
+    if (leader != 0 && replica.isNeeded(group.self())) {
+      proposals.flush(leader);
+      reads.flush(leader);
+    }
+    sequencer.flush();
+    release();
+  }
+
+  /** The ticks that this member can sleep through, if nothing else happens. */
+  int quietTicks() {
+    return sequencer.isEmpty() ? Math.min(replica.quietTicks(), Ticks.HEARTBEAT) : 0;
+  }
+
+  void tick() {
+    driver.tick();
+    if (driver.reachableLeader() != 0) {
+      lastLedAt = group.now();
+    }
+    reconfigurer.tick();
+    snapshots.tick();
+    catchUpServer.tick();
+    catchUpClient.tick();
+    if (group.now() >= nextMaintenance) {
+      nextMaintenance = group.now() + Ticks.ELECTION;
+      maintain();
+    }
+    if (statusChanged) {
+      publishStatus();
+    }
+    removed = !replica.isNeeded(group.self()) && !replica.isRecovering() && lagSlots() == 0;
+    changes.tick();
+  }
+
+  private void maintain() {
+    statusChanged = true;
+    addresses.askIfIncomplete(); // Even a removed node, which a new leader may add again.
+    if (snapshots.freeMemoryIfIdle()) {
+      dropEndedRequests();
+    }
+    if (replica.isLeader() && state.format() < group.node().config().format()) {
+      upgrade(reconfigurer.commonFormat(addresses.members()));
+    }
+  }
+
+  private void upgrade(int format) {
+    if (format > state.format()) {
+      long timeoutNs = group.node().config().electionTimeout().toNanos();
+      Request request = requests.create(new Command.Upgrade(format), 0, timeoutNs);
+      if (!request.isDone()) {
+        requests.track(request);
+        proposals.add(request);
+      }
+    }
+  }
+
+  /** Hands leadership over before the node closes; only once, since the others may close too. */
+  void resign() {
+    int successor = replica.isLeader() && !resigning ? reconfigurer.successor() : 0;
+    if (successor != 0) {
+      resigning = true;
+      driver.step(new Event.HandOver(successor));
+    }
+  }
+
+  boolean hasResigned() {
+    return !resigning
+        || reconfigurer.successor() == 0
+        || (!replica.isHandingOver() && replica.trusted() != 0);
+  }
+
+  // ---------------------------------------------------------------- the replica's effects
+
+  @Override
+  public void deliver(long slot, Value value) {
+    if (slot < state.nextSlot()) {
+      return; // A snapshot has overtaken it.
+    }
+    if (slot > state.nextSlot()) {
+      throw new AssertionError("slot " + slot + " is delivered before slot " + state.nextSlot());
+    }
+    FlightEvents.SlowApply event = new FlightEvents.SlowApply();
+    event.begin();
+    state.apply(value, proposals);
+    event.slot = slot;
+    event.commitFor(group);
+    recent.add(value);
+    snapshots.onApplied(value);
+  }
+
+  private void onResult(Request request, byte[] result) {
+    if (!(request.operation() instanceof Command.Add
+        || request.operation() instanceof Command.Remove)) {
+      request.answer(result);
+    } else if (result.length == 0) {
+      changes.add(request);
+    } else {
+      request.refuse(Reason.INVALID_CHANGE, new String(result, UTF_8), null);
+    }
+  }
+
+  @Override
+  public void send(List<Integer> to, Envelope envelope) {
+    boolean isRepair = envelope.message() instanceof Message.Repair;
+    group.send(isRepair ? catchUpClient.route(to) : to, new NodeFrame.Paxos(envelope));
+  }
+
+  @Override
+  public void answer(long session, Message message) {
+    if (session < 0) {
+      sequencer.onAnswer(session, message);
+      reconfigurer.onAnswer(session, message);
+    } else if (message instanceof Message.Reply(Value reply)) {
+      reads.onConfirmed((int) session, reply.sequence());
+    }
+  }
+
+  @Override
+  public void leaderChanged() {
+    statusChanged = true;
+    proposals.resend();
+    reads.resend();
+  }
+
+  @Override
+  public void configurationChanged() {
+    statusChanged = true;
+    removed = false;
+  }
+
+  // ---------------------------------------------------------------- status
+
+  Collection<Integer> nodes() {
+    return addresses.nodes();
+  }
+
+  long lagSlots() {
+    return Math.max(0, Math.max(chosenBelow, replica.nextSlot()) - state.nextSlot());
+  }
+
+  private void publishStatus() {
+    statusChanged = false;
+    Configuration now = replica.configuration();
+    List<Integer> learners = new ArrayList<>(now.learners());
+    learners.removeAll(now.acceptors());
+    status.publish(
+        new GroupStatus(
+            group.self(),
+            replica.trusted(),
+            now.acceptors(),
+            learners,
+            state.format(),
+            Optional.ofNullable(problem()).or(() -> Optional.ofNullable(guard.warning()))));
+  }
+
+  private @Nullable String problem() {
+    if (replica.isRecovering() && replica.configuration().isAcceptor(group.self())) {
+      return "this node has lost its disk, and votes again once a majority of the others has restored it";
+    }
+    String trouble = replica.trouble();
+    if (trouble != null) {
+      return trouble;
+    }
+    String fetching = catchUpClient.problem();
+    if (fetching != null) {
+      return fetching;
+    }
+    boolean isCutOff = driver.reachableLeader() == 0 && group.now() - lastLedAt > Ticks.OVERDUE;
+    return isCutOff && replica.isNeeded(group.self()) ? connections() : snapshots.problem();
+  }
+
+  /** The most likely reason why requests are not answered. */
+  String obstacle() {
+    String problem = problem();
+    if (problem != null) {
+      return problem;
+    }
+    return replica.isNeeded(group.self()) ? connections() : NOT_A_MEMBER;
+  }
+
+  private String connections() {
+    List<Integer> missing =
+        addresses.members().stream().filter(node -> !group.peers().isReachable(node)).toList();
+    return (replica.trusted() == 0 ? "there is no leader" : "node " + replica.trusted() + " leads")
+        + (missing.isEmpty() ? "" : ", and nodes " + missing + " are not connected");
+  }
+}
