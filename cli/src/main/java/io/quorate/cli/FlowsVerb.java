@@ -98,8 +98,8 @@ final class FlowsVerb implements Callable<Integer> {
     FlowBook book = new FlowBook(fabric);
     Routes routes = new Routes(fabric, link -> true);
     List<Integer> leaders = new ArrayList<>();
-    for (Fabric view : fabric.views()) {
-      leaders.add(book.plans().get(leaders.size()).node(view.group().leader()));
+    for (Fabric serviceFabric : fabric.perService()) {
+      leaders.add(book.plans().get(leaders.size()).node(serviceFabric.group().leader()));
     }
     return of -> book.all(of, leaders, routes);
   }
@@ -120,15 +120,15 @@ final class FlowsVerb implements Callable<Integer> {
 
   private static String heading(Fabric fabric, Switch of) {
     List<String> roles = new ArrayList<>();
-    List<Fabric> views = fabric.views();
-    for (int place = 0; place < views.size(); place++) {
-      int node = node(views.get(place), of);
-      PaxosGroup group = views.get(place).group();
+    List<Fabric> serviceFabrics = fabric.perService();
+    for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
+      int node = node(serviceFabrics.get(serviceIndex), of);
+      PaxosGroup group = serviceFabrics.get(serviceIndex).group();
       if (node > 0) {
         roles.add(
             "Paxos node "
                 + node
-                + (views.size() == 1 ? "" : " of group " + group.id())
+                + (serviceFabrics.size() == 1 ? "" : " of group " + group.id())
                 + (of.name().equals(group.leader()) ? ", leads" : ""));
       }
     }

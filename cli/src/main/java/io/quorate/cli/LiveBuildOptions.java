@@ -168,7 +168,7 @@ final class LiveBuildOptions {
       var _ = GroupKey.read(key);
     }
     boolean served =
-        fabric.views().stream()
+        fabric.perService().stream()
             .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
     if (server != null && !served) {
       throw BadFile.whole(

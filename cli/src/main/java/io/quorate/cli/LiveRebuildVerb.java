@@ -71,6 +71,6 @@ final class LiveRebuildVerb implements Callable<Integer> {
   }
 
   private static List<Integer> ids(LiveFabric live) {
-    return live.fabric().tenants().stream().map(each -> each.group().id()).toList();
+    return live.fabric().services().stream().map(each -> each.group().id()).toList();
   }
 }

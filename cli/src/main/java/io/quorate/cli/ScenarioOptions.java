@@ -177,8 +177,9 @@ final class ScenarioOptions {
   /** Other protocols than ours need service hosts that speak them. */
   private void requireDatagrams(Fabric fabric, Workload asked) {
     boolean packets =
-        fabric.views().stream()
-            .allMatch(view -> view.service().delivery() == Service.Delivery.PACKETS);
+        fabric.perService().stream()
+            .allMatch(
+                serviceFabric -> serviceFabric.service().delivery() == Service.Delivery.PACKETS);
     if (asked.protocol() != Protocol.KEY_VALUE && !packets) {
       throw BadFile.whole(
           "workload \"" + workload + "\"",

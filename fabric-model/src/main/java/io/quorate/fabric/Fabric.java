@@ -231,7 +231,7 @@ public record Fabric(
   }
 
   /** All services, in file order; the first is {@link #service}, ordered by {@link #group}. */
-  public List<Tenant> tenants() {
+  public List<Tenant> services() {
     List<Tenant> all = new ArrayList<>();
     if (hasPaxos()) {
       all.add(new Tenant(service(), group()));
@@ -244,8 +244,8 @@ public record Fabric(
    * One fabric per service, in file order, each with that service's address and group. All have
    * every switch, host and link; see {@link #serves}.
    */
-  public List<Fabric> views() {
-    return tenants().stream()
+  public List<Fabric> perService() {
+    return services().stream()
         .map(
             each ->
                 new Fabric(
@@ -263,6 +263,26 @@ public record Fabric(
                     controllerLatency,
                     sampling))
         .toList();
+  }
+
+  /**
+   * All services.
+   *
+   * @deprecated use {@link #services}
+   */
+  @Deprecated
+  public List<Tenant> tenants() {
+    return services();
+  }
+
+  /**
+   * One fabric per service.
+   *
+   * @deprecated use {@link #perService}
+   */
+  @Deprecated
+  public List<Fabric> views() {
+    return perService();
   }
 
   /** True if the host is a service host of {@link #service}. */

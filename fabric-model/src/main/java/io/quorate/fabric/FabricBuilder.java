@@ -213,8 +213,8 @@ public final class FabricBuilder extends Draft {
       lists.put("service", groups.getFirst().service());
       lists.put("paxos", groups.getFirst().table());
     } else {
-      List<Entry> tenants = groups.stream().map(PaxosGroupBuilder::withService).toList();
-      addUnlessEmpty(lists, "paxos", here, tenants);
+      List<Entry> services = groups.stream().map(PaxosGroupBuilder::withService).toList();
+      addUnlessEmpty(lists, "paxos", here, services);
     }
     try {
       Fabric fabric = FabricReader.read(table(lists), false);

@@ -99,19 +99,20 @@ final class FabricReader {
   private Fabric withPaxos(String name, int mtuBytes, List<Switch> switches) {
     refuseKey(
         "expect", "\"expect\" is for a plain network, and this fabric has \"paxos\"", "remove it");
-    TenantReader tenants =
-        new TenantReader(nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"));
-    List<PaxosGroup> groups = tenants.groups();
+    ServiceListReader services =
+        new ServiceListReader(
+            nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"));
+    List<PaxosGroup> groups = services.groups();
     groups.forEach(group -> wiring.requireAllReachableFrom(group.leader()));
     Addresses addresses = new Addresses();
     List<HostDraft> drafts = nodes.hosts();
     int[] ipv4 = new int[drafts.size()];
     long[] mac = new long[drafts.size()];
     takeGiven(addresses, ipv4, mac);
-    List<Tenant> all = tenants.withServices(addresses);
-    List<Host> hosts = hosts(addresses, ipv4, mac, tenants);
+    List<Tenant> all = services.withServices(addresses);
+    List<Host> hosts = hosts(addresses, ipv4, mac, services);
     List<FlowLine> lines = flows();
-    refuseMisplacedHosts(all, tenants);
+    refuseMisplacedHosts(all, services);
     all.forEach(each -> ReadsReader.refuseForPackets(top.need("paxos", ""), each));
     Tenant first = all.getFirst();
     return new Fabric(
@@ -167,13 +168,14 @@ final class FabricReader {
     }
   }
 
-  private List<Host> hosts(Addresses addresses, int[] ipv4, long[] mac, TenantReader tenants) {
+  private List<Host> hosts(
+      Addresses addresses, int[] ipv4, long[] mac, ServiceListReader services) {
     List<Host> hosts = new ArrayList<>();
     for (int i = 0; i < ipv4.length; i++) {
       HostDraft draft = nodes.hosts().get(i);
       int ip = ipv4[i] == 0 ? addresses.nextIpv4() : ipv4[i];
       long hardware = mac[i] == 0 ? addresses.freeMac(ip) : mac[i];
-      int group = tenants.groupOf(draft);
+      int group = services.groupOf(draft);
       hosts.add(new Host(draft.name(), draft.role(), draft.on(), ip, hardware, group));
     }
     return hosts;
@@ -183,7 +185,7 @@ final class FabricReader {
    * Clients attach to switches outside the group, which classify and stamp their packets; service
    * hosts to members, which deliver to them.
    */
-  private void refuseMisplacedHosts(List<Tenant> all, TenantReader tenants) {
+  private void refuseMisplacedHosts(List<Tenant> all, ServiceListReader services) {
     boolean anyClient = false;
     Set<Integer> served = new LinkedHashSet<>();
     for (HostDraft host : nodes.hosts()) {
@@ -200,7 +202,7 @@ final class FabricReader {
           }
         }
         case SERVICE -> {
-          Tenant own = tenants.of(host, all);
+          Tenant own = services.of(host, all);
           served.add(own.group().id());
           refuseUnserved(host, place, own);
         }
@@ -215,9 +217,9 @@ final class FabricReader {
     }
   }
 
-  private static void refuseUnattended(Tenant tenant, Set<Integer> served, Entry where) {
-    if (!served.contains(tenant.group().id())
-        && tenant.service().delivery() == Service.Delivery.PACKETS) {
+  private static void refuseUnattended(Tenant service, Set<Integer> served, Entry where) {
+    if (!served.contains(service.group().id())
+        && service.service().delivery() == Service.Delivery.PACKETS) {
       throw where.bad(
           "no service host to deliver packets to",
           "add one to hosts, like {service-host: h1, on: S1}, or \"delivery: state machine\"");

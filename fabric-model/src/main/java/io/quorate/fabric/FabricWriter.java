@@ -19,11 +19,11 @@ final class FabricWriter {
     FabricWriter writer = new FabricWriter();
     writer.line("fabric: %s", fabric.name());
     writer.line("mtu: %d bytes", fabric.mtuBytes());
-    if (fabric.tenants().size() == 1) {
+    if (fabric.services().size() == 1) {
       writer.service(fabric.service());
       writer.group(fabric.group());
     } else if (fabric.hasPaxos()) {
-      writer.tenants(fabric);
+      writer.services(fabric);
     }
     writer.line("%nswitches:");
     fabric.switches().forEach(writer::node);
@@ -83,13 +83,13 @@ final class FabricWriter {
   }
 
   /** A list of groups, each with its service in its own table. */
-  private void tenants(Fabric fabric) {
+  private void services(Fabric fabric) {
     line("%npaxos:");
-    for (Tenant tenant : fabric.tenants()) {
+    for (Tenant each : fabric.services()) {
       FabricWriter group = new FabricWriter();
-      group.group(tenant.group());
+      group.group(each.group());
       FabricWriter service = new FabricWriter();
-      service.service(tenant.service());
+      service.service(each.service());
       line("  - service:");
       service.keys().forEach(key -> line("      %s", key));
       group.keys().forEach(key -> line("    %s", key));

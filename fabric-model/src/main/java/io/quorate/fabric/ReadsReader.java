@@ -72,9 +72,9 @@ final class ReadsReader {
   }
 
   /** Where packets are delivered to hosts, the switches hold no state that could be read. */
-  static void refuseForPackets(Entry paxos, Tenant tenant) {
-    if (tenant.group().reads().path() != Reads.Path.LOG
-        && tenant.service().delivery() == Service.Delivery.PACKETS) {
+  static void refuseForPackets(Entry paxos, Tenant service) {
+    if (service.group().reads().path() != Reads.Path.LOG
+        && service.service().delivery() == Service.Delivery.PACKETS) {
       throw paxos.bad(
           "reads without a slot, of state that the switches do not have",
           "add \"delivery: state machine\" to the service, or leave \"reads\" out");

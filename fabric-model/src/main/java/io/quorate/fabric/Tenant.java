@@ -1,10 +1,10 @@
 package io.quorate.fabric;
 
 /**
- * A service, and the Paxos group of its own that orders what its clients send. Several may share
- * the switches of a fabric; none knows of another.
+ * One of a fabric's {@link Fabric#services}: its address, and the Paxos group that orders its
+ * clients' packets. Services share switches and are otherwise independent.
  *
  * @param service the address that its clients send to
- * @param group who orders
+ * @param group its Paxos group
  */
 public record Tenant(Service service, PaxosGroup group) {}

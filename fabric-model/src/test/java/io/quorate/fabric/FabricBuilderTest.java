@@ -251,7 +251,7 @@ final class FabricBuilderTest {
             .group(group -> group.id(2).members("S2").delivery(Service.Delivery.STATE_MACHINE))
             .build();
 
-    assertThat(two.tenants())
+    assertThat(two.services())
         .extracting(each -> each.service().udpPort())
         .containsExactly(53, 7_000);
     assertThat(parse(FabricFile.write(two))).isEqualTo(two);

@@ -45,7 +45,7 @@ final class PlainNetworkTest {
     Fabric office = parse(OFFICE);
 
     assertThat(office.hasPaxos()).isFalse();
-    assertThat(office.tenants()).isEmpty();
+    assertThat(office.services()).isEmpty();
     assertThat(office.host("web").prefixLength()).isEqualTo(25);
     assertThat(office.host("web").gateway()).isEqualTo(0x0a000201);
     assertThat(office.host("web").listens()).hasToString("[tcp/80]");

@@ -27,16 +27,16 @@ final class SeveralGroupsTest {
   @Test
   void eachGroupHasItsServiceAndItsHosts() {
     Fabric fabric = shipped("two-groups");
-    List<Fabric> views = fabric.views();
+    List<Fabric> serviceFabrics = fabric.perService();
 
-    assertThat(views).hasSize(2);
-    assertThat(views.get(0).group().members()).containsExactly("S1", "S2", "S3");
-    assertThat(views.get(1).group().members()).containsExactly("S3", "S4", "S5");
-    assertThat(views.get(0).service().ipv4()).isEqualTo(0x0a000064);
-    assertThat(views.get(1).service().ipv4()).isEqualTo(0x0a0000c8);
-    assertThat(fabric.hosts().stream().filter(views.get(0)::serves).map(Host::name))
+    assertThat(serviceFabrics).hasSize(2);
+    assertThat(serviceFabrics.get(0).group().members()).containsExactly("S1", "S2", "S3");
+    assertThat(serviceFabrics.get(1).group().members()).containsExactly("S3", "S4", "S5");
+    assertThat(serviceFabrics.get(0).service().ipv4()).isEqualTo(0x0a000064);
+    assertThat(serviceFabrics.get(1).service().ipv4()).isEqualTo(0x0a0000c8);
+    assertThat(fabric.hosts().stream().filter(serviceFabrics.get(0)::serves).map(Host::name))
         .containsExactly("h1", "h2", "h3");
-    assertThat(fabric.hosts().stream().filter(views.get(1)::serves).map(Host::name))
+    assertThat(fabric.hosts().stream().filter(serviceFabrics.get(1)::serves).map(Host::name))
         .containsExactly("g1", "g2", "g3");
     assertThat(ShippedFabricsTest.readBack(fabric)).isEqualTo(fabric);
   }
@@ -45,7 +45,7 @@ final class SeveralGroupsTest {
   void aServiceThatIsNotDescribedHasTheNextAddress() {
     Fabric fabric = parse("paxos: [{members: [A]}, {group: 2, members: [A, B]}]");
 
-    assertThat(fabric.views().get(1).service().ipv4()).isEqualTo(0x0a000065);
+    assertThat(fabric.perService().get(1).service().ipv4()).isEqualTo(0x0a000065);
     assertThat(fabric.hosts().get(1).group()).as("h").isEqualTo(1);
     assertThat(fabric.hosts().get(2).group()).as("g").isEqualTo(2);
   }

@@ -73,17 +73,17 @@ final class DeterminismCheck {
 
     @Override
     public void log(TraceEvent event) {
-      int place = kept.size();
+      int index = kept.size();
       kept.add(event);
       if (expected.isEmpty() || difference != null) {
         return;
       }
-      if (place >= expected.size()) {
+      if (index >= expected.size()) {
         difference = "the first time it ended before " + describe(event);
-      } else if (!event.equals(expected.get(place))) {
+      } else if (!event.equals(expected.get(index))) {
         difference =
             "the first event that differs is "
-                + describe(expected.get(place))
+                + describe(expected.get(index))
                 + ", then "
                 + describe(event);
       }

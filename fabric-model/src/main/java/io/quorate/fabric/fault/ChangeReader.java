@@ -25,7 +25,7 @@ final class ChangeReader {
   private final List<PaxosGroup> groups;
 
   ChangeReader(Fabric fabric) {
-    this.groups = fabric.tenants().stream().map(Tenant::group).toList();
+    this.groups = fabric.services().stream().map(Tenant::group).toList();
   }
 
   Fault read(Entry entry) {

@@ -57,7 +57,7 @@ final class FaultNames {
   String diskOf(Entry entry) {
     String name = switchName(entry);
     boolean has =
-        fabric.views().stream()
+        fabric.perService().stream()
             .map(Fabric::group)
             .anyMatch(
                 group ->
@@ -74,8 +74,8 @@ final class FaultNames {
   String memberName(Entry entry) {
     String name = switchName(entry);
     List<String> members =
-        fabric.views().stream()
-            .flatMap(view -> view.group().members().stream())
+        fabric.perService().stream()
+            .flatMap(serviceFabric -> serviceFabric.group().members().stream())
             .distinct()
             .toList();
     if (!members.contains(name)) {

@@ -38,7 +38,7 @@ final class MomentReader {
   private final List<PaxosGroup> groups;
 
   MomentReader(FaultNames names) {
-    this.groups = names.fabric().tenants().stream().map(Tenant::group).toList();
+    this.groups = names.fabric().services().stream().map(Tenant::group).toList();
   }
 
   private static Pattern pattern(String text) {
@@ -124,11 +124,11 @@ final class MomentReader {
       return 1;
     }
     Matcher numbered = NUMBERED.matcher(word);
-    int place = IN_WORDS.indexOf(word.toLowerCase(Locale.ROOT));
-    if (!numbered.matches() && place < 0) {
+    int index = IN_WORDS.indexOf(word.toLowerCase(Locale.ROOT));
+    if (!numbered.matches() && index < 0) {
       throw entry.bad(
           Entry.quoted(word) + " is not a count of times", "write 1st, 2nd, 3rd, 4th …");
     }
-    return numbered.matches() ? Integer.parseInt(numbered.group(1)) : place + 1;
+    return numbered.matches() ? Integer.parseInt(numbered.group(1)) : index + 1;
   }
 }

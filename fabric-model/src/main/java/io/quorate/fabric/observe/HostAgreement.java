@@ -52,21 +52,21 @@ public final class HostAgreement implements Observer {
 
   @Override
   public void handed(int host, byte[] payload) {
-    int place = counts[host]++;
-    if (place >= log.size()) {
+    int index = counts[host]++;
+    if (index >= log.size()) {
       report.violation(
           "hosts follow the log",
           hosts.get(host) + " was handed '" + text(payload) + "', which no slot holds");
-    } else if (!Arrays.equals(log.get(place), payload)) {
+    } else if (!Arrays.equals(log.get(index), payload)) {
       report.violation(
           "same packets in the same order",
           hosts.get(host)
               + " was handed as packet "
-              + place
+              + index
               + " '"
               + text(payload)
               + "', the log has '"
-              + text(log.get(place))
+              + text(log.get(index))
               + "'");
     }
   }

@@ -132,8 +132,8 @@ public final class FlowBook {
     this.fabric = fabric;
     this.pipeline = pipeline;
     Snapshot.checkEdgesWithLeases(pipeline, fabric);
-    for (Fabric view : fabric.views()) {
-      plans.add(new FlowPlan(view, plans.size(), pipeline));
+    for (Fabric serviceFabric : fabric.perService()) {
+      plans.add(new FlowPlan(serviceFabric, plans.size(), pipeline));
     }
     this.userEntries =
         new UserEntries(fabric, this::names, plans.isEmpty() ? 0 : plan().groupIdMax());
@@ -193,9 +193,13 @@ public final class FlowBook {
     for (Host host : fabric.hosts()) {
       macs.put(host.name(), host.mac());
     }
-    List<Fabric> views = fabric.views();
-    for (int place = 0; place < views.size(); place++) {
-      nameNodes(views.get(place).group(), plans.get(place), place == 0, macs);
+    List<Fabric> serviceFabrics = fabric.perService();
+    for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
+      nameNodes(
+          serviceFabrics.get(serviceIndex).group(),
+          plans.get(serviceIndex),
+          serviceIndex == 0,
+          macs);
     }
     TreeMap<String, Integer> types = new TreeMap<>();
     for (EtherType type : EtherType.values()) {
@@ -241,8 +245,9 @@ public final class FlowBook {
   public Entries all(Switch of, List<Integer> leaders, Routes routes, List<Participants> now) {
     Entries forwarding = forwarding(of, routes, now);
     List<Flow> flows = new ArrayList<>(fixed(of, now));
-    for (int place = 0; place < plans.size(); place++) {
-      flows.addAll(towardsLeader(of, place, leaders.get(place), now.get(place)));
+    for (int serviceIndex = 0; serviceIndex < plans.size(); serviceIndex++) {
+      flows.addAll(
+          towardsLeader(of, serviceIndex, leaders.get(serviceIndex), now.get(serviceIndex)));
     }
     flows.addAll(forwarding.flows());
     flows.addAll(userEntries.flows(of));
@@ -266,11 +271,11 @@ public final class FlowBook {
   /**
    * The entries with the cookie {@link FlowPlan#leaderCookie} of a group's plan.
    *
-   * @param place of the group among the fabric's services
+   * @param serviceIndex of the group among the fabric's services
    * @param now the participants of it
    */
-  public List<Flow> towardsLeader(Switch of, int place, int leader, Participants now) {
-    return parse(plans.get(place).towardsLeader(of, leader, now));
+  public List<Flow> towardsLeader(Switch of, int serviceIndex, int leader, Participants now) {
+    return parse(plans.get(serviceIndex).towardsLeader(of, leader, now));
   }
 
   /** The entries with {@link FlowPlan#COOKIE_FORWARDING}, and their groups. */

@@ -48,7 +48,7 @@ public final class FlowPlan {
       "a fabric with Paxos needs admission, ordering and forwarding, in this order";
 
   private final Fabric fabric;
-  private final int place;
+  private final int serviceIndex;
   private final AppPipeline pipeline;
   private final App admission;
   private final App ordering;
@@ -61,11 +61,11 @@ public final class FlowPlan {
 
   /**
    * @param fabric the description, checked, as one of its services has it
-   * @param place of that service in the fabric's list
+   * @param serviceIndex of that service in the fabric's list
    */
-  FlowPlan(Fabric fabric, int place, AppPipeline pipeline) {
+  FlowPlan(Fabric fabric, int serviceIndex, AppPipeline pipeline) {
     this.fabric = fabric;
-    this.place = place;
+    this.serviceIndex = serviceIndex;
     this.pipeline = pipeline;
     this.admission = only(pipeline, AdmissionApp.NAME);
     this.ordering = only(pipeline, OrderingApp.NAME);
@@ -108,7 +108,7 @@ public final class FlowPlan {
 
   /** Cookie of the entries that depend on who leads this plan's group. */
   public long leaderCookie() {
-    return COOKIE_LEADER | (long) place << COOKIE_PLACE_SHIFT;
+    return COOKIE_LEADER | (long) serviceIndex << COOKIE_PLACE_SHIFT;
   }
 
   /** True if generated entries may have the cookie. */

@@ -27,10 +27,11 @@ public final class GroupCapacity {
     }
     long hosts = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
     long longestNs = 0;
-    for (Fabric view : fabric.views()) {
-      long roundsAhead = Math.ceilDiv(hosts * processesPerClient, requestsAtOnce(view.group())) - 1;
+    for (Fabric serviceFabric : fabric.perService()) {
+      long roundsAhead =
+          Math.ceilDiv(hosts * processesPerClient, requestsAtOnce(serviceFabric.group())) - 1;
       if (roundsAhead > 0) {
-        longestNs = Math.max(longestNs, roundsAhead * roundNs(view));
+        longestNs = Math.max(longestNs, roundsAhead * roundNs(serviceFabric));
       }
     }
     return longestNs;
@@ -44,9 +45,9 @@ public final class GroupCapacity {
         : group.windowSlots();
   }
 
-  private static long roundNs(Fabric view) {
-    PaxosGroup group = view.group();
-    long ticks = group.heartbeatTicks() + 2L * new RoundTrips(view).ticks(group);
+  private static long roundNs(Fabric serviceFabric) {
+    PaxosGroup group = serviceFabric.group();
+    long ticks = group.heartbeatTicks() + 2L * new RoundTrips(serviceFabric).ticks(group);
     boolean syncs = group.durability() == Durability.DURABLE;
     return ticks * group.tickNs()
         + (syncs ? SYNCS_IN_A_ROUND * UsedLinks.meanNs(group.disk().sync()) : 0);

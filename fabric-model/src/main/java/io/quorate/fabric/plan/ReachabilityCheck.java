@@ -57,13 +57,14 @@ public final class ReachabilityCheck {
   /** Why a client cannot be answered; empty if all can. */
   public Optional<String> complaint() {
     Set<String> seen = new LinkedHashSet<>();
-    for (Fabric view : fabric.views()) {
-      for (Host client : hosts(view, Host.Role.CLIENT)) {
+    for (Fabric serviceFabric : fabric.perService()) {
+      for (Host client : hosts(serviceFabric, Host.Role.CLIENT)) {
         // Those on one switch differ in their own links alone.
         Link own = ways.joining(client.name(), client.attachedTo());
         boolean alike =
-            !seen.add(view.group().id() + " " + client.attachedTo() + " " + condition(own));
-        Optional<String> why = alike ? Optional.empty() : complaint(view, client, own);
+            !seen.add(
+                serviceFabric.group().id() + " " + client.attachedTo() + " " + condition(own));
+        Optional<String> why = alike ? Optional.empty() : complaint(serviceFabric, client, own);
         if (why.isPresent()) {
           return why.map(text -> client.name() + " cannot be answered: " + text);
         }
@@ -76,13 +77,13 @@ public final class ReachabilityCheck {
     return link.loss() + " " + link.bitsPerSecond() + " " + link.latency();
   }
 
-  private static List<Host> hosts(Fabric view, Host.Role role) {
-    return view.hosts().stream().filter(host -> host.role() == role).toList();
+  private static List<Host> hosts(Fabric serviceFabric, Host.Role role) {
+    return serviceFabric.hosts().stream().filter(host -> host.role() == role).toList();
   }
 
   /** Any acceptor may lead; if none can, this reports the initial leader's problem. */
-  private Optional<String> complaint(Fabric view, Host client, Link own) {
-    PaxosGroup group = view.group();
+  private Optional<String> complaint(Fabric serviceFabric, Host client, Link own) {
+    PaxosGroup group = serviceFabric.group();
     Optional<String> first = Optional.empty();
     List<String> leaders =
         Stream.concat(Stream.of(group.leader()), group.acceptors().stream()).distinct().toList();
@@ -90,7 +91,7 @@ public final class ReachabilityCheck {
       Optional<String> why =
           trouble(client.attachedTo(), leader, List.of(own))
               .or(() -> noQuorum(group, leader))
-              .or(() -> noService(view, leader, client.attachedTo()));
+              .or(() -> noService(serviceFabric, leader, client.attachedTo()));
       if (why.isEmpty()) {
         return why;
       }
@@ -112,11 +113,11 @@ public final class ReachabilityCheck {
   }
 
   /** Ordered packets go to service hosts, whose answers go to the client. */
-  private Optional<String> noService(Fabric view, String leader, String edge) {
-    if (view.service().delivery() != Service.Delivery.PACKETS) {
+  private Optional<String> noService(Fabric serviceFabric, String leader, String edge) {
+    if (serviceFabric.service().delivery() != Service.Delivery.PACKETS) {
       return Optional.empty();
     }
-    List<Host> servers = hosts(view, Host.Role.SERVICE);
+    List<Host> servers = hosts(serviceFabric, Host.Role.SERVICE);
     List<String> troubles =
         servers.stream()
             .flatMap(
@@ -127,7 +128,7 @@ public final class ReachabilityCheck {
                       .stream();
                 })
             .toList();
-    return servers.size() - troubles.size() >= view.service().agree()
+    return servers.size() - troubles.size() >= serviceFabric.service().agree()
         ? Optional.empty()
         : Optional.of("too few service hosts can, for " + troubles.getFirst());
   }

@@ -39,7 +39,7 @@ public final class RoundTrips {
 
   /** A warning for each group whose time-outs are too short. */
   public List<String> warnings() {
-    return fabric.views().stream()
+    return fabric.perService().stream()
         .map(Fabric::group)
         .filter(group -> group.electionTicksMin() < patience(group))
         .map(this::warning)

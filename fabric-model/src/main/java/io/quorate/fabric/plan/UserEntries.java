@@ -62,12 +62,12 @@ final class UserEntries {
 
   /** Reads the lines that are not known to be wrong, each by its place. */
   private void readAll(SortedMap<Integer, BadFile> wrong, Consumer<FlowStatement> reader) {
-    for (int place = 0; place < fabric.flows().size(); place++) {
-      if (!wrong.containsKey(place)) {
+    for (int index = 0; index < fabric.flows().size(); index++) {
+      if (!wrong.containsKey(index)) {
         try {
-          reading(fabric.flows().get(place), reader);
+          reading(fabric.flows().get(index), reader);
         } catch (BadFile bad) {
-          wrong.put(place, bad);
+          wrong.put(index, bad);
         }
       }
     }

@@ -45,7 +45,7 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
 
   /** How long the longest change of a group may take, where nothing fails. */
   private long changeNs() {
-    return fabric.tenants().stream()
+    return fabric.services().stream()
         .map(Tenant::group)
         .mapToLong(group -> rounds(group) * group.retransmitTicks() * group.tickNs())
         .max()

@@ -20,12 +20,12 @@ public final class Classifier {
   private final Map<Integer, Integer> indexOfIpv4 = new LinkedHashMap<>();
 
   public Classifier(Fabric fabric) {
-    for (Fabric view : fabric.views()) {
+    for (Fabric serviceFabric : fabric.perService()) {
       int index = indexOfGroup.size();
-      indexOfGroup.put(view.group().id(), index);
-      indexOfIpv4.put(view.service().ipv4(), index);
+      indexOfGroup.put(serviceFabric.group().id(), index);
+      indexOfIpv4.put(serviceFabric.service().ipv4(), index);
       for (Host host : fabric.hosts()) {
-        if (view.serves(host)) {
+        if (serviceFabric.serves(host)) {
           indexOfIpv4.put(host.ipv4(), index);
         }
       }
@@ -41,7 +41,7 @@ public final class Classifier {
    * Returns the index of the frame's service. An unrelated frame gets 0, and the first service's
    * programs reject it.
    */
-  public int placeOf(byte[] frame) {
+  public int serviceIndexOf(byte[] frame) {
     if (services == 1 || !Ethernet.isWhole(frame)) {
       return 0;
     }

@@ -8,10 +8,10 @@ package io.quorate.fabric.switchprogram;
  */
 public interface Registers {
 
-  long get(int place);
+  long get(int index);
 
   /** Writes the register at an index from 0 to {@link Places#count} - 1. */
-  void set(int place, long value);
+  void set(int index, long value);
 
   /** Marks all local service hosts as diverged, so that they get no more packets. */
   static void giveHostsUp(Registers registers) {
@@ -44,13 +44,13 @@ public interface Registers {
     long[] values = new long[count];
     return new Registers() {
       @Override
-      public long get(int place) {
-        return values[place];
+      public long get(int index) {
+        return values[index];
       }
 
       @Override
-      public void set(int place, long value) {
-        values[place] = value;
+      public void set(int index, long value) {
+        values[index] = value;
       }
     };
   }

@@ -28,19 +28,19 @@ public final class ReplicaFactory {
   private static final int SNAPSHOT_BYTES_MAX = 1 << 28;
   private static final int READS_MAX = 1 << 12;
 
-  private final Fabric view;
-  private final int place;
+  private final Fabric serviceFabric;
+  private final int serviceIndex;
   private final SeededRandom random;
   private final Supplier<StateMachine> machines;
   private final Map<String, Integer> starts = new TreeMap<>();
 
   /**
-   * @param view the service's view of the fabric
-   * @param place index of the service in the fabric
+   * @param serviceFabric the service's view of the fabric
+   * @param serviceIndex index of the service in the fabric
    * @param random the fabric's generator; each replica splits its own from it
    */
-  public ReplicaFactory(Fabric view, int place, SeededRandom random) {
-    this(view, place, random, KeyValueMachine::new);
+  public ReplicaFactory(Fabric serviceFabric, int serviceIndex, SeededRandom random) {
+    this(serviceFabric, serviceIndex, random, KeyValueMachine::new);
   }
 
   /**
@@ -49,10 +49,13 @@ public final class ReplicaFactory {
    * @param machines creates each replica's state machine, for state-machine delivery
    */
   public ReplicaFactory(
-      Fabric view, int place, SeededRandom random, Supplier<StateMachine> machines) {
+      Fabric serviceFabric,
+      int serviceIndex,
+      SeededRandom random,
+      Supplier<StateMachine> machines) {
     this.machines = machines;
-    this.view = view;
-    this.place = place;
+    this.serviceFabric = serviceFabric;
+    this.serviceIndex = serviceIndex;
     this.random = random;
   }
 
@@ -64,8 +67,8 @@ public final class ReplicaFactory {
    * @param recovered the records read from its store
    */
   public Replica start(String switchName, int incarnation, Recovered recovered) {
-    boolean inSwitch = view.service().delivery() == Service.Delivery.STATE_MACHINE;
-    String service = place == 0 ? "" : "/" + place;
+    boolean inSwitch = serviceFabric.service().delivery() == Service.Delivery.STATE_MACHINE;
+    String service = serviceIndex == 0 ? "" : "/" + serviceIndex;
     String start = incarnation == 1 ? "" : "/start " + incarnation;
     // A restored disk repeats an incarnation; its replica must still draw another nonce.
     int repeats =
@@ -85,11 +88,11 @@ public final class ReplicaFactory {
   }
 
   public ReplicaConfig config(String switchName) {
-    return config(view.group().node(switchName));
+    return config(serviceFabric.group().node(switchName));
   }
 
   private ReplicaConfig config(int node) {
-    PaxosGroup group = view.group();
+    PaxosGroup group = serviceFabric.group();
     return new ReplicaConfig(
         group.id(),
         node,
@@ -108,9 +111,9 @@ public final class ReplicaFactory {
   }
 
   private Limits limits() {
-    PaxosGroup group = view.group();
+    PaxosGroup group = serviceFabric.group();
     return new Limits(
-        view.mtuBytes(),
+        serviceFabric.mtuBytes(),
         group.windowSlots(),
         group.limits().sessionsMax(),
         SNAPSHOT_BYTES_MAX,

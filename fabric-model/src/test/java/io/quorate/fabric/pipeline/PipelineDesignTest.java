@@ -452,7 +452,7 @@ final class PipelineDesignTest {
     Fabric readBack = FabricFile.parse(new TextFile("y.yaml", FabricFile.write(fabric)));
     assertThat(readBack).isEqualTo(fabric).isNotEqualTo(plain);
     assertThat(readBack.apps()).isEqualTo(design);
-    assertThat(readBack.views().getFirst().renumbered(1, 2).pipeline()).isEqualTo(design);
+    assertThat(readBack.perService().getFirst().renumbered(1, 2).pipeline()).isEqualTo(design);
     assertThat(plain.pipeline()).isNull();
     assertThat(plain.apps().apps())
         .extracting(App::kind)
@@ -470,7 +470,7 @@ final class PipelineDesignTest {
     FlowBook book = new FlowBook(fabric);
     SortedSet<String> ways = new TreeSet<>();
     for (Switch each : fabric.switches()) {
-      List<Integer> nobody = fabric.views().stream().map(_ -> 2).toList();
+      List<Integer> nobody = fabric.perService().stream().map(_ -> 2).toList();
       for (Flow flow : book.all(each, nobody, new Routes(fabric, _ -> true)).flows()) {
         Matcher way = Pattern.compile("table=(\\d+).*goto_table:(\\d+)").matcher(flow.toString());
         if (way.find()) {

@@ -9,8 +9,8 @@ public final class AskedBefore {
   public static Registers times(long packets, Directory directory) {
     int count = Registers.Places.count(directory);
     Registers registers = Registers.inMemory(count);
-    for (int place = (count + Registers.Places.ANSWERS) / 2; place < count; place++) {
-      registers.set(place, packets);
+    for (int index = (count + Registers.Places.ANSWERS) / 2; index < count; index++) {
+      registers.set(index, packets);
     }
     return registers;
   }

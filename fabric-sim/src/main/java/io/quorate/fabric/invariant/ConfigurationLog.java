@@ -105,11 +105,11 @@ public final class ConfigurationLog implements Observer {
   }
 
   private int placeAt(long slot) {
-    int place = terms.size() - 1;
-    while (terms.get(place).fromSlot() > slot) {
-      place--;
+    int index = terms.size() - 1;
+    while (terms.get(index).fromSlot() > slot) {
+      index--;
     }
-    return place;
+    return index;
   }
 
   /** The newest that somebody knows who has delivered all slots below this one. */
@@ -118,11 +118,11 @@ public final class ConfigurationLog implements Observer {
   }
 
   private int lastKnownAt(long nextSlot) {
-    int place = terms.size() - 1;
-    while (terms.get(place).chosenIn() >= nextSlot) {
-      place--;
+    int index = terms.size() - 1;
+    while (terms.get(index).chosenIn() >= nextSlot) {
+      index--;
     }
-    return place;
+    return index;
   }
 
   /**

@@ -51,7 +51,7 @@ final class EqualAnswers {
     };
   }
 
-  private void compare(int place, String host, byte[] request, byte[] answer) {
+  private void compare(int index, String host, byte[] request, byte[] answer) {
     if (answer.length > answerBytesMax) {
       report.violation(
           "answers fit a packet",
@@ -59,15 +59,15 @@ final class EqualAnswers {
               .formatted(text(request), host, answer.length, answerBytesMax));
       return;
     }
-    if (place == answers.size()) {
+    if (index == answers.size()) {
       answers.add(answer.clone());
       hosts.add(host);
-    } else if (!Arrays.equals(answers.get(place), answer)) {
+    } else if (!Arrays.equals(answers.get(index), answer)) {
       report.violation(
           "copies answer alike",
           "to '%s' %s answered '%s', %s '%s'"
               .formatted(
-                  text(request), hosts.get(place), text(answers.get(place)), host, text(answer)));
+                  text(request), hosts.get(index), text(answers.get(index)), host, text(answer)));
     }
   }
 

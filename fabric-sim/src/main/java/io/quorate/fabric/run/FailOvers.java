@@ -57,8 +57,8 @@ public record FailOvers(List<Long> timesNs) {
 
   /** The percentile; 0 if there was no fail-over. */
   public long percentileNs(int percent) {
-    int place = Math.ceilDiv(count() * percent, 100) - 1;
-    return timesNs.isEmpty() ? 0 : timesNs.get(Math.max(0, place));
+    int index = Math.ceilDiv(count() * percent, 100) - 1;
+    return timesNs.isEmpty() ? 0 : timesNs.get(Math.max(0, index));
   }
 
   /** The longest; 0 if there are none. */

@@ -28,8 +28,11 @@ final class FlowTallies {
   List<SwitchTally> counted() {
     List<SwitchTally> now = read();
     List<SwitchTally> counted = new ArrayList<>();
-    for (int place = 0; place < now.size(); place++) {
-      counted.add(before.isEmpty() ? now.get(place) : now.get(place).since(before.get(place)));
+    for (int serviceIndex = 0; serviceIndex < now.size(); serviceIndex++) {
+      counted.add(
+          before.isEmpty()
+              ? now.get(serviceIndex)
+              : now.get(serviceIndex).since(before.get(serviceIndex)));
     }
     return counted;
   }

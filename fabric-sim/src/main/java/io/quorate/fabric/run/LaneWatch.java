@@ -89,9 +89,9 @@ final class LaneWatch implements Tap {
     switch (edge) {
       case IN -> {
         asked.run();
-        observers.get(classifier.placeOf(frame)).asked(frame);
+        observers.get(classifier.serviceIndexOf(frame)).asked(frame);
       }
-      case OUT -> observers.get(classifier.placeOf(frame)).answered(frame);
+      case OUT -> observers.get(classifier.serviceIndexOf(frame)).answered(frame);
       case INSIDE -> {}
     }
   }

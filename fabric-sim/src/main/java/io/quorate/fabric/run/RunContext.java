@@ -73,8 +73,8 @@ final class RunContext {
     Supplier<? extends OrderingProtocol> protocols = scenario.application().protocol();
     this.protocol = protocols == null ? null : protocols.get();
     this.timeline = outputs.timeline();
-    for (Fabric view : scenario.fabric().views()) {
-      serviceRuns.add(new ServiceRun(this, view, serviceRuns.size()));
+    for (Fabric serviceFabric : scenario.fabric().perService()) {
+      serviceRuns.add(new ServiceRun(this, serviceFabric, serviceRuns.size()));
     }
     SeededRandom random = new SeededRandom(scenario.seed());
     List<RunWatch> watches = serviceRuns.stream().map(each -> each.watch).toList();
@@ -129,7 +129,7 @@ final class RunContext {
   /** Names of the members, by group and in the order of their node ids. */
   private Map<Integer, List<String>> members() {
     Map<Integer, List<String>> members = new TreeMap<>();
-    serviceRuns.forEach(each -> members.put(each.group(), each.view.group().members()));
+    serviceRuns.forEach(each -> members.put(each.group(), each.serviceFabric.group().members()));
     return members;
   }
 
@@ -142,7 +142,7 @@ final class RunContext {
       for (ServiceRun serviceRun : serviceRuns) {
         if (host.host().role() == Host.Role.CLIENT) {
           serviceRun.addClient(random, host);
-        } else if (serviceRun.view.serves(host.host())) {
+        } else if (serviceRun.serviceFabric.serves(host.host())) {
           serviceRun.serve(host);
         }
       }

@@ -68,9 +68,9 @@ final class RunEvaluator {
 
   private FailOvers failOvers(List<ServiceVerdict> verdicts) {
     List<Long> timesNs = new ArrayList<>();
-    for (int place = 0; place < verdicts.size(); place++) {
-      List<Long> lossesNs = context.serviceRuns.get(place).watch.leaders().lossesNs();
-      timesNs.addAll(FailOvers.of(lossesNs, verdicts.get(place).history()).timesNs());
+    for (int serviceIndex = 0; serviceIndex < verdicts.size(); serviceIndex++) {
+      List<Long> lossesNs = context.serviceRuns.get(serviceIndex).watch.leaders().lossesNs();
+      timesNs.addAll(FailOvers.of(lossesNs, verdicts.get(serviceIndex).history()).timesNs());
     }
     return new FailOvers(timesNs.stream().sorted().toList());
   }
@@ -104,7 +104,7 @@ final class RunEvaluator {
     figures.put(Figure.RETRIES, counts.retries());
     figures.put(Figure.SENT, counts.datagrams());
     context.serviceRuns.stream()
-        .filter(each -> each.view.service().delivery() == Service.Delivery.PACKETS)
+        .filter(each -> each.serviceFabric.service().delivery() == Service.Delivery.PACKETS)
         .forEach(each -> ofPackets(each, figures));
     figures.put(Figure.EXPIRED, counts.expired());
     figures.put(Figure.GIVEN_UP, counts.givenUp());

@@ -305,7 +305,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
     if (!at.isRunning()) {
       leaders.stopped(at.node());
     }
-    if (at.place() == 0) { // A switch has several instances, and one condition.
+    if (at.serviceIndex() == 0) { // A switch has several instances, and one condition.
       digest.add(RecordKind.CONDITION, at.node(), simulator.nowNs(), condition);
       note(at.name(), TraceEvent.Kind.FAULT, condition);
     }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServiceRun {
 
-  final Fabric view;
+  final Fabric serviceFabric;
   final HistoryRecorder history = new HistoryRecorder();
   final LogOrder logOrder = new LogOrder();
   final Invariants invariants;
@@ -48,27 +48,28 @@ final class ServiceRun {
   final List<ServedPort> services = new ArrayList<>();
   private final EqualAnswers equalAnswers;
   private final RunContext context;
-  private final int place;
+  private final int serviceIndex;
   private final String suffix;
   private int processes;
 
   /**
-   * @param view the fabric, as the service has it
-   * @param place of the service among the fabric's services
+   * @param serviceFabric the fabric, as the service has it
+   * @param serviceIndex of the service among the fabric's services
    */
-  ServiceRun(RunContext context, Fabric view, int place) {
+  ServiceRun(RunContext context, Fabric serviceFabric, int serviceIndex) {
     this.context = context;
-    this.view = view;
-    this.place = place;
+    this.serviceFabric = serviceFabric;
+    this.serviceIndex = serviceIndex;
     this.equalAnswers = new EqualAnswers(answerBytesMax(), this::violated);
     boolean alone = context.scenario.fabric().others().isEmpty();
-    this.suffix = alone ? "" : " (group " + view.group().id() + ")";
-    List<String> hosts = view.hosts().stream().filter(view::serves).map(Host::name).toList();
+    this.suffix = alone ? "" : " (group " + serviceFabric.group().id() + ")";
+    List<String> hosts =
+        serviceFabric.hosts().stream().filter(serviceFabric::serves).map(Host::name).toList();
     boolean handOversRequested =
         context.scenario.faults().faults().stream().anyMatch(timed -> mayMoveLeader(timed.fault()));
     this.invariants =
         new Invariants(
-            view.group(),
+            serviceFabric.group(),
             hosts,
             this::violated,
             context.scenario.application()::request,
@@ -77,13 +78,14 @@ final class ServiceRun {
             handOversRequested,
             context.scenario.application().protocol() == null);
     ChangeWatch changes =
-        new ChangeWatch(context.simulator, context.digest, context.timeline, view.group(), suffix);
+        new ChangeWatch(
+            context.simulator, context.digest, context.timeline, serviceFabric.group(), suffix);
     this.watch =
         new RunWatch(
             context.simulator,
             context.digest,
             context.outputs,
-            view.group().id(),
+            serviceFabric.group().id(),
             invariants.all(),
             changes,
             new FaultTriggers(),
@@ -94,7 +96,7 @@ final class ServiceRun {
   private final class FaultTriggers implements Milestones {
     @Override
     public void led(int node) {
-      context.faults.led(momentGroup(), view.group().members().get(node - 1));
+      context.faults.led(momentGroup(), serviceFabric.group().members().get(node - 1));
     }
 
     @Override
@@ -103,7 +105,7 @@ final class ServiceRun {
     }
 
     private int momentGroup() {
-      return place == 0 ? Moment.FIRST_GROUP : group();
+      return serviceIndex == 0 ? Moment.FIRST_GROUP : group();
     }
   }
 
@@ -113,17 +115,18 @@ final class ServiceRun {
   }
 
   int group() {
-    return view.group().id();
+    return serviceFabric.group().id();
   }
 
   /** Creates a client host's processes for this service. */
   void addClient(SeededRandom random, HostNode host) {
     int many = context.scenario.workload().processesPerClient();
-    clients.add(client(random, host, place * many));
+    clients.add(client(random, host, serviceIndex * many));
     for (int i = 0; i < many; i++) {
-      int number = place * many + i;
+      int number = serviceIndex * many + i;
       logOrder.expect(processes, ClientProcesses.processName(host, number));
-      logOrder.expect(processes, SessionPlace.of(host.mac(), place * many, number, sharing()));
+      logOrder.expect(
+          processes, SessionPlace.of(host.mac(), serviceIndex * many, number, sharing()));
       processes++;
     }
   }
@@ -135,7 +138,7 @@ final class ServiceRun {
   private ClientProcesses client(SeededRandom random, HostNode host, int firstNumber) {
     ClientProcesses.Records records =
         new ClientProcesses.Records(history, context.latencies, context.timeline);
-    Service service = view.service();
+    Service service = serviceFabric.service();
     return switch (service.delivery()) {
       case PACKETS ->
           ClientProcesses.udp(
@@ -154,7 +157,7 @@ final class ServiceRun {
               random,
               host,
               group(),
-              view.group().reads().path() == Reads.Path.LOG,
+              serviceFabric.group().reads().path() == Reads.Path.LOG,
               context.scenario.application(),
               context.scenario.workload(),
               records,
@@ -166,7 +169,7 @@ final class ServiceRun {
   /** Sets the service up on one of its hosts. */
   void serve(HostNode host) {
     int number = services.size();
-    ServedPort served = host.serve(view.service().udpPort(), copy(host.name()));
+    ServedPort served = host.serve(serviceFabric.service().udpPort(), copy(host.name()));
     served.watch((port, sourceIp, sourcePort, payload) -> invariants.all().handed(number, payload));
     services.add(served);
   }
@@ -174,7 +177,7 @@ final class ServiceRun {
   private int answerBytesMax() {
     boolean isPaxos = context.scenario.application().protocol() == null;
     int packetBytesMax =
-        new ReplicaFactory(view, place, new SeededRandom(0)).valueBytesMax()
+        new ReplicaFactory(serviceFabric, serviceIndex, new SeededRandom(0)).valueBytesMax()
             - (isPaxos ? 0 : ProtocolProcess.ROOM_BYTES);
     return packetBytesMax - Ipv4.HEADER_BYTES - Udp.BYTES;
   }
@@ -194,7 +197,7 @@ final class ServiceRun {
 
   private void chosen(int node, long slot, Ballot ballot) {
     if (context.timeline.isOn()) {
-      String name = view.group().members().get(node - 1);
+      String name = serviceFabric.group().members().get(node - 1);
       context.timeline.log(
           TraceEvent.at(
               context.simulator.nowNs(),
@@ -222,12 +225,12 @@ final class ServiceRun {
 
   /** Changes of the group that are neither in force nor known to be impossible. */
   private List<String> pendingChanges() {
-    return context.fabric.operators().get(place).pending();
+    return context.fabric.operators().get(serviceIndex).pending();
   }
 
   /** True if the host's switch acts on what is delivered, by the newest configuration. */
   private boolean isServed(ServedPort service) {
-    int node = view.group().node(service.host().host().attachedTo());
+    int node = serviceFabric.group().node(service.host().host().attachedTo());
     return watch.changes().newest().isLearner(node);
   }
 
@@ -295,7 +298,7 @@ final class ServiceRun {
   private record Trouble(String member, @Nullable String what) {}
 
   List<SimulatedInstance> members() {
-    return context.fabric.members(place);
+    return context.fabric.members(serviceIndex);
   }
 
   /** True if every replica and every host has all that was ordered. */

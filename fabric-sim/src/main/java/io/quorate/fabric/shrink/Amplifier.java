@@ -39,13 +39,13 @@ final class Amplifier {
   }
 
   /** With a fault that begins at a named moment. */
-  List<Scenario> begins(int place) {
-    return with(place, begins(scenario.faults().faults().get(place)));
+  List<Scenario> begins(int index) {
+    return with(index, begins(scenario.faults().faults().get(index)));
   }
 
   /** With a fault that ends at a named moment. */
-  List<Scenario> ends(int place) {
-    return with(place, ends(scenario.faults().faults().get(place)));
+  List<Scenario> ends(int index) {
+    return with(index, ends(scenario.faults().faults().get(index)));
   }
 
   /** All candidates, the most promising first. */
@@ -59,12 +59,12 @@ final class Amplifier {
     all.add(asking("requests", 4, 4));
     all.add(under(scenario.workload(), 2 * scenario.durationNs()));
     List<TimedFault> faults = scenario.faults().faults();
-    for (int place = 0; place < faults.size(); place++) {
-      TimedFault now = faults.get(place);
+    for (int index = 0; index < faults.size(); index++) {
+      TimedFault now = faults.get(index);
       List<TimedFault> others = new ArrayList<>(begins(now));
       others.addAll(ends(now));
       others.addAll(harder(now));
-      all.addAll(with(place, others));
+      all.addAll(with(index, others));
     }
     return all;
   }
@@ -90,11 +90,11 @@ final class Amplifier {
             .toList());
   }
 
-  private List<Scenario> with(int place, List<TimedFault> others) {
+  private List<Scenario> with(int index, List<TimedFault> others) {
     List<Scenario> all = new ArrayList<>();
     for (TimedFault other : others) {
       List<TimedFault> changed = new ArrayList<>(scenario.faults().faults());
-      changed.set(place, other);
+      changed.set(index, other);
       all.add(scenario.with(FaultSchedule.inOrder(changed)));
     }
     return all;

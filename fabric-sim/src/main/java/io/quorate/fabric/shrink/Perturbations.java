@@ -61,8 +61,8 @@ final class Perturbations {
   }
 
   /** True if the variant at this index differs in its seed only. */
-  boolean isPlain(int place) {
-    return place < seeds;
+  boolean isPlain(int index) {
+    return index < seeds;
   }
 
   /** The scenario with {@code count} unused seeds. */

@@ -166,9 +166,9 @@ public final class Shrinker {
     List<TimedFault> faults = scenario.faults().faults();
     return IntStream.range(0, faults.size())
         .mapToObj(
-            place -> {
+            index -> {
               List<TimedFault> others = new ArrayList<>(faults);
-              others.remove(place);
+              others.remove(index);
               return scenario.with(FaultSchedule.keeping(others));
             });
   }
@@ -176,9 +176,9 @@ public final class Shrinker {
   /** Makes latencies constant and ties faults to events. */
   private void nameMoments() {
     search.acceptIfAsReliable(amplifier().steady());
-    for (int place = 0; place < search.best().faults().faults().size(); place++) {
-      var _ = amplifier().begins(place).stream().anyMatch(search::acceptIfAsReliable);
-      var _ = amplifier().ends(place).stream().anyMatch(search::acceptIfAsReliable);
+    for (int index = 0; index < search.best().faults().faults().size(); index++) {
+      var _ = amplifier().begins(index).stream().anyMatch(search::acceptIfAsReliable);
+      var _ = amplifier().ends(index).stream().anyMatch(search::acceptIfAsReliable);
     }
   }
 

@@ -93,34 +93,34 @@ final class SimplerTimes {
 
   /** Lets faults last until healing where possible, and rounds the other times. */
   void rounder() {
-    for (int place = 0; place < faults().size(); place++) {
-      if (faults().get(place).until() != null) {
-        accepts(place, faults().get(place).lastingUntilHealed());
+    for (int index = 0; index < faults().size(); index++) {
+      if (faults().get(index).until() != null) {
+        accepts(index, faults().get(index).lastingUntilHealed());
       }
-      TimedFault now = faults().get(place);
+      TimedFault now = faults().get(index);
       if (!now.fault().isInstant() && now.until() == null) {
         boolean healed =
             now.durationNs() == TimedFault.UNTIL_HEALED
-                || accepts(place, now.lasting(TimedFault.UNTIL_HEALED));
+                || accepts(index, now.lasting(TimedFault.UNTIL_HEALED));
         for (long grainNs : healed ? List.<Long>of() : GRAINS_NS) {
           if (accepts(
-              place, now.lasting(Math.max(grainNs, now.durationNs() / grainNs * grainNs)))) {
+              index, now.lasting(Math.max(grainNs, now.durationNs() / grainNs * grainNs)))) {
             break;
           }
         }
       }
       for (long grainNs : GRAINS_NS) {
-        TimedFault later = faults().get(place);
-        if (later.isTimed() && accepts(place, later.at(later.atNs() / grainNs * grainNs))) {
+        TimedFault later = faults().get(index);
+        if (later.isTimed() && accepts(index, later.at(later.atNs() / grainNs * grainNs))) {
           break;
         }
       }
     }
   }
 
-  private boolean accepts(int place, TimedFault other) {
+  private boolean accepts(int index, TimedFault other) {
     List<TimedFault> changed = new ArrayList<>(faults());
-    changed.set(place, other);
+    changed.set(index, other);
     return search.acceptIfAsReliable(search.best().with(FaultSchedule.inOrder(changed)));
   }
 

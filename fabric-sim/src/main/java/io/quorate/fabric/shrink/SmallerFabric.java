@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class SmallerFabric {
 
   static final DeltaDebugging<Tenant> SERVICES =
-      new DeltaDebugging<>(scenario -> scenario.fabric().tenants(), SmallerFabric::keepingServices);
+      new DeltaDebugging<>(
+          scenario -> scenario.fabric().services(), SmallerFabric::keepingServices);
 
   /** Hosts before switches: what comes last is taken away first. */
   static final DeltaDebugging<String> NODES =
@@ -63,31 +64,31 @@ final class SmallerFabric {
                 && old.hosts().stream()
                     .filter(host -> host.name().equals(name))
                     .allMatch(host -> kept.contains(host.attachedTo()));
-    List<Tenant> tenants = new ArrayList<>();
-    for (Tenant each : old.tenants()) {
+    List<Tenant> services = new ArrayList<>();
+    for (Tenant each : old.services()) {
       PaxosGroup group = each.group();
       if (!stays.test(group.leader()) || group.members().stream().filter(stays).count() < 2) {
         return null;
       }
-      tenants.add(new Tenant(each.service(), group.keeping(stays)));
+      services.add(new Tenant(each.service(), group.keeping(stays)));
     }
-    return of(from, fabric(old, tenants, stays));
+    return of(from, fabric(old, services, stays));
   }
 
-  private static Fabric fabric(Fabric old, List<Tenant> tenants, Predicate<String> stays) {
+  private static Fabric fabric(Fabric old, List<Tenant> services, Predicate<String> stays) {
     return new Fabric(
         old.name(),
         old.mtuBytes(),
-        tenants.getFirst().service(),
+        services.getFirst().service(),
         old.switches().stream()
             .filter(each -> stays.test(each.name()))
             .map(each -> keeping(each, stays))
             .toList(),
         old.hosts().stream().filter(each -> stays.test(each.name())).toList(),
         old.links().stream().filter(each -> stays.test(each.a()) && stays.test(each.b())).toList(),
-        tenants.getFirst().group(),
+        services.getFirst().group(),
         old.flows(),
-        tenants.subList(1, tenants.size()),
+        services.subList(1, services.size()),
         old.pipeline(),
         old.expect(),
         old.controllerLatency());

@@ -72,7 +72,7 @@ final class ControlPlane implements SwitchControl {
     this.book = new FlowBook(fabric).withoutOtherApps();
     this.routes = new Routes(fabric, link -> true);
     this.participants = book.initial();
-    fabric.tenants().forEach(tenant -> rollouts.add(new Rollout(tenant.group())));
+    fabric.services().forEach(each -> rollouts.add(new Rollout(each.group())));
   }
 
   @Override
@@ -81,8 +81,8 @@ final class ControlPlane implements SwitchControl {
   }
 
   /** Node id of a switch in the Paxos group of a service; 0 if it is not a member. */
-  int node(int place, String switchName) {
-    return book.plans().get(place).node(switchName);
+  int node(int serviceIndex, String switchName) {
+    return book.plans().get(serviceIndex).node(switchName);
   }
 
   void watch(Cable cable) {
@@ -130,26 +130,29 @@ final class ControlPlane implements SwitchControl {
    * The switch's replica for a service trusts this node now; not to be called while its pipeline
    * runs. The entries of the other services stay as they are.
    */
-  void leaderChanged(SwitchNode node, int place, int leader) {
-    trusted(node).set(place, leader);
+  void leaderChanged(SwitchNode node, int serviceIndex, int leader) {
+    trusted(node).set(serviceIndex, leader);
     if (reaches(node)) {
-      point(node, place);
+      point(node, serviceIndex);
     }
   }
 
-  private void point(SwitchNode node, int place) {
+  private void point(SwitchNode node, int serviceIndex) {
     node.pipeline()
         .replace(
-            book.plans().get(place).leaderCookie(),
+            book.plans().get(serviceIndex).leaderCookie(),
             EXACTLY,
             book.towardsLeader(
-                node.description(), place, trusted(node).get(place), participants.get(place)),
+                node.description(),
+                serviceIndex,
+                trusted(node).get(serviceIndex),
+                participants.get(serviceIndex)),
             simulator.nowNs());
   }
 
   /** The switch's replica for a service knows a configuration; flows follow later. */
-  void configured(int node, int place, Configuration configuration, boolean inForce) {
-    boolean changed = rollouts.get(place).told(node, configuration, inForce);
+  void configured(int node, int serviceIndex, Configuration configuration, boolean inForce) {
+    boolean changed = rollouts.get(serviceIndex).told(node, configuration, inForce);
     if (changed && !reconfiguring) {
       reconfiguring = true;
       simulator.after(RECONFIGURE_NS, this::applyConfigurations, 0, null);
@@ -178,8 +181,8 @@ final class ControlPlane implements SwitchControl {
               fixed.stream().filter(flow -> flow.cookie() == cookie).toList(),
               simulator.nowNs());
     }
-    for (int place = 0; place < participants.size(); place++) {
-      point(node, place);
+    for (int serviceIndex = 0; serviceIndex < participants.size(); serviceIndex++) {
+      point(node, serviceIndex);
     }
   }
 

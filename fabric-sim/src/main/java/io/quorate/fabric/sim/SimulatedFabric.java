@@ -55,7 +55,7 @@ public final class SimulatedFabric {
    */
   public SimulatedFabric(
       Simulator simulator, SeededRandom random, Fabric fabric, SwitchWatcher watcher) {
-    this(simulator, random, fabric, Collections.nCopies(fabric.tenants().size(), watcher));
+    this(simulator, random, fabric, Collections.nCopies(fabric.services().size(), watcher));
   }
 
   /**
@@ -94,23 +94,29 @@ public final class SimulatedFabric {
     ControlPlane plane = new ControlPlane(simulator, fabric);
     this.control = fabric.pipeline() == null ? plane : new CombinedControl(plane, appController());
     Classifier classifier = new Classifier(fabric);
-    List<Fabric> views = fabric.views();
-    List<Directory> directories = views.stream().map(Directory::new).toList();
+    List<Fabric> serviceFabrics = fabric.perService();
+    List<Directory> directories = serviceFabrics.stream().map(Directory::new).toList();
     for (Switch each : fabric.switches()) {
       List<SimulatedInstance.Assignment> assignments = new ArrayList<>();
-      for (int place = 0; place < views.size(); place++) {
+      for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
         assignments.add(
             assignment(
-                each.name(), place, views.get(place), directories.get(place), watchers.get(place)));
+                each.name(),
+                serviceIndex,
+                serviceFabrics.get(serviceIndex),
+                directories.get(serviceIndex),
+                watchers.get(serviceIndex)));
       }
       SwitchNode node = new SwitchNode(simulator, each, classifier, assignments, plane, control);
       switches.put(each.name(), node);
     }
     wire();
     cables.forEach(plane::watch);
-    for (int place = 0; place < views.size(); place++) {
-      PaxosGroup group = views.get(place).group();
-      operators.add(new SimulatedOperator(simulator, group, members(place), watchers.get(place)));
+    for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
+      PaxosGroup group = serviceFabrics.get(serviceIndex).group();
+      operators.add(
+          new SimulatedOperator(
+              simulator, group, members(serviceIndex), watchers.get(serviceIndex)));
     }
   }
 
@@ -150,10 +156,14 @@ public final class SimulatedFabric {
   }
 
   private SimulatedInstance.Assignment assignment(
-      String name, int place, Fabric view, Directory directory, SwitchWatcher watcher) {
-    int node = view.group().node(name);
-    ReplicaFactory replicas = new ReplicaFactory(view, place, random, machines);
-    SimulatedDisk disk = disk(name, place, view, node);
+      String name,
+      int serviceIndex,
+      Fabric serviceFabric,
+      Directory directory,
+      SwitchWatcher watcher) {
+    int node = serviceFabric.group().node(name);
+    ReplicaFactory replicas = new ReplicaFactory(serviceFabric, serviceIndex, random, machines);
+    SimulatedDisk disk = disk(name, serviceIndex, serviceFabric, node);
     MemberProgram.Factory program =
         node == 0
             ? null
@@ -165,15 +175,16 @@ public final class SimulatedFabric {
                         counters,
                         registers,
                         delivery)
-                : protocol(protocols, name, node, view, replicas.valueBytesMax(), disk);
+                : protocol(protocols, name, node, serviceFabric, replicas.valueBytesMax(), disk);
     return new SimulatedInstance.Assignment(
-        place,
+        serviceIndex,
         directory,
         node,
         program,
         (incarnation, recovered) -> replicas.start(name, incarnation, recovered),
         replicas.valueBytesMax() - (protocols == null ? 0 : ProtocolProcess.ROOM_BYTES),
-        new SwitchClock(view.group().tickNs(), view.group().reads().lease().ticks()),
+        new SwitchClock(
+            serviceFabric.group().tickNs(), serviceFabric.group().reads().lease().ticks()),
         disk,
         watcher);
   }
@@ -182,10 +193,10 @@ public final class SimulatedFabric {
       Supplier<? extends OrderingProtocol> made,
       String name,
       int node,
-      Fabric view,
+      Fabric serviceFabric,
       int frameBytesMax,
       SimulatedDisk disk) {
-    PaxosGroup group = view.group();
+    PaxosGroup group = serviceFabric.group();
     SeededRandom own = random.split("switch/" + name + "/protocol");
     ProtocolProcess.Place at =
         new ProtocolProcess.Place(
@@ -203,11 +214,14 @@ public final class SimulatedFabric {
             Objects.requireNonNull(delivery, "a protocol needs service hosts"));
   }
 
-  private @Nullable SimulatedDisk disk(String name, int place, Fabric view, int node) {
-    boolean durable = protocols != null || view.group().durability() == Durability.DURABLE;
+  private @Nullable SimulatedDisk disk(
+      String name, int serviceIndex, Fabric serviceFabric, int node) {
+    boolean durable = protocols != null || serviceFabric.group().durability() == Durability.DURABLE;
     return durable && node > 0
         ? new SimulatedDisk(
-            simulator, view.group().disk(), random.split("switch/" + name + "/disk/" + place))
+            simulator,
+            serviceFabric.group().disk(),
+            random.split("switch/" + name + "/disk/" + serviceIndex))
         : null;
   }
 
@@ -266,9 +280,9 @@ public final class SimulatedFabric {
 
   /** Requests a reconfiguration; the service's watcher gets the outcome. */
   public void reconfigure(Fault.Reconfigure requested) {
-    for (int place = 0; place < operators.size(); place++) {
-      if (fabric.tenants().get(place).group().id() == requested.group()) {
-        operators.get(place).want(requested.change());
+    for (int serviceIndex = 0; serviceIndex < operators.size(); serviceIndex++) {
+      if (fabric.services().get(serviceIndex).group().id() == requested.group()) {
+        operators.get(serviceIndex).want(requested.change());
       }
     }
   }
@@ -308,11 +322,11 @@ public final class SimulatedFabric {
   /**
    * Members of the Paxos group of a service, by node id from 1.
    *
-   * @param place of the service among the fabric's services
+   * @param serviceIndex of the service among the fabric's services
    */
-  public List<SimulatedInstance> members(int place) {
+  public List<SimulatedInstance> members(int serviceIndex) {
     return switches.values().stream()
-        .map(each -> each.instances().get(place))
+        .map(each -> each.instances().get(serviceIndex))
         .filter(each -> each.node() > 0)
         .sorted(Comparator.comparingInt(SimulatedInstance::node))
         .toList();

@@ -32,7 +32,7 @@ public final class SimulatedInstance implements ProgramHost {
   /**
    * What an instance is made from.
    *
-   * @param place of the service among the fabric's services
+   * @param serviceIndex of the service among the fabric's services
    * @param directory of the fabric, as that service has it
    * @param node Paxos node id; 0 where there is no member
    * @param program makes what orders requests here; null where there is no member
@@ -43,7 +43,7 @@ public final class SimulatedInstance implements ProgramHost {
    * @param watcher is told what happens here
    */
   record Assignment(
-      int place,
+      int serviceIndex,
       Directory directory,
       int node,
       MemberProgram.@Nullable Factory program,
@@ -113,8 +113,8 @@ public final class SimulatedInstance implements ProgramHost {
   }
 
   /** Place of the service among the fabric's services. */
-  public int place() {
-    return assignment.place();
+  public int serviceIndex() {
+    return assignment.serviceIndex();
   }
 
   public SwitchPrograms programs() {
@@ -282,7 +282,7 @@ public final class SimulatedInstance implements ProgramHost {
 
   /** If the replica leads, it is to hand over to that of the switch, if it has one. */
   void handOverTo(String switchName) {
-    int successor = control.node(place(), switchName);
+    int successor = control.node(serviceIndex(), switchName);
     if (successor > 0) {
       step(new Event.HandOver(successor));
     }
@@ -298,7 +298,7 @@ public final class SimulatedInstance implements ProgramHost {
   void repoint() {
     if (leaderPending) {
       leaderPending = false;
-      control.leaderChanged(at, place(), leader);
+      control.leaderChanged(at, serviceIndex(), leader);
     }
   }
 
@@ -342,7 +342,7 @@ public final class SimulatedInstance implements ProgramHost {
 
   @Override
   public void reconfigured(Effect.Reconfigured now) {
-    control.configured(node(), place(), now.configuration(), now.inForce());
+    control.configured(node(), serviceIndex(), now.configuration(), now.inForce());
     watcher.reconfigured(this, now);
   }
 

@@ -70,7 +70,7 @@ final class SwitchDatapath implements Datapath {
     if (program == Programs.PROXY_ARP) {
       return answerArp(frame);
     }
-    return instances.get(classifier.placeOf(frame.bytes())).programs().run(program, frame);
+    return instances.get(classifier.serviceIndexOf(frame.bytes())).programs().run(program, frame);
   }
 
   /** Asks each service until one knows the address. */

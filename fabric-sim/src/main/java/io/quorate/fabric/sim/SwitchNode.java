@@ -233,7 +233,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private void hint(int port, boolean up) {
     Lane lane = lane(port);
     if (isRunning() && lane != null && lane.to() instanceof SwitchNode peer) {
-      instances.forEach(instance -> instance.hint(peer.instances.get(instance.place()), up));
+      instances.forEach(instance -> instance.hint(peer.instances.get(instance.serviceIndex()), up));
     }
   }
 

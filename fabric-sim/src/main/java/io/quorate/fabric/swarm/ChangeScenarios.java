@@ -22,7 +22,7 @@ final class ChangeScenarios {
   ChangeScenarios(Fabric fabric, FaultRandom random) {
     this.random = random;
     this.groups =
-        fabric.tenants().stream().map(Tenant::group).filter(PaxosGroup::hasReserve).toList();
+        fabric.services().stream().map(Tenant::group).filter(PaxosGroup::hasReserve).toList();
   }
 
   /** True if there is a group that could be changed. */

@@ -24,8 +24,8 @@ final class ClockFaults {
 
   /** The lease with the smallest drift among all groups, if any. */
   static Lease strictest(Fabric fabric) {
-    return fabric.tenants().stream()
-        .map(tenant -> tenant.group().reads().lease())
+    return fabric.services().stream()
+        .map(each -> each.group().reads().lease())
         .filter(Lease::isOn)
         .min(Comparator.comparingInt(Lease::driftPpm))
         .orElse(Lease.NONE);

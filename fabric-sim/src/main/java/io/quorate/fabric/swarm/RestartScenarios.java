@@ -49,10 +49,10 @@ final class RestartScenarios {
   /** One of them, mostly, for each group whose members keep nothing. */
   static List<TimedFault> draw(Fabric fabric, FaultRandom dice, long startNs, long endNs) {
     List<TimedFault> all = new ArrayList<>();
-    for (Fabric view : fabric.views()) {
-      RestartScenarios motifs = new RestartScenarios(view, dice, startNs, endNs);
-      dice.turnTo("reboot motifs of " + view.group().id());
-      boolean forget = view.group().durability() == Durability.VOLATILE;
+    for (Fabric serviceFabric : fabric.perService()) {
+      RestartScenarios motifs = new RestartScenarios(serviceFabric, dice, startNs, endNs);
+      dice.turnTo("reboot motifs of " + serviceFabric.group().id());
+      boolean forget = serviceFabric.group().durability() == Durability.VOLATILE;
       boolean canCut =
           motifs.members.size() >= MEMBERS_LEAST
               && motifs.members.stream().allMatch(each -> motifs.links(each) > 0);

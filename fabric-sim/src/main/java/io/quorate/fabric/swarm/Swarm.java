@@ -105,7 +105,7 @@ public final class Swarm {
 
   private Swarm(Fabric fabric, FaultRandom draws, long startNs, long endNs) {
     this.draws = draws;
-    this.groups = fabric.views().stream().map(each -> new Targets(each, draws)).toList();
+    this.groups = fabric.perService().stream().map(each -> new Targets(each, draws)).toList();
     this.targets = groups.getFirst();
     this.clocks = new ClockFaults(draws, ClockFaults.strictest(fabric));
     this.changes = new ChangeScenarios(fabric, draws);

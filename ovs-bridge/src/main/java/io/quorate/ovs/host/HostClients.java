@@ -56,19 +56,19 @@ final class HostClients {
     this.host = new SocketHost(of, LiveNames.HOST_INTERFACE);
     this.directory = config.directory();
     SeededRandom random = new SeededRandom(config.seed());
-    for (Fabric view : config.fabric().views()) {
-      clients.add(client(view, config, random, firstProcess));
+    for (Fabric serviceFabric : config.fabric().perService()) {
+      clients.add(client(serviceFabric, config, random, firstProcess));
     }
   }
 
   private ClientProcesses client(
-      Fabric view, ClientProcess.Config config, SeededRandom random, int firstProcess) {
+      Fabric serviceFabric, ClientProcess.Config config, SeededRandom random, int firstProcess) {
     int firstNumber = histories.size() * config.workload().processesPerClient();
     HistoryRecorder history = new HistoryRecorder();
     histories.add(history);
     ClientProcesses.Records records =
         new ClientProcesses.Records(history, latencies, TraceLog.NONE);
-    Service service = view.service();
+    Service service = serviceFabric.service();
     ClientProcesses client =
         switch (service.delivery()) {
           case PACKETS ->
@@ -87,8 +87,8 @@ final class HostClients {
                   agenda,
                   random,
                   host,
-                  view.group().id(),
-                  view.group().reads().path() == Reads.Path.LOG,
+                  serviceFabric.group().id(),
+                  serviceFabric.group().reads().path() == Reads.Path.LOG,
                   config.application(),
                   config.workload(),
                   records,
@@ -133,9 +133,10 @@ final class HostClients {
   }
 
   private void write() {
-    for (int place = 0; place < histories.size(); place++) {
+    for (int serviceIndex = 0; serviceIndex < histories.size(); serviceIndex++) {
       HistoryWriter.writeJsonLines(
-          histories.get(place).history(), directory.resolve(host.name() + "-" + place + ".jsonl"));
+          histories.get(serviceIndex).history(),
+          directory.resolve(host.name() + "-" + serviceIndex + ".jsonl"));
     }
   }
 

@@ -309,7 +309,7 @@ public final class FabricProcesses {
       }
     }
     return all.stream().allMatch(each -> each.flag("flows-pointed"))
-        && IntStream.range(0, live.fabric().tenants().size())
+        && IntStream.range(0, live.fabric().services().size())
             .allMatch(
                 place ->
                     isLed(all.stream().map(each -> each.objects("instances").get(place)).toList()));

@@ -29,43 +29,45 @@ public final class GroupSurvivors {
   /** {@code survivor} is rebuilt from the log; if it is null, {@code why} gives the reason. */
   public record Member(String switchName, @Nullable Replica survivor, String why) {}
 
-  private final Fabric view;
-  private final int place;
+  private final Fabric serviceFabric;
+  private final int serviceIndex;
   private final List<Member> members = new ArrayList<>();
 
-  public GroupSurvivors(Path runDirectory, Fabric fabric, int place) {
-    this.view = fabric.views().get(place);
-    this.place = place;
-    for (String each : isVolatile() ? List.<String>of() : view.group().members()) {
+  public GroupSurvivors(Path runDirectory, Fabric fabric, int serviceIndex) {
+    this.serviceFabric = fabric.perService().get(serviceIndex);
+    this.serviceIndex = serviceIndex;
+    for (String each : isVolatile() ? List.<String>of() : serviceFabric.group().members()) {
       members.add(member(new SwitchFiles(runDirectory, each, fabric), each));
     }
   }
 
   private Member member(SwitchFiles files, String switchName) {
-    LogIdentity identity = new LogIdentity(view.name(), group(), view.group().node(switchName));
+    LogIdentity identity =
+        new LogIdentity(serviceFabric.name(), group(), serviceFabric.group().node(switchName));
     try {
-      Journal journal = new Journal(LogImage.of(files.log(place), identity), false, _ -> {});
+      Journal journal = new Journal(LogImage.of(files.log(serviceIndex), identity), false, _ -> {});
       Recovered found = journal.read();
       if (found == null) {
         return new Member(switchName, null, journal.damage());
       }
-      return new Member(switchName, replica(view, place, switchName, found), "");
+      return new Member(switchName, replica(serviceFabric, serviceIndex, switchName, found), "");
     } catch (BadFile | IllegalArgumentException unusable) {
       return new Member(switchName, null, String.valueOf(unusable.getMessage()));
     }
   }
 
-  static Replica replica(Fabric view, int place, String switchName, Recovered found) {
-    return new ReplicaFactory(view, place, new SeededRandom(0))
+  static Replica replica(
+      Fabric serviceFabric, int serviceIndex, String switchName, Recovered found) {
+    return new ReplicaFactory(serviceFabric, serviceIndex, new SeededRandom(0))
         .start(switchName, found.incarnation() + 1, found);
   }
 
-  int place() {
-    return place;
+  int serviceIndex() {
+    return serviceIndex;
   }
 
   int group() {
-    return view.group().id();
+    return serviceFabric.group().id();
   }
 
   public List<Member> members() {
@@ -81,7 +83,7 @@ public final class GroupSurvivors {
   }
 
   boolean isVolatile() {
-    return view.group().durability() == Durability.VOLATILE;
+    return serviceFabric.group().durability() == Durability.VOLATILE;
   }
 
   /** True if the survivors can never form a quorum. */
@@ -95,7 +97,7 @@ public final class GroupSurvivors {
 
   Checkpoint beginning(Fabric next) {
     String leader = next.group().leader();
-    ReplicaFactory replicas = new ReplicaFactory(next, place, new SeededRandom(0));
+    ReplicaFactory replicas = new ReplicaFactory(next, serviceIndex, new SeededRandom(0));
     if (!Rebuild.areOfOneCluster(survivors())) {
       throw BadFile.whole(
           "live rebuild",
@@ -108,14 +110,14 @@ public final class GroupSurvivors {
 
   /** True if the switch passes this group's packets to service hosts. */
   boolean hasHostsAt(String switchName) {
-    return view.service().delivery() == Service.Delivery.PACKETS
-        && view.group().node(switchName) > 0;
+    return serviceFabric.service().delivery() == Service.Delivery.PACKETS
+        && serviceFabric.group().node(switchName) > 0;
   }
 
   /** The switches that number the clients' packets; no log holds their last number. */
   List<String> edges() {
-    return view.service().delivery() == Service.Delivery.PACKETS
-        ? view.hosts().stream()
+    return serviceFabric.service().delivery() == Service.Delivery.PACKETS
+        ? serviceFabric.hosts().stream()
             .filter(each -> each.role() == Host.Role.CLIENT)
             .map(Host::attachedTo)
             .distinct()
@@ -135,7 +137,7 @@ public final class GroupSurvivors {
         "group %d of %s %s"
             .formatted(
                 group(),
-                String.join(", ", view.group().members()),
+                String.join(", ", serviceFabric.group().members()),
                 isVolatile()
                     ? "keeps nothing that a new group could begin with"
                     : isLost ? "has lost its quorum" : "can go on: nothing need be lost"));

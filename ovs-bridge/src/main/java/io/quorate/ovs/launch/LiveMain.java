@@ -72,9 +72,9 @@ public final class LiveMain {
     Fabric fabric = FabricFile.read(RunFile.DESCRIPTION.in(directory));
     Host host = host(fabric, name);
     int port =
-        fabric.views().stream()
-            .filter(view -> view.serves(host))
-            .mapToInt(view -> view.service().udpPort())
+        fabric.perService().stream()
+            .filter(serviceFabric -> serviceFabric.serves(host))
+            .mapToInt(serviceFabric -> serviceFabric.service().udpPort())
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException(name + " serves nothing"));
     int exit = ExternalServer.run(name, host.ipv4(), port, LiveNames.HOST_INTERFACE, command, log);

@@ -37,8 +37,8 @@ public final class LiveRebuild {
   public LiveRebuild(Path runDirectory, Fabric fabric) {
     this.runDirectory = runDirectory;
     this.fabric = fabric;
-    for (int place = 0; place < fabric.tenants().size(); place++) {
-      groups.add(new GroupSurvivors(runDirectory, fabric, place));
+    for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
+      groups.add(new GroupSurvivors(runDirectory, fabric, serviceIndex));
     }
   }
 
@@ -105,7 +105,7 @@ public final class LiveRebuild {
       }
       if (each.isLost()) {
         for (String edge : each.edges()) {
-          new SwitchFiles(runDirectory, edge, fabric).requireIntact(each.place());
+          new SwitchFiles(runDirectory, edge, fabric).requireIntact(each.serviceIndex());
         }
       }
     }
@@ -151,7 +151,7 @@ public final class LiveRebuild {
 
   /** An id that was never used, because members of older groups may still exist. */
   private int freeId(Fabric next) throws IOException {
-    int highest = next.tenants().stream().mapToInt(each -> each.group().id()).max().orElseThrow();
+    int highest = next.services().stream().mapToInt(each -> each.group().id()).max().orElseThrow();
     for (Switch each : fabric.switches()) {
       for (int later : new SwitchFiles(runDirectory, each.name()).laterGroups()) {
         highest = Math.max(highest, later);
@@ -164,19 +164,23 @@ public final class LiveRebuild {
   }
 
   private void prepare(GroupSurvivors group, Fabric next, LogOptions options) throws IOException {
-    int place = group.place();
-    Fabric view = next.views().get(place);
-    Checkpoint first = group.beginning(view);
-    int count = Registers.Places.count(new Directory(view));
+    int serviceIndex = group.serviceIndex();
+    Fabric serviceFabric = next.perService().get(serviceIndex);
+    Checkpoint first = group.beginning(serviceFabric);
+    int count = Registers.Places.count(new Directory(serviceFabric));
     for (Switch each : fabric.switches()) {
       SwitchFiles former = new SwitchFiles(runDirectory, each.name(), fabric);
-      boolean hasRegisters = Files.exists(former.registers(place));
-      Path log = former.begin(place, view.group().id(), first.incarnation());
-      int node = view.group().node(each.name());
+      boolean hasRegisters = Files.exists(former.registers(serviceIndex));
+      Path log = former.begin(serviceIndex, serviceFabric.group().id(), first.incarnation());
+      int node = serviceFabric.group().node(each.name());
       if (node > 0) {
-        NewLogs.write(first, log, new LogIdentity(view.name(), view.group().id(), node), options);
+        NewLogs.write(
+            first,
+            log,
+            new LogIdentity(serviceFabric.name(), serviceFabric.group().id(), node),
+            options);
       }
-      Path file = new SwitchFiles(runDirectory, each.name(), next).registers(place);
+      Path file = new SwitchFiles(runDirectory, each.name(), next).registers(serviceIndex);
       Registers registers = MappedRegisters.open(file, count);
       Registers.forgetReplies(registers); // The hosts that are left may have sent fewer.
       // Hosts that are ahead of the new group hold writes that it lacks, and would skip its own.

@@ -76,7 +76,7 @@ public final class LiveReload {
         running.links().equals(changed.links()) && running.mtuBytes() == changed.mtuBytes(),
         changed,
         "links");
-    require(running.tenants().equals(changed.tenants()), changed, "services");
+    require(running.services().equals(changed.services()), changed, "services");
     require(
         (running.sampling() == null) == (changed.sampling() == null),
         changed,
@@ -96,7 +96,7 @@ public final class LiveReload {
 
   private static List<FlowBook.Entries> paxosEntries(Fabric fabric) {
     FlowBook book = new FlowBook(fabric).withoutOtherApps();
-    List<Integer> leaders = Collections.nCopies(fabric.tenants().size(), 1);
+    List<Integer> leaders = Collections.nCopies(fabric.services().size(), 1);
     Routes routes = new Routes(fabric, _ -> true);
     return fabric.switches().stream().map(each -> book.all(each, leaders, routes)).toList();
   }

@@ -30,21 +30,22 @@ public final class NewLogs {
 
   public static void write(Deployment live, LogOptions options) {
     Fabric fabric = live.fabric();
-    for (int place = 0; place < fabric.tenants().size(); place++) {
+    for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
       ReplicaFactory replicas =
-          new ReplicaFactory(fabric.views().get(place), place, new SeededRandom(0));
+          new ReplicaFactory(
+              fabric.perService().get(serviceIndex), serviceIndex, new SeededRandom(0));
       int clusterId = Bootstrap.newClusterId(new SecureRandom());
-      int registers = Registers.Places.count(new Directory(fabric.views().get(place)));
+      int registers = Registers.Places.count(new Directory(fabric.perService().get(serviceIndex)));
       for (Switch each : fabric.switches()) {
         SwitchFiles files = new SwitchFiles(live, each.name());
-        files.create(place, registers);
+        files.create(serviceIndex, registers);
         InstanceMachine.Position position =
-            new InstanceMachine.Position(fabric, place, each.name());
+            new InstanceMachine.Position(fabric, serviceIndex, each.name());
         if (InstanceFactory.isDurable(position)) {
-          Registers.joinCluster(files.openRegisters(place, registers), clusterId);
+          Registers.joinCluster(files.openRegisters(serviceIndex, registers), clusterId);
           write(
               Bootstrap.newGroup(replicas.config(each.name()), clusterId),
-              files.log(place),
+              files.log(serviceIndex),
               InstanceFactory.identity(position),
               options);
         }

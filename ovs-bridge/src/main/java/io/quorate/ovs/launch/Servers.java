@@ -46,13 +46,13 @@ final class Servers {
   }
 
   private List<Place> places() {
-    return live.fabric().views().stream()
-        .filter(view -> view.service().delivery() == Service.Delivery.PACKETS)
+    return live.fabric().perService().stream()
+        .filter(serviceFabric -> serviceFabric.service().delivery() == Service.Delivery.PACKETS)
         .flatMap(
-            view ->
-                view.hosts().stream()
-                    .filter(view::serves)
-                    .map(host -> new Place(host, view.service().udpPort())))
+            serviceFabric ->
+                serviceFabric.hosts().stream()
+                    .filter(serviceFabric::serves)
+                    .map(host -> new Place(host, serviceFabric.service().udpPort())))
         .toList();
   }
 

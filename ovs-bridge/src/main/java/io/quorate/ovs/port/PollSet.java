@@ -64,8 +64,8 @@ final class PollSet implements AutoCloseable {
   }
 
   /** No longer waits for the socket at that place. */
-  void forget(int place) {
-    enter(place + 1, -1);
+  void forget(int index) {
+    enter(index + 1, -1);
   }
 
   private void enter(int row, int descriptor) {
@@ -118,8 +118,8 @@ final class PollSet implements AutoCloseable {
   }
 
   /** {@link #READABLE} and {@link #TROUBLE} of the socket at that place. */
-  int events(int place) {
-    return set.get(Native.SHORT, (place + 1L) * ENTRY_BYTES + RETURNED_AT);
+  int events(int index) {
+    return set.get(Native.SHORT, (index + 1L) * ENTRY_BYTES + RETURNED_AT);
   }
 
   /**

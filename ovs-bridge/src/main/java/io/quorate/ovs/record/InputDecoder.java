@@ -92,8 +92,8 @@ final class InputDecoder {
       throw new IllegalArgumentException("a number of registers out of range: " + count);
     }
     long[] registers = new long[(int) count];
-    for (int place = 0; place < registers.length; place++) {
-      registers[place] = block.getLong();
+    for (int serviceIndex = 0; serviceIndex < registers.length; serviceIndex++) {
+      registers[serviceIndex] = block.getLong();
     }
     return registers;
   }

@@ -90,7 +90,7 @@ final class InputEncoder {
     text(header.fabric());
     text(header.switchName());
     varint(header.node());
-    varint(header.place());
+    varint(header.serviceIndex());
   }
 
   private void text(String text) {

@@ -12,15 +12,15 @@ import java.util.HexFormat;
  *     is not the same run
  * @param switchName the instance's switch
  * @param node Paxos node id; 0 where there is no replica
- * @param place of the service among the fabric's services, from 0
+ * @param serviceIndex of the service among the fabric's services, from 0
  */
-public record InputHeader(String fabric, String switchName, int node, int place) {
+public record InputHeader(String fabric, String switchName, int node, int serviceIndex) {
 
   static final int TEXT_BYTES_MAX = 1024;
 
   public InputHeader {
-    if (node < 0 || place < 0) {
-      throw new IllegalArgumentException("node " + node + ", place " + place);
+    if (node < 0 || serviceIndex < 0) {
+      throw new IllegalArgumentException("node " + node + ", place " + serviceIndex);
     }
   }
 

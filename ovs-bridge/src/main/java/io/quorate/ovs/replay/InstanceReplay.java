@@ -50,9 +50,10 @@ final class InstanceReplay implements AutoCloseable {
       throw BadFile.whole(
           log.toString(), "belongs to another fabric file", "keep a run's files together");
     }
-    this.position = new InstanceMachine.Position(fabric, header.place(), header.switchName());
+    this.position =
+        new InstanceMachine.Position(fabric, header.serviceIndex(), header.switchName());
     boolean fits =
-        header.place() < fabric.tenants().size()
+        header.serviceIndex() < fabric.services().size()
             && fabric.switches().stream().anyMatch(each -> each.name().equals(header.switchName()))
             && position.node() == header.node();
     if (!fits) {
@@ -62,7 +63,7 @@ final class InstanceReplay implements AutoCloseable {
           "names a switch or service that the fabric does not have",
           "keep a run's files together");
     }
-    this.life = groups.get(header.place()).life(header.node());
+    this.life = groups.get(header.serviceIndex()).life(header.node());
     this.next = reader.next();
   }
 

@@ -56,7 +56,9 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
     Fabric fabric = FabricFile.parseFound(TextFile.read(fabricFile));
     List<String> violations = new ArrayList<>();
     List<GroupObservers> groups =
-        fabric.views().stream().map(view -> watch(view, violations, slots)).toList();
+        fabric.perService().stream()
+            .map(serviceFabric -> watch(serviceFabric, violations, slots))
+            .toList();
     List<InstanceReplay> instances = new ArrayList<>();
     try {
       for (Path log : logs) {
@@ -69,8 +71,9 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
     }
   }
 
-  private static GroupObservers watch(Fabric view, List<String> violations, SlotLog slots) {
-    int group = view.group().id();
+  private static GroupObservers watch(
+      Fabric serviceFabric, List<String> violations, SlotLog slots) {
+    int group = serviceFabric.group().id();
     return new GroupObservers(
         (invariant, what) -> {
           if (violations.size() < VIOLATIONS_MAX) {

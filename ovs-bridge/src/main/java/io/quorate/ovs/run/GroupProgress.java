@@ -31,8 +31,8 @@ final class GroupProgress {
   boolean haveCaughtUp() {
     try {
       List<JsonObject> all = statuses();
-      for (int place = 0; place < live.fabric().tenants().size(); place++) {
-        int at = place;
+      for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
+        int at = serviceIndex;
         List<JsonObject> members =
             all.stream()
                 .map(each -> each.objects("instances").get(at))
@@ -71,7 +71,7 @@ final class GroupProgress {
     Map<Integer, Long> next = new TreeMap<>();
     for (JsonObject status : answering()) {
       for (JsonObject instance : status.objects("instances")) {
-        int group = live.fabric().views().get((int) instance.number("place")).group().id();
+        int group = live.fabric().perService().get((int) instance.number("place")).group().id();
         next.merge(group, instance.number("next-slot"), Math::max);
       }
     }
@@ -98,27 +98,29 @@ final class GroupProgress {
 
   /** True if a service's hosts were all given up, so that it never answers again. */
   boolean isNobodyLeft() {
-    return IntStream.range(0, live.fabric().tenants().size())
-        .filter(place -> !serviceHosts(place).isEmpty())
-        .anyMatch(place -> givenUp(place).containsAll(serviceHosts(place)));
+    return IntStream.range(0, live.fabric().services().size())
+        .filter(serviceIndex -> !serviceHosts(serviceIndex).isEmpty())
+        .anyMatch(serviceIndex -> givenUp(serviceIndex).containsAll(serviceHosts(serviceIndex)));
   }
 
   /** None where the service runs inside the switches. */
-  List<String> serviceHosts(int place) {
-    Fabric view = live.fabric().views().get(place);
-    return view.service().delivery() == Service.Delivery.PACKETS
-        ? view.hosts().stream().filter(view::serves).map(Host::name).toList()
+  List<String> serviceHosts(int serviceIndex) {
+    Fabric serviceFabric = live.fabric().perService().get(serviceIndex);
+    return serviceFabric.service().delivery() == Service.Delivery.PACKETS
+        ? serviceFabric.hosts().stream().filter(serviceFabric::serves).map(Host::name).toList()
         : List.of();
   }
 
-  List<String> givenUp(int place) {
+  List<String> givenUp(int serviceIndex) {
     return answering().stream()
-        .flatMap(status -> status.objects("instances").get(place).texts("hosts-given-up").stream())
+        .flatMap(
+            status ->
+                status.objects("instances").get(serviceIndex).texts("hosts-given-up").stream())
         .toList();
   }
 
-  List<String> notServed(int place) {
-    return operators.hostsNotServed(place);
+  List<String> notServed(int serviceIndex) {
+    return operators.hostsNotServed(serviceIndex);
   }
 
   private List<JsonObject> statuses() {

@@ -169,11 +169,11 @@ final class LiveLoad {
   }
 
   /** What the client hosts recorded of a service. */
-  List<History> histories(int place) {
+  List<History> histories(int serviceIndex) {
     return MergedHistory.read(
         live.fabric().hosts().stream()
             .filter(host -> host.role() == Host.Role.CLIENT)
-            .map(host -> directory.resolve(host.name() + "-" + place + ".jsonl"))
+            .map(host -> directory.resolve(host.name() + "-" + serviceIndex + ".jsonl"))
             .toList());
   }
 

@@ -31,7 +31,9 @@ final class LiveOperators {
     this.live = live;
     this.switches = switches;
     this.logger = logger;
-    live.fabric().views().forEach(view -> groups.add(new GroupOperator(view)));
+    live.fabric()
+        .perService()
+        .forEach(serviceFabric -> groups.add(new GroupOperator(serviceFabric)));
     this.participants = participants();
   }
 
@@ -56,8 +58,8 @@ final class LiveOperators {
       return;
     }
     Map<String, JsonObject> statuses = switches.statuses();
-    for (int place = 0; place < groups.size(); place++) {
-      groups.get(place).see(members(statuses, place));
+    for (int serviceIndex = 0; serviceIndex < groups.size(); serviceIndex++) {
+      groups.get(serviceIndex).see(members(statuses, serviceIndex));
     }
     List<Participants> now = participants();
     if (!now.equals(participants)) {
@@ -68,12 +70,12 @@ final class LiveOperators {
     groups.forEach(GroupOperator::ask);
   }
 
-  private List<MemberView> members(Map<String, JsonObject> statuses, int place) {
+  private List<MemberView> members(Map<String, JsonObject> statuses, int serviceIndex) {
     List<MemberView> members = new ArrayList<>();
     statuses.forEach(
         (name, status) -> {
           MemberView member =
-              new MemberView(switches, name, status.objects("instances").get(place));
+              new MemberView(switches, name, status.objects("instances").get(serviceIndex));
           if (member.node() > 0) {
             members.add(member);
           }
@@ -82,13 +84,13 @@ final class LiveOperators {
   }
 
   /** True if the node plays a role in the newest configuration of the group. */
-  boolean isMember(int place, int node) {
-    return groups.get(place).newest.isMember(node);
+  boolean isMember(int serviceIndex, int node) {
+    return groups.get(serviceIndex).newest.isMember(node);
   }
 
   /** Service hosts whose switches are not learners now. */
-  List<String> hostsNotServed(int place) {
-    return groups.get(place).hostsNotServed();
+  List<String> hostsNotServed(int serviceIndex) {
+    return groups.get(serviceIndex).hostsNotServed();
   }
 
   /** Counts the requested changes by outcome; empty if there were none. */
@@ -102,7 +104,7 @@ final class LiveOperators {
   }
 
   private final class GroupOperator {
-    private final Fabric view;
+    private final Fabric serviceFabric;
     private final PaxosGroup group;
     private final Operator operator;
     private final Rollout rollout;
@@ -111,9 +113,9 @@ final class LiveOperators {
     private int fulfilled;
     private int impossible;
 
-    GroupOperator(Fabric view) {
-      this.view = view;
-      this.group = view.group();
+    GroupOperator(Fabric serviceFabric) {
+      this.serviceFabric = serviceFabric;
+      this.group = serviceFabric.group();
       this.operator = new Operator(group, this::settled);
       this.rollout = new Rollout(group);
       this.newest = group.initial();
@@ -148,8 +150,8 @@ final class LiveOperators {
     }
 
     List<String> hostsNotServed() {
-      return view.hosts().stream()
-          .filter(view::serves)
+      return serviceFabric.hosts().stream()
+          .filter(serviceFabric::serves)
           .filter(host -> !newest.isLearner(group.node(host.attachedTo())))
           .map(Host::name)
           .toList();

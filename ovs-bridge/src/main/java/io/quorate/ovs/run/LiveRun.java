@@ -106,14 +106,15 @@ public final class LiveRun {
     figures.putAll(sampled);
     recordings.copy();
     List<LiveResult.ServiceResult> services = new ArrayList<>();
-    for (int place = 0; place < live.fabric().tenants().size(); place++) {
-      History history = MergedHistory.of(load.histories(place), faults.player().marks(), originNs);
+    for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
+      History history =
+          MergedHistory.of(load.histories(serviceIndex), faults.player().marks(), originNs);
       services.add(
           new LiveResult.ServiceResult(
-              live.fabric().views().get(place).group().id(),
+              live.fabric().perService().get(serviceIndex).group().id(),
               Checker.check(history, scenario.application().model(), budget),
               history,
-              recordings.hosts(place, true)));
+              recordings.hosts(serviceIndex, true)));
     }
     return new LiveResult(services, recordings.replay(tally), problems, List.of(), figures);
   }

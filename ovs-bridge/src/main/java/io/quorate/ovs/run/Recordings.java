@@ -34,10 +34,12 @@ final class Recordings {
    */
   void awaitFlushed(boolean settled) {
     Wait.sleep(RECORDED_MS);
-    for (int place = 0; settled && place < live.fabric().tenants().size(); place++) {
-      Map<String, Path> logs = logs(place, live.runDirectory());
-      logs.keySet().removeAll(progress.givenUp(place));
-      logs.keySet().removeAll(progress.notServed(place));
+    for (int serviceIndex = 0;
+        settled && serviceIndex < live.fabric().services().size();
+        serviceIndex++) {
+      Map<String, Path> logs = logs(serviceIndex, live.runDirectory());
+      logs.keySet().removeAll(progress.givenUp(serviceIndex));
+      logs.keySet().removeAll(progress.notServed(serviceIndex));
       var _ =
           Wait.atMost(
               HOSTS_TIMEOUT,
@@ -68,9 +70,12 @@ final class Recordings {
   }
 
   /** Compares the copied logs of a service's hosts; see {@link HostLogs#compare}. */
-  HostLogs hosts(int place, boolean complete) {
+  HostLogs hosts(int serviceIndex, boolean complete) {
     return HostLogs.compare(
-        logs(place, directory), progress.givenUp(place), progress.notServed(place), complete);
+        logs(serviceIndex, directory),
+        progress.givenUp(serviceIndex),
+        progress.notServed(serviceIndex),
+        complete);
   }
 
   /** Replays the copied inputs. */
@@ -79,10 +84,10 @@ final class Recordings {
         directory.resolve(LiveRunDirectory.FABRIC), RunFile.INPUTS.in(directory), directory);
   }
 
-  private Map<String, Path> logs(int place, Path root) {
+  private Map<String, Path> logs(int serviceIndex, Path root) {
     Map<String, Path> logs = new TreeMap<>();
     progress
-        .serviceHosts(place)
+        .serviceHosts(serviceIndex)
         .forEach(name -> logs.put(name, RunFile.HOSTS.in(root).resolve(name + ".packets")));
     return logs;
   }

@@ -118,7 +118,7 @@ final class SwitchFaultState {
 
   /** Indexes of the services for which this switch keeps a log. */
   private int[] logs() {
-    return IntStream.range(0, live.fabric().tenants().size())
+    return IntStream.range(0, live.fabric().services().size())
         .filter(
             place ->
                 InstanceFactory.isDurable(new InstanceMachine.Position(live.fabric(), place, name)))

@@ -80,7 +80,7 @@ final class AttachedFlows {
       actions.addAll(flow.actions());
       all.add(moved(flow, match, actions, PRIORITY));
     } else if (is(match, Field.ETH_TYPE, ARP)) {
-      fabric.tenants().stream()
+      fabric.services().stream()
           .map(each -> Integer.toUnsignedLong(each.service().ipv4()))
           .map(ip -> match.with(Field.ARP_OP, ARP_REQUEST).with(Field.ARP_TPA, ip))
           .forEach(narrow -> all.add(moved(flow, narrow, flow.actions(), PRIORITY)));

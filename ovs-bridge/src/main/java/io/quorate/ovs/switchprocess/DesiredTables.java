@@ -37,8 +37,8 @@ final class DesiredTables {
     for (List<Participants> now : List.of(book.initial(), everybody())) {
       detours.compile(book.all(of, nobody, routes, now).flows());
       for (int leader = 1; leader <= book.fabric().group().members().size(); leader++) {
-        for (int place = 0; place < now.size(); place++) {
-          detours.compile(book.towardsLeader(of, place, leader, now.get(place)));
+        for (int serviceIndex = 0; serviceIndex < now.size(); serviceIndex++) {
+          detours.compile(book.towardsLeader(of, serviceIndex, leader, now.get(serviceIndex)));
         }
       }
     }
@@ -46,8 +46,8 @@ final class DesiredTables {
 
   /** Includes standby members, which run more programs once they join. */
   private List<Participants> everybody() {
-    return book.fabric().views().stream()
-        .map(view -> view.group().members())
+    return book.fabric().perService().stream()
+        .map(serviceFabric -> serviceFabric.group().members())
         .map(members -> new Participants(members, members))
         .toList();
   }

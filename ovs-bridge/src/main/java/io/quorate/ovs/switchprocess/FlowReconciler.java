@@ -116,14 +116,14 @@ final class FlowReconciler implements AutoCloseable {
   }
 
   /** The switch's replica for a service trusts this node now. */
-  void trust(int place, int leader) {
+  void trust(int serviceIndex, int leader) {
     synchronized (leaders) {
-      leaders.set(place, leader);
+      leaders.set(serviceIndex, leader);
     }
     thread.execute(
         () -> {
           synchronise();
-          if (leads(place, leader)) {
+          if (leads(serviceIndex, leader)) {
             live.fabric().switches().stream()
                 .filter(each -> !each.equals(of))
                 .forEach(toBePointed::add);
@@ -144,7 +144,8 @@ final class FlowReconciler implements AutoCloseable {
    */
   private void pointOthers() {
     List<Integer> now = trusted();
-    if (IntStream.range(0, now.size()).noneMatch(place -> leads(place, now.get(place)))) {
+    if (IntStream.range(0, now.size())
+        .noneMatch(serviceIndex -> leads(serviceIndex, now.get(serviceIndex)))) {
       toBePointed.clear();
     }
     for (Switch each : List.copyOf(toBePointed)) {
@@ -162,8 +163,8 @@ final class FlowReconciler implements AutoCloseable {
     }
   }
 
-  private boolean leads(int place, int leader) {
-    List<String> members = book.fabric().views().get(place).group().members();
+  private boolean leads(int serviceIndex, int leader) {
+    List<String> members = book.fabric().perService().get(serviceIndex).group().members();
     return leader > 0 && members.indexOf(of.name()) == leader - 1;
   }
 

@@ -22,7 +22,7 @@ final class FrameAuthentication {
       return new FrameAuthentication(null);
     }
     boolean clientsSpeak =
-        fabric.tenants().stream()
+        fabric.services().stream()
             .anyMatch(each -> each.service().delivery() == Service.Delivery.STATE_MACHINE);
     return new FrameAuthentication(
         new FrameSeal(

@@ -25,11 +25,13 @@ public record InstanceFactory(
     Consumer<String> failed,
     Consumer<String> logger) {
 
-  LiveInstance open(int place, InstanceOutput output) {
-    InstanceMachine.Position position = new InstanceMachine.Position(fabric, place, switchName);
+  LiveInstance open(int serviceIndex, InstanceOutput output) {
+    InstanceMachine.Position position =
+        new InstanceMachine.Position(fabric, serviceIndex, switchName);
     MappedRegisters registers =
-        files.openRegisters(place, Registers.Places.count(new Directory(position.view())));
-    int start = files.countStart(place);
+        files.openRegisters(
+            serviceIndex, Registers.Places.count(new Directory(position.serviceFabric())));
+    int start = files.countStart(serviceIndex);
     return new LiveInstance(
         new LiveInstance.Config(
             position,
@@ -39,17 +41,19 @@ public record InstanceFactory(
             start,
             log(position),
             registers,
-            options.record() ? files.inputs(place, start) : null,
+            options.record() ? files.inputs(serviceIndex, start) : null,
             logger),
         output);
   }
 
   public static boolean isDurable(InstanceMachine.Position position) {
-    return position.node() > 0 && position.view().group().durability() == Durability.DURABLE;
+    return position.node() > 0
+        && position.serviceFabric().group().durability() == Durability.DURABLE;
   }
 
   public static LogIdentity identity(InstanceMachine.Position position) {
-    return new LogIdentity(position.fabric().name(), position.view().group().id(), position.node());
+    return new LogIdentity(
+        position.fabric().name(), position.serviceFabric().group().id(), position.node());
   }
 
   private LiveInstance.Log log(InstanceMachine.Position position) {
@@ -59,7 +63,7 @@ public record InstanceFactory(
     try {
       return LiveInstance.Log.of(
           WriteAheadLog.open(
-              files.log(position.place()), identity(position), options.log(), loop, failed));
+              files.log(position.serviceIndex()), identity(position), options.log(), loop, failed));
     } catch (BadFile refused) {
       return LiveInstance.Log.refused(String.valueOf(refused.getMessage()));
     }

@@ -45,12 +45,12 @@ public final class InstanceMachine implements ProgramHost {
   private static final int VERDICT = 8;
   private static final byte[] NOTHING = {};
 
-  /** Identifies an instance by its switch and the index ({@code place}) of its service. */
-  public record Position(Fabric fabric, int place, String switchName) {
+  /** Identifies an instance by its switch and the index ({@code serviceIndex}) of its service. */
+  public record Position(Fabric fabric, int serviceIndex, String switchName) {
 
     /** The fabric with this service only. */
-    public Fabric view() {
-      return fabric.views().get(place);
+    public Fabric serviceFabric() {
+      return fabric.perService().get(serviceIndex);
     }
 
     public Switch at() {
@@ -61,7 +61,7 @@ public final class InstanceMachine implements ProgramHost {
     }
 
     public int node() {
-      List<String> members = view().group().members();
+      List<String> members = serviceFabric().group().members();
       return members.indexOf(switchName) + 1;
     }
   }
@@ -95,11 +95,12 @@ public final class InstanceMachine implements ProgramHost {
     this.refused = refused;
     this.node = position.node();
     ReplicaFactory replicas =
-        new ReplicaFactory(position.view(), position.place(), new SeededRandom(seed));
+        new ReplicaFactory(
+            position.serviceFabric(), position.serviceIndex(), new SeededRandom(seed));
     String name = position.switchName();
     this.programs =
         new SwitchPrograms(
-            new Directory(position.view()),
+            new Directory(position.serviceFabric()),
             position.at(),
             node == 0 ? null : replicas.start(name, incarnation, Recovered.NOTHING),
             replicas.valueBytesMax(),

@@ -14,7 +14,7 @@ final class InstanceStatus {
 
   static Map<String, Object> of(LiveInstance instance, TickClock clock) {
     Map<String, Object> status = new LinkedHashMap<>();
-    status.put("place", (long) instance.position().place());
+    status.put("place", (long) instance.position().serviceIndex());
     status.put("node", (long) instance.machine().node());
     status.put("trusts", (long) instance.machine().trusted());
     status.put("memory-lost", instance.machine().isMemoryLost());
@@ -59,7 +59,7 @@ final class InstanceStatus {
     status.put("stamped", programs.stamped());
     status.put(
         "hosts-given-up",
-        instance.position().view().hosts().stream()
+        instance.position().serviceFabric().hosts().stream()
             .filter(programs::hasGivenUp)
             .map(Host::name)
             .toList());

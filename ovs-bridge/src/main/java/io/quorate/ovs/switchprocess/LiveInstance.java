@@ -144,7 +144,7 @@ final class LiveInstance implements AutoCloseable {
         InputHeader.digestOf(of.fabricText()),
         position.switchName(),
         position.node(),
-        position.place());
+        position.serviceIndex());
   }
 
   private long digest() {

@@ -26,7 +26,7 @@ final class LiveInstances {
   }
 
   void add(LiveInstance instance) {
-    clocks.add(new TickClock(fabric.views().get(instances.size()).group()));
+    clocks.add(new TickClock(fabric.perService().get(instances.size()).group()));
     haveLeases |= clocks.getLast().hasLeases();
     instances.add(instance);
   }
@@ -36,39 +36,39 @@ final class LiveInstances {
   }
 
   /** Swaps in a new incarnation; the clock keeps running. */
-  void replace(int place, LiveInstance next) {
-    instances.set(place, next);
+  void replace(int serviceIndex, LiveInstance next) {
+    instances.set(serviceIndex, next);
   }
 
   List<LiveInstance> all() {
     return seen;
   }
 
-  LiveInstance at(int place) {
-    return instances.get(place);
+  LiveInstance at(int serviceIndex) {
+    return instances.get(serviceIndex);
   }
 
-  TickClock clock(int place) {
-    return clocks.get(place);
+  TickClock clock(int serviceIndex) {
+    return clocks.get(serviceIndex);
   }
 
   /** Boots the members. Their clocks start after the warm-up, unless leases depend on them. */
   void boot(long nowNs, long warmUpNs) {
-    for (int place = 0; place < instances.size(); place++) {
-      TickClock clock = clocks.get(place);
+    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
+      TickClock clock = clocks.get(serviceIndex);
       clock.start(clock.hasLeases() ? nowNs : nowNs + warmUpNs);
-      instances.get(place).step(new Event.Booted());
+      instances.get(serviceIndex).step(new Event.Booted());
     }
   }
 
   /** Nanoseconds until the next tick that may have an effect, capped at {@code mostNs}. */
   long dueInNs(long nowNs, long mostNs) {
     long wait = mostNs;
-    for (int place = 0; place < instances.size(); place++) {
-      Replica replica = instances.get(place).machine().replica();
+    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
+      Replica replica = instances.get(serviceIndex).machine().replica();
       if (replica != null) {
-        clocks.get(place).expectQuiet(replica.quietTicks());
-        wait = Math.min(wait, clocks.get(place).dueInNs(nowNs));
+        clocks.get(serviceIndex).expectQuiet(replica.quietTicks());
+        wait = Math.min(wait, clocks.get(serviceIndex).dueInNs(nowNs));
       }
     }
     return wait;
@@ -76,35 +76,35 @@ final class LiveInstances {
 
   /** Delivers the ticks that passed during a sleep; call it before any other event. */
   void wake(long nowNs) {
-    for (int place = 0; place < instances.size(); place++) {
-      give(place, isMember(place) ? clocks.get(place).slept(nowNs) : 0);
+    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
+      give(serviceIndex, isMember(serviceIndex) ? clocks.get(serviceIndex).slept(nowNs) : 0);
     }
   }
 
-  private void give(int place, int ticks) {
+  private void give(int serviceIndex, int ticks) {
     for (int left = ticks; left > 0; left--) {
-      instances.get(place).step(new Event.Ticked());
+      instances.get(serviceIndex).step(new Event.Ticked());
     }
   }
 
   /** An instance without a replica needs no ticks. */
-  private boolean isMember(int place) {
-    return instances.get(place).machine().node() > 0;
+  private boolean isMember(int serviceIndex) {
+    return instances.get(serviceIndex).machine().node() > 0;
   }
 
   void tick(long nowNs) {
-    for (int place = 0; place < instances.size(); place++) {
-      give(place, isMember(place) ? clocks.get(place).due(nowNs) : 0);
+    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
+      give(serviceIndex, isMember(serviceIndex) ? clocks.get(serviceIndex).due(nowNs) : 0);
     }
   }
 
   /** Delivers this many ticks at once or, if negative, skips them. */
   void jump(int ticks) {
-    for (int place = 0; place < instances.size(); place++) {
+    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
       if (ticks < 0) {
-        clocks.get(place).fallBehind(-ticks);
+        clocks.get(serviceIndex).fallBehind(-ticks);
       } else {
-        give(place, ticks);
+        give(serviceIndex, ticks);
       }
     }
   }
@@ -121,7 +121,8 @@ final class LiveInstances {
   /** Reports the state of the link to a neighbour. */
   void hint(String peer, boolean up) {
     for (LiveInstance instance : instances) {
-      int node = new InstanceMachine.Position(fabric, instance.position().place(), peer).node();
+      int node =
+          new InstanceMachine.Position(fabric, instance.position().serviceIndex(), peer).node();
       if (node > 0) {
         instance.step(new Event.Link(node, up));
       }
@@ -131,7 +132,8 @@ final class LiveInstances {
   /** Transfers leadership to the member on the given switch. */
   void handOver(String to) {
     for (LiveInstance instance : instances) {
-      int successor = new InstanceMachine.Position(fabric, instance.position().place(), to).node();
+      int successor =
+          new InstanceMachine.Position(fabric, instance.position().serviceIndex(), to).node();
       if (successor > 0) {
         instance.step(new Event.HandOver(successor));
       }
@@ -150,22 +152,23 @@ final class LiveInstances {
     }
   }
 
-  void reconfigure(int place, long sequence, Configuration next) {
+  void reconfigure(int serviceIndex, long sequence, Configuration next) {
     byte[] change = ConfigurationBytes.of(next);
-    instance(place).step(new Event.Proposed(Value.change(SessionId.OPERATOR, sequence, change)));
+    instance(serviceIndex)
+        .step(new Event.Proposed(Value.change(SessionId.OPERATOR, sequence, change)));
   }
 
   /** Why a configuration could not follow now, as far as the member knows; null if it could. */
-  @Nullable String objection(int place, Configuration next) {
-    Replica replica = instance(place).machine().replica();
+  @Nullable String objection(int serviceIndex, Configuration next) {
+    Replica replica = instance(serviceIndex).machine().replica();
     return replica == null ? "no member" : replica.objection(next);
   }
 
-  private LiveInstance instance(int place) {
-    if (place < 0 || place >= instances.size()) {
-      throw new IllegalArgumentException("there is no service " + place);
+  private LiveInstance instance(int serviceIndex) {
+    if (serviceIndex < 0 || serviceIndex >= instances.size()) {
+      throw new IllegalArgumentException("there is no service " + serviceIndex);
     }
-    return instances.get(place);
+    return instances.get(serviceIndex);
   }
 
   boolean anyLeads() {

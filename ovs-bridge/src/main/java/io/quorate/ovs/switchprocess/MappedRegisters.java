@@ -43,13 +43,13 @@ public final class MappedRegisters implements Registers {
   }
 
   @Override
-  public long get(int place) {
-    return values.get(place);
+  public long get(int index) {
+    return values.get(index);
   }
 
   @Override
-  public void set(int place, long value) {
-    values.put(place, value);
+  public void set(int index, long value) {
+    values.put(index, value);
   }
 
   public long[] toArray() {
@@ -60,8 +60,8 @@ public final class MappedRegisters implements Registers {
 
   public static Registers copyOf(long[] all) {
     Registers copy = Registers.inMemory(all.length);
-    for (int place = 0; place < all.length; place++) {
-      copy.set(place, all[place]);
+    for (int index = 0; index < all.length; index++) {
+      copy.set(index, all[index]);
     }
     return copy;
   }

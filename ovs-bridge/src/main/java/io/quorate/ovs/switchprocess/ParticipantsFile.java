@@ -28,20 +28,20 @@ public final class ParticipantsFile {
           List<JsonObject> groups = fields.objects("groups");
           return IntStream.range(0, initial.size())
               .mapToObj(
-                  place ->
-                      isOf(groups.get(place), live, place)
-                          ? participants(groups.get(place))
-                          : initial.get(place))
+                  serviceIndex ->
+                      isOf(groups.get(serviceIndex), live, serviceIndex)
+                          ? participants(groups.get(serviceIndex))
+                          : initial.get(serviceIndex))
               .toList();
         });
   }
 
-  private static boolean isOf(JsonObject group, Deployment live, int place) {
-    return !group.has(GROUP) || group.number(GROUP) == id(live, place);
+  private static boolean isOf(JsonObject group, Deployment live, int serviceIndex) {
+    return !group.has(GROUP) || group.number(GROUP) == id(live, serviceIndex);
   }
 
-  private static int id(Deployment live, int place) {
-    return live.fabric().tenants().get(place).group().id();
+  private static int id(Deployment live, int serviceIndex) {
+    return live.fabric().services().get(serviceIndex).group().id();
   }
 
   private static Participants participants(JsonObject group) {

@@ -66,7 +66,7 @@ public final class SwitchFiles {
     this(
         runDirectory,
         switchName,
-        fabric.tenants().stream().map(each -> each.group().id()).toList(),
+        fabric.services().stream().map(each -> each.group().id()).toList(),
         fabric.switches().stream().map(Switch::name).toList());
   }
 
@@ -79,20 +79,21 @@ public final class SwitchFiles {
    * A rebuilt group has its own directory, so the description alone selects the current group. A
    * switch that has lost it sees it at the others, and does not go back to the former group's.
    */
-  private Path instance(int place) {
-    String later = groups.isEmpty() ? "" : place + "-" + groups.get(place);
+  private Path instance(int serviceIndex) {
+    String later = groups.isEmpty() ? "" : serviceIndex + "-" + groups.get(serviceIndex);
     Path all = RunFile.SWITCHES.in(directory);
     boolean isRebuilt =
         switches.stream().anyMatch(each -> Files.isDirectory(all.resolve(each).resolve(later)));
-    return own().resolve(isRebuilt ? later : Integer.toString(place));
+    return own().resolve(isRebuilt ? later : Integer.toString(serviceIndex));
   }
 
   /** Creates the files of a rebuilt group and returns the path for its log. */
-  public Path begin(int place, int group, int starts) throws IOException {
-    Path later = own().resolve(place + "-" + group);
+  public Path begin(int serviceIndex, int group, int starts) throws IOException {
+    Path later = own().resolve(serviceIndex + "-" + group);
     Files.createDirectories(later);
-    if (Files.exists(registers(place))) {
-      Files.copy(registers(place), later.resolve(REGISTERS), StandardCopyOption.REPLACE_EXISTING);
+    if (Files.exists(registers(serviceIndex))) {
+      Files.copy(
+          registers(serviceIndex), later.resolve(REGISTERS), StandardCopyOption.REPLACE_EXISTING);
       FileTrees.sync(later.resolve(REGISTERS));
     }
     FileTrees.replace(later.resolve(STARTS), starts + "\n");
@@ -127,38 +128,40 @@ public final class SwitchFiles {
   }
 
   /** The intact log, saved during a log-lost fault. */
-  public Path keptLog(int place) {
-    return instance(place).resolve("log.whole");
+  public Path keptLog(int serviceIndex) {
+    return instance(serviceIndex).resolve("log.whole");
   }
 
   /** The copy that a disk-set-back fault restores. */
-  public Path logImage(int place) {
-    return instance(place).resolve("log.image");
+  public Path logImage(int serviceIndex) {
+    return instance(serviceIndex).resolve("log.image");
   }
 
-  public Path log(int place) {
-    return instance(place).resolve(LOG);
+  public Path log(int serviceIndex) {
+    return instance(serviceIndex).resolve(LOG);
   }
 
-  public Path registers(int place) {
-    return instance(place).resolve(REGISTERS);
+  public Path registers(int serviceIndex) {
+    return instance(serviceIndex).resolve(REGISTERS);
   }
 
   /** Creates the registers and the count of starts, so that a missing file is a lost one. */
-  public void create(int place, int count) {
+  public void create(int serviceIndex, int count) {
     try {
-      Files.createDirectories(instance(place));
-      Files.write(registers(place), new byte[count * Long.BYTES]);
-      Files.writeString(instance(place).resolve(STARTS), "0\n");
+      Files.createDirectories(instance(serviceIndex));
+      Files.write(registers(serviceIndex), new byte[count * Long.BYTES]);
+      Files.writeString(instance(serviceIndex).resolve(STARTS), "0\n");
     } catch (IOException e) {
       throw BadFile.whole(
-          registers(place).toString(), "cannot be written: " + e, "is there room on the disk?");
+          registers(serviceIndex).toString(),
+          "cannot be written: " + e,
+          "is there room on the disk?");
     }
   }
 
   /** A switch that began again from zero would repeat packets, their numbers and incarnations. */
-  public void requireIntact(int place) {
-    for (Path file : List.of(registers(place), instance(place).resolve(STARTS))) {
+  public void requireIntact(int serviceIndex) {
+    for (Path file : List.of(registers(serviceIndex), instance(serviceIndex).resolve(STARTS))) {
       if (!Files.exists(file)) {
         throw BadFile.whole(
             file.toString(),
@@ -168,21 +171,21 @@ public final class SwitchFiles {
     }
   }
 
-  public MappedRegisters openRegisters(int place, int count) {
-    requireIntact(place);
-    return MappedRegisters.open(registers(place), count);
+  public MappedRegisters openRegisters(int serviceIndex, int count) {
+    requireIntact(serviceIndex);
+    return MappedRegisters.open(registers(serviceIndex), count);
   }
 
-  Path inputs(int place, int start) {
-    String name = switchName + "-" + place + "-" + start + ".inputs";
+  Path inputs(int serviceIndex, int start) {
+    String name = switchName + "-" + serviceIndex + "-" + start + ".inputs";
     return RunFile.INPUTS.in(directory).resolve(name);
   }
 
   /** Durably increments and returns the incarnation number, which starts at 1. */
-  public int countStart(int place) {
-    Path file = instance(place).resolve(STARTS);
+  public int countStart(int serviceIndex) {
+    Path file = instance(serviceIndex).resolve(STARTS);
     try {
-      Files.createDirectories(instance(place));
+      Files.createDirectories(instance(serviceIndex));
       Files.createDirectories(RunFile.INPUTS.in(directory));
       int start = Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) + 1 : 1;
       FileTrees.replace(file, start + "\n");

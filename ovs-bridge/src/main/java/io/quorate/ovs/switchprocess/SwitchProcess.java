@@ -103,8 +103,8 @@ public final class SwitchProcess implements AutoCloseable {
     this.factory =
         new InstanceFactory(
             fabric, switchName, files, options, this::post, this::logFailed, logger);
-    for (int place = 0; place < fabric.tenants().size(); place++) {
-      instances.add(factory.open(place, new PortOutput(place)));
+    for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
+      instances.add(factory.open(serviceIndex, new PortOutput(serviceIndex)));
     }
     this.commands = new SwitchCommands(instances, this::status, this::reloadSettings);
     try {
@@ -205,15 +205,17 @@ public final class SwitchProcess implements AutoCloseable {
 
   /** Restarts members that stopped on a full disk. */
   private void startAgainWhereThereIsRoom() {
-    for (int place = 0; place < instances.all().size() && line.isIdle(); place++) {
-      if (instances.at(place).couldStartAgain()) {
+    for (int serviceIndex = 0;
+        serviceIndex < instances.all().size() && line.isIdle();
+        serviceIndex++) {
+      if (instances.at(serviceIndex).couldStartAgain()) {
         logger.accept(
-            "there is room again: node " + instances.at(place).machine().node() + " starts");
-        instances.at(place).machine().programs().handedOver(); // The line is idle.
-        instances.at(place).close();
-        flows.trust(place, 0);
-        LiveInstance next = factory.open(place, new PortOutput(place));
-        instances.replace(place, next);
+            "there is room again: node " + instances.at(serviceIndex).machine().node() + " starts");
+        instances.at(serviceIndex).machine().programs().handedOver(); // The line is idle.
+        instances.at(serviceIndex).close();
+        flows.trust(serviceIndex, 0);
+        LiveInstance next = factory.open(serviceIndex, new PortOutput(serviceIndex));
+        instances.replace(serviceIndex, next);
         faults.on(next.log());
         next.step(new Event.Booted());
       }
@@ -277,7 +279,9 @@ public final class SwitchProcess implements AutoCloseable {
       boolean goesOn =
           detour.program() == Programs.PROXY_ARP
               ? answersArp(frame)
-              : instances.at(classifier.placeOf(frame.bytes())).arrived(detour.program(), frame)
+              : instances
+                      .at(classifier.serviceIndexOf(frame.bytes()))
+                      .arrived(detour.program(), frame)
                   == Verdict.GO_ON;
       if (goesOn && !detour.rest().isEmpty()) {
         byte[] back = VlanTag.tagged(sealing.sealed(frame.bytes().clone()), tag);
@@ -299,10 +303,10 @@ public final class SwitchProcess implements AutoCloseable {
   }
 
   private final class PortOutput implements InstanceOutput {
-    private final int place;
+    private final int serviceIndex;
 
-    PortOutput(int place) {
-      this.place = place;
+    PortOutput(int serviceIndex) {
+      this.serviceIndex = serviceIndex;
     }
 
     @Override
@@ -317,7 +321,7 @@ public final class SwitchProcess implements AutoCloseable {
 
     @Override
     public void leaderChanged(int leader, Ballot ballot) {
-      flows.trust(place, leader);
+      flows.trust(serviceIndex, leader);
       logger.accept((leader == 0 ? "trusts nobody" : "trusts node " + leader) + ", " + ballot);
     }
 
@@ -361,8 +365,8 @@ public final class SwitchProcess implements AutoCloseable {
     Map<String, Object> status = new LinkedHashMap<>();
     status.put("switch", of.name());
     List<Map<String, Object>> each = new ArrayList<>();
-    for (int place = 0; place < instances.all().size(); place++) {
-      each.add(InstanceStatus.of(instances.at(place), instances.clock(place)));
+    for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
+      each.add(InstanceStatus.of(instances.at(serviceIndex), instances.clock(serviceIndex)));
     }
     status.put("instances", each);
     status.put("flow-repairs", flows.repairs());

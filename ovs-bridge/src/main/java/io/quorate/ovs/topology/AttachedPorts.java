@@ -23,8 +23,8 @@ final class AttachedPorts {
   /** The switch's end. */
   String port(String switchName) {
     String base = "q-" + switchName;
-    int place = fabric.switches().stream().map(Switch::name).toList().indexOf(switchName);
-    return base.length() < INTERFACE_CHARS_MAX ? base : "q-sw" + (place + 1);
+    int index = fabric.switches().stream().map(Switch::name).toList().indexOf(switchName);
+    return base.length() < INTERFACE_CHARS_MAX ? base : "q-sw" + (index + 1);
   }
 
   String processEnd(String switchName) {

@@ -42,8 +42,8 @@ public final class AttachedTables {
   void clear(String bridge) {
     String cookie = "cookie=0x%x/0x%x".formatted(MARK << COOKIE_SHIFT, 0xffffL << COOKIE_SHIFT);
     ovs.ofctl("del-flows", bridge, cookie);
-    for (int place = 1; place <= groups; place++) {
-      ovs.ofctl("del-groups", bridge, "group_id=" + ((MARK << GROUP_SHIFT) + place));
+    for (int index = 1; index <= groups; index++) {
+      ovs.ofctl("del-groups", bridge, "group_id=" + ((MARK << GROUP_SHIFT) + index));
     }
   }
 }

@@ -50,7 +50,7 @@ final class VethPairs {
   int mtuBytes(Host host) {
     boolean speaks =
         host.role() == Host.Role.CLIENT
-            && fabric.tenants().stream()
+            && fabric.services().stream()
                 .anyMatch(each -> each.service().delivery() == Service.Delivery.STATE_MACHINE);
     return speaks ? fabric.mtuBytes() : valueBytesMax;
   }
@@ -193,7 +193,7 @@ final class VethPairs {
       int mask = mask(bits);
       boolean all =
           fabric.hosts().stream().allMatch(each -> (each.ipv4() & mask) == (first & mask))
-              && fabric.tenants().stream()
+              && fabric.services().stream()
                   .allMatch(each -> (each.service().ipv4() & mask) == (first & mask));
       if (all) {
         return bits;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Reads {@code paxos:}, which is one group, or a list of them; then each has its own {@code
  * service:}.
  */
-final class TenantReader {
+final class ServiceListReader {
 
   /** Each costs a replica on each of its members, and a workload. */
   private static final int GROUPS_MAX = 16;
@@ -23,7 +23,7 @@ final class TenantReader {
   private final Map<Integer, PaxosGroup> groups = new LinkedHashMap<>();
   private final List<@Nullable Entry> services = new ArrayList<>();
 
-  TenantReader(Nodes nodes, Entry paxos, @Nullable Entry service) {
+  ServiceListReader(Nodes nodes, Entry paxos, @Nullable Entry service) {
     this.nodes = nodes;
     PaxosReader reader = new PaxosReader(nodes);
     if (paxos.isTable()) {
