@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -15,7 +16,6 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.ovs.sampling.CollectorSocket;
 import io.quorate.ovs.sampling.ExportSocket;
-import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;

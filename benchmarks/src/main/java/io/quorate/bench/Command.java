@@ -1,6 +1,6 @@
 package io.quorate.bench;
 
-import io.quorate.ovs.topology.FileTrees;
+import io.quorate.base.disk.FileTrees;
 import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.text.Printable;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -55,8 +56,7 @@ record Console(
   }
 
   void complain(String line) {
-    err.println(
-        "quorate: " + Printable.ofWords(line.replaceAll("\\p{Cc}+", " ").strip(), err.charset()));
+    err.println("quorate: " + Printable.ofWords(Printable.unbroken(line).strip(), err.charset()));
     err.flush();
   }
 }

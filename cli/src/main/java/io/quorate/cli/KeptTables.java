@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.base.text.Obstacle;
+import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
@@ -44,7 +44,7 @@ final class KeptTables {
 
   private static String reason(Path path, UncheckedIOException e) {
     IOException cause = e.getCause();
-    return cause == null ? String.valueOf(e.getMessage()) : Obstacle.of(path, cause);
+    return cause == null ? String.valueOf(e.getMessage()) : FileErrors.of(path, cause);
   }
 
   /** Reads a fabric and assigns its pipeline's table numbers. */

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.text.Printable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.text.Printable;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 

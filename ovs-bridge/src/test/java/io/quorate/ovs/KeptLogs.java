@@ -1,6 +1,6 @@
 package io.quorate.ovs;
 
-import io.quorate.ovs.topology.FileTrees;
+import io.quorate.base.disk.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

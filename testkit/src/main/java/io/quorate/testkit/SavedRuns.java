@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
@@ -68,10 +69,8 @@ final class SavedRuns {
     if (!Files.exists(run.resolve("scenario.yaml"))) {
       return;
     }
-    try (Stream<Path> files = Files.walk(run)) {
-      for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(each);
-      }
+    try {
+      FileTrees.delete(run);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

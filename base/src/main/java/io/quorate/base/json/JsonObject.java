@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a JSON object, each asked for by name and type. Whatever is missing or of another
- * type is an {@link IllegalArgumentException} with one line that names it.
+ * The fields of a JSON object, read by name and type. A field that is missing or has another type
+ * causes an {@link IllegalArgumentException} with one line that names it.
  */
 public final class JsonObject {
 
@@ -15,7 +15,7 @@ public final class JsonObject {
 
   JsonObject(@Nullable Object value) {
     if (!(value instanceof Map<?, ?> object)) {
-      throw new IllegalArgumentException("a JSON object is wanted here");
+      throw new IllegalArgumentException("expected a JSON object");
     }
     this.map = object;
   }
@@ -29,14 +29,14 @@ public final class JsonObject {
   }
 
   public String text(String name) {
-    return as(name, String.class, "a text");
+    return as(name, String.class, "a string");
   }
 
   public long number(String name) {
     return as(name, Long.class, "a whole number");
   }
 
-  /** Whole or not. */
+  /** A number that need not be whole. */
   public double fraction(String name) {
     return as(name, Number.class, "a number").doubleValue();
   }
@@ -53,7 +53,7 @@ public final class JsonObject {
     List<String> texts = new ArrayList<>();
     for (Object each : as(name, List.class, "a list")) {
       if (!(each instanceof String text)) {
-        throw new IllegalArgumentException("\"" + name + "\" must be a list of texts");
+        throw new IllegalArgumentException("\"" + name + "\" must be a list of strings");
       }
       texts.add(text);
     }

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records as JSON objects and back: a field for each component, called like it. Components are
- * texts, numbers, truth values, paths, enums, further records, and lists of these; null where the
- * field is missing.
+ * Records as JSON objects and back: a field for each component, with its name. Components are
+ * strings, numbers, booleans, paths, enums, other records, and lists of these; null where the field
+ * is missing.
  */
 public final class JsonRecords {
 
@@ -34,7 +34,7 @@ public final class JsonRecords {
   }
 
   /**
-   * The record that an object stands for.
+   * Converts an object to a record.
    *
    * @throws IllegalArgumentException if a field has another type, or the record refuses its value
    */
@@ -52,7 +52,7 @@ public final class JsonRecords {
       return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(
-          "no " + type.getSimpleName() + ": " + (e.getCause() == null ? e : e.getCause()), e);
+          "invalid " + type.getSimpleName() + ": " + (e.getCause() == null ? e : e.getCause()), e);
     }
   }
 

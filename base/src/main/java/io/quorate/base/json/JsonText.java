@@ -9,13 +9,13 @@ import com.fasterxml.jackson.core.PrettyPrinter;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import io.quorate.base.disk.AtomicFile;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * JSON as plain values: {@code Map}, {@code List}, {@code String}, {@code Long}, {@code Double},
- * {@code Boolean} and null. A document from a peer is bounded in depth, names and strings before
- * anything of it is believed. May be used from any thread.
+ * {@code Boolean} and null. Records, enums, paths and {@code BigDecimal}s can also be written.
+ * Depth and length are limited, because documents may come from peers. May be used from any thread.
  */
 public final class JsonText {
 
@@ -51,16 +51,16 @@ public final class JsonText {
   /**
    * Reads one document.
    *
-   * @throws IllegalArgumentException with one line, when it is none or more than one
+   * @throws IllegalArgumentException with one line, unless the text is exactly one document
    */
   public static @Nullable Object parse(String text) {
     try (JsonParser parser = FACTORY.createParser(text)) {
       if (parser.nextToken() == null) {
-        throw new IllegalArgumentException("nothing where JSON should be");
+        throw new IllegalArgumentException("expected JSON, but found nothing");
       }
       Object value = value(parser);
       if (parser.nextToken() != null) {
-        throw new IllegalArgumentException("something after the JSON's end");
+        throw new IllegalArgumentException("unexpected text after the JSON document");
       }
       return value;
     } catch (JsonProcessingException e) {
@@ -73,7 +73,7 @@ public final class JsonText {
   /**
    * Reads one object.
    *
-   * @throws IllegalArgumentException with one line, when it is something else
+   * @throws IllegalArgumentException with one line, if the text is anything else
    */
   public static JsonObject object(String text) {
     return new JsonObject(parse(text));
@@ -115,12 +115,9 @@ public final class JsonText {
     return object(Files.readString(file));
   }
 
-  /** Replaces a file in one step: whoever reads it sees the old document or the new one. */
+  /** Replaces a file atomically: a reader sees the old document or the new one. */
   public static void write(Path file, Object document) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.writeString(next, write(document) + "\n");
-    Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.replace(file, write(document) + "\n");
   }
 
   public static String write(@Nullable Object value) {
@@ -168,6 +165,7 @@ public final class JsonText {
       case Integer number -> generator.writeNumber(number);
       case Long number -> generator.writeNumber(number);
       case Double number -> generator.writeNumber(number);
+      case BigDecimal number -> generator.writeNumber(number.toPlainString());
       default -> generator.writeString(value.toString());
     }
   }

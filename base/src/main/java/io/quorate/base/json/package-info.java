@@ -1,5 +1,6 @@
 /**
- * Reads and writes small JSON documents: state files, requests and answers, findings.
+ * Reads and writes small JSON documents: state files, requests, responses and reports. A module
+ * that uses this package declares {@code jackson-core} itself.
  *
  * <p>Internal: may change in any version.
  */

@@ -15,7 +15,7 @@ public final class TextBytes {
   private static final int MARK_BYTES = 4;
   private static final String GZIP = "1f8b";
 
-  private static final Map<String, String> PACKED =
+  private static final Map<String, String> COMPRESSED =
       Map.of("504b0304", "zip", "425a68", "bzip2", "fd377a58", "xz", "28b52ffd", "zstd");
 
   private TextBytes() {}
@@ -24,7 +24,7 @@ public final class TextBytes {
    * Decodes plain or gzipped UTF-8, UTF-16 or UTF-32. Invalid UTF-8 bytes are read as windows-1252.
    * Drops a byte-order mark and converts all line ends to line feeds.
    *
-   * @throws PackedText for compression formats other than gzip
+   * @throws UnsupportedCompression for compression formats other than gzip
    */
   public static Reader reader(InputStream bytes) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(bytes);
@@ -32,9 +32,9 @@ public final class TextBytes {
     if (mark.startsWith(GZIP)) {
       return reader(new GZIPInputStream(buffered));
     }
-    for (Map.Entry<String, String> each : PACKED.entrySet()) {
+    for (Map.Entry<String, String> each : COMPRESSED.entrySet()) {
       if (mark.startsWith(each.getKey())) {
-        throw new PackedText(each.getValue());
+        throw new UnsupportedCompression(each.getValue());
       }
     }
     return new LenientReader(buffered, charset(mark));

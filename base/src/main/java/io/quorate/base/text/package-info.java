@@ -1,5 +1,6 @@
 /**
- * Reads text files in any common encoding and writes them atomically. Knows no file format.
+ * Decodes text as people save it, in any common encoding, and escapes it for terminals and logs. It
+ * knows no file format.
  *
  * <p>Internal: may change in any version.
  */

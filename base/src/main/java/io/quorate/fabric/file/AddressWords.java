@@ -1,5 +1,6 @@
 package io.quorate.fabric.file;
 
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.file.Units.Complaint;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -36,10 +37,10 @@ public final class AddressWords {
     String written = text.strip().toLowerCase(Locale.ROOT);
     if (!MAC.matcher(written).matches()) {
       throw complaint.bad(
-          Entry.quoted(text) + " is no MAC address",
+          Printable.quoted(text) + " is no MAC address",
           "write six bytes in hexadecimal, like 02:00:0a:00:00:01");
     }
-    String[] parts = SEPARATOR.split(written.replaceFirst("^0x", ""));
+    String[] parts = SEPARATOR.split(written.replaceFirst("^0x", ""), -1);
     long address = 0;
     for (String part : parts) {
       address = address << (48 / parts.length) | Long.parseLong(part, 16);
@@ -58,13 +59,13 @@ public final class AddressWords {
     if (!matcher.matches()) {
       throw IPV6.matcher(written).matches()
           ? complaint.bad(
-              Entry.quoted(text) + " is an IPv6 address, and hosts here speak IPv4",
+              Printable.quoted(text) + " is an IPv6 address, and hosts here speak IPv4",
               "write one like 10.0.0.1")
           : noIpv4(complaint, text);
     }
     if (OCTAL_DIFFERS.matcher(matcher.group(1)).matches()) {
       throw complaint.bad(
-          Entry.quoted(text) + " can be octal or decimal", "write it without leading zeros");
+          Printable.quoted(text) + " can be octal or decimal", "write it without leading zeros");
     }
     try {
       int address = dotted(LEADING_ZERO.matcher(matcher.group(1)).replaceAll("$1"));
@@ -85,7 +86,7 @@ public final class AddressWords {
 
   private static RuntimeException noIpv4(Complaint complaint, String text) {
     return complaint.bad(
-        Entry.quoted(text) + " is no IPv4 address",
+        Printable.quoted(text) + " is no IPv4 address",
         "write four numbers from 0 to 255, like 10.0.0.1");
   }
 
@@ -117,7 +118,7 @@ public final class AddressWords {
     boolean hasNetwork = Integer.bitCount(mask) < 31;
     if (hasNetwork && ((address & ~mask) == 0 || (address | mask) == -1)) {
       throw complaint.bad(
-          Entry.quoted(text) + " is the address of a network, or of all in it",
+          Printable.quoted(text) + " is the address of a network, or of all in it",
           "write that of one host, like 10.0.0.1");
     }
   }

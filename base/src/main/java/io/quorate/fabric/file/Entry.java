@@ -1,5 +1,6 @@
 package io.quorate.fabric.file;
 
+import io.quorate.base.text.Printable;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,9 +24,6 @@ public final class Entry {
 
   /** Most entries that a list or table may have. */
   public static final int SIZE_MAX = 10_000;
-
-  /** Longest quotation of the file in a message, in characters. */
-  private static final int QUOTE_CHARS_MAX = 60;
 
   private static final List<String> TAGS =
       List.of("tag:yaml.org,2002:str", "tag:yaml.org,2002:seq", "tag:yaml.org,2002:map");
@@ -239,9 +237,7 @@ public final class Entry {
 
   /** The text in quotes, shortened where it is long. */
   public static String quoted(String text) {
-    return text.length() <= QUOTE_CHARS_MAX
-        ? "\"" + text + "\""
-        : "\"" + text.substring(0, QUOTE_CHARS_MAX) + "…\"";
+    return Printable.quoted(text);
   }
 
   /** A key and its value, each with its own source position. */

@@ -1,8 +1,8 @@
 package io.quorate.fabric.file;
 
-import io.quorate.base.text.Obstacle;
-import io.quorate.base.text.PackedText;
+import io.quorate.base.disk.FileErrors;
 import io.quorate.base.text.TextBytes;
+import io.quorate.base.text.UnsupportedCompression;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -46,9 +46,9 @@ public record TextFile(String name, String text) {
         return of(name, in.readNBytes(BYTES_MAX + 1));
       }
     } catch (NoSuchFileException e) {
-      throw BadFile.whole(name, Obstacle.of(path, e), "check the path");
+      throw BadFile.whole(name, FileErrors.of(path, e), "check the path");
     } catch (IOException e) {
-      throw unreadable(name, Obstacle.of(path, e));
+      throw unreadable(name, FileErrors.of(path, e));
     }
   }
 
@@ -73,7 +73,7 @@ public record TextFile(String name, String text) {
         throw tooLarge(name);
       }
       return new TextFile(name, new String(text, 0, size));
-    } catch (PackedText e) {
+    } catch (UnsupportedCompression e) {
       throw BadFile.whole(name, String.valueOf(e.getMessage()), "a text is read as it is");
     } catch (IOException e) {
       throw unreadable(name, String.valueOf(e.getMessage()));

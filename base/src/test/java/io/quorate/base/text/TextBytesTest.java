@@ -90,8 +90,8 @@ class TextBytesTest {
   @Test
   void whatIsPackedOtherwiseIsTold() {
     assertThatThrownBy(() -> read(new byte[] {'P', 'K', 3, 4, 0}))
-        .isInstanceOf(PackedText.class)
-        .hasMessage("is packed (zip); unpack it first");
+        .isInstanceOf(UnsupportedCompression.class)
+        .hasMessage("is compressed with zip; decompress it first");
   }
 
   @Test

@@ -80,7 +80,7 @@ class TextFileTest {
 
     assertThatThrownBy(() -> TextFile.read(circle))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("its symbolic links go round in a circle");
+        .hasMessageContaining("its symbolic links form a loop");
     assertThatThrownBy(() -> TextFile.read(dangling))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining("a symbolic link to gone.yaml, which does not exist");

@@ -1,5 +1,6 @@
 package io.quorate.bench.live;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.base.json.JsonObject;
 import io.quorate.bench.Command;
 import io.quorate.fabric.Fabric;
@@ -8,7 +9,6 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
-import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.PortType;

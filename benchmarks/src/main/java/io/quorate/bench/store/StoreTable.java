@@ -1,11 +1,11 @@
 package io.quorate.bench.store;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.bench.Samples;
 import io.quorate.node.log.LogFigures;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
-import io.quorate.ovs.topology.FileTrees;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.store.RecordCodec;

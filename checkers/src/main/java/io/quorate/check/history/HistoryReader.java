@@ -1,8 +1,8 @@
 package io.quorate.check.history;
 
-import io.quorate.base.text.Obstacle;
-import io.quorate.base.text.PackedText;
+import io.quorate.base.disk.FileErrors;
 import io.quorate.base.text.TextBytes;
+import io.quorate.base.text.UnsupportedCompression;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,9 +48,9 @@ public final class HistoryReader {
     try (InputStream bytes = Files.newInputStream(file)) {
       return read(name, bytes, keying, answers, fields);
     } catch (NoSuchFileException e) {
-      throw new MalformedHistory(name, 0, Obstacle.of(file, e));
+      throw new MalformedHistory(name, 0, FileErrors.of(file, e));
     } catch (IOException e) {
-      throw new MalformedHistory(name, 0, "cannot be read: " + Obstacle.of(file, e));
+      throw new MalformedHistory(name, 0, "cannot be read: " + FileErrors.of(file, e));
     }
   }
 
@@ -64,7 +64,7 @@ public final class HistoryReader {
       String name, InputStream bytes, Keying keying, Answers answers, FieldNames fields) {
     try {
       return read(name, TextBytes.reader(bytes), keying, answers, fields);
-    } catch (PackedText e) {
+    } catch (UnsupportedCompression e) {
       throw new MalformedHistory(name, 0, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new MalformedHistory(name, 0, "cannot be read: " + e.getMessage());

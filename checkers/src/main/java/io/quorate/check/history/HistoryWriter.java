@@ -1,6 +1,6 @@
 package io.quorate.check.history;
 
-import io.quorate.base.text.AtomicFile;
+import io.quorate.base.disk.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

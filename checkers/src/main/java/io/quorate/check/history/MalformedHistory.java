@@ -1,5 +1,7 @@
 package io.quorate.check.history;
 
+import io.quorate.base.text.Printable;
+
 /** An unreadable history. The message is one line for users: {@code file:line: reason}. */
 public final class MalformedHistory extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,7 +20,7 @@ public final class MalformedHistory extends RuntimeException {
 
   /** A reason may quote the text, which may hold anything. */
   private static String oneLine(String reason) {
-    String line = reason.replaceAll("[\\p{Cc}\u2028\u2029]+", " ");
+    String line = Printable.unbroken(reason);
     return line.length() <= REASON_CHARS_MAX ? line : line.substring(0, REASON_CHARS_MAX) + "...";
   }
 

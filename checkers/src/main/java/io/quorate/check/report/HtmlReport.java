@@ -1,6 +1,6 @@
 package io.quorate.check.report;
 
-import io.quorate.base.text.AtomicFile;
+import io.quorate.base.disk.AtomicFile;
 import io.quorate.check.history.History;
 import io.quorate.check.txn.Judgement;
 import io.quorate.check.verdict.Verdict;

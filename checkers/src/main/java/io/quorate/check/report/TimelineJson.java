@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
-import io.quorate.base.text.AtomicFile;
+import io.quorate.base.disk.AtomicFile;
 import io.quorate.check.collect.LongList;
 import io.quorate.check.history.Annotation;
 import io.quorate.check.history.Call;

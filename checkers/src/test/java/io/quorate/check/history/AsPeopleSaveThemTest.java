@@ -273,7 +273,7 @@ class AsPeopleSaveThemTest {
     assertWrites6(read(("\uFEFF" + MAPS).getBytes(StandardCharsets.UTF_8)));
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> read(new byte[] {'P', 'K', 3, 4, 0}))
-        .withMessage("h: is packed (zip); unpack it first");
+        .withMessage("h: is compressed with zip; decompress it first");
   }
 
   private static History read(byte[] bytes) {

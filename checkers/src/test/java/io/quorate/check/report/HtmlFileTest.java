@@ -61,7 +61,7 @@ class HtmlFileTest {
   void whatIsNoRegularFileIsLeftAlone() {
     assertThatThrownBy(() -> write(temp, "page"))
         .isInstanceOf(UncheckedIOException.class)
-        .hasMessageContaining(temp + ": is no regular file");
+        .hasMessageContaining(temp + ": is not a regular file");
     assertThat(temp).isEmptyDirectory();
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.controller;
 
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.apps.SwitchApps;
@@ -332,7 +333,7 @@ public final class Controller {
   }
 
   private static String line(App app, String text) {
-    return "app " + Entry.quoted(app.name()) + ": " + text.replaceAll("\\p{C}", " ");
+    return "app " + Entry.quoted(app.name()) + ": " + Printable.visible(Printable.unbroken(text));
   }
 
   @SuppressWarnings("ReferenceEquality") // Most events leave the plan as it is.

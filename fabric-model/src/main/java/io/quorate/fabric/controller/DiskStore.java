@@ -1,15 +1,14 @@
 package io.quorate.fabric.controller;
 
+import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -71,18 +70,9 @@ record DiskStore(Path directory) implements Store {
   public void save(String app, List<Item> items) {
     try {
       Files.createDirectories(directory);
-      Path next = Files.writeString(directory.resolve(app + ".next"), format(items));
-      sync(next);
-      Files.move(next, directory.resolve(app + ".store"), StandardCopyOption.ATOMIC_MOVE);
-      sync(directory); // fsync(2): the new name is durable only with its directory.
+      AtomicFile.replaceDurably(directory.resolve(app + ".store"), format(items));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path)) {
-      channel.force(true);
     }
   }
 

@@ -1,17 +1,13 @@
 package io.quorate.fabric.pipeline;
 
+import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
-import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -27,8 +23,6 @@ public record TablesFile(Path path) {
   private static final String SUFFIX = ".tables";
 
   /** How many temporary files of killed processes are skipped. */
-  private static final int TEMPORARY_FILES_MAX = 100;
-
   public static TablesFile beside(Path pipeline) {
     String name = String.valueOf(pipeline.getFileName()).replaceFirst("\\.ya?ml$", "");
     return new TablesFile(pipeline.resolveSibling(name + SUFFIX));
@@ -81,11 +75,7 @@ public record TablesFile(Path path) {
     if (next.equals(kept)) {
       return;
     }
-    try {
-      replace(edited(kept, next));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    AtomicFile.writeDurably(path, edited(kept, next));
   }
 
   /** The new text, which preserves the user's comments and order of lines. */
@@ -123,34 +113,6 @@ public record TablesFile(Path path) {
       return read(new TextFile(path.toString(), text)).equals(as);
     } catch (BadFile e) {
       return false;
-    }
-  }
-
-  private void replace(String text) throws IOException {
-    Path target = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
-    Path temporary = temporaryBeside(target);
-    try {
-      try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
-        out.write(text.getBytes(StandardCharsets.UTF_8));
-        out.getFD().sync();
-      }
-      Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(temporary);
-    }
-  }
-
-  /** Creates a file that no other process writes. */
-  private static Path temporaryBeside(Path target) throws IOException {
-    for (int number = 1; ; number++) {
-      try {
-        return Files.createFile(
-            target.resolveSibling("." + target.getFileName() + "." + number + ".part"));
-      } catch (FileAlreadyExistsException taken) {
-        if (number == TEMPORARY_FILES_MAX) {
-          throw taken;
-        }
-      }
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.quorate.fabric.tally;
 
-import io.quorate.base.text.Obstacle;
+import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import java.io.BufferedReader;
@@ -42,7 +42,7 @@ record RunLine(Path file, int number, String text) {
         }
       }
     } catch (IOException e) {
-      throw BadFile.whole(file.toString(), "cannot be read: " + Obstacle.of(file, e), mend);
+      throw BadFile.whole(file.toString(), "cannot be read: " + FileErrors.of(file, e), mend);
     }
     return lines;
   }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.text.Printable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.regex.Pattern;
 
 /**
  * Writes a pcapng capture (draft-ietf-opsawg-pcapng) for Wireshark and tshark: one section, one
@@ -62,10 +62,6 @@ public final class PcapngWriter implements AutoCloseable {
 
   /** Longest comment; longer ones are cut, since a block must fit the buffer. */
   private static final int COMMENT_CHARS_MAX = 2_000;
-
-  /** Control and format characters, line separators and unpaired surrogates. */
-  private static final Pattern UNPRINTABLE =
-      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
   private static final int FRAME_BYTES_MAX = 1 << 17;
 
@@ -242,7 +238,8 @@ public final class PcapngWriter implements AutoCloseable {
     String cut = cut(text);
     for (int i = 0; i < cut.length(); i++) {
       if (cut.charAt(i) < ' ' || cut.charAt(i) > '~') {
-        return cut(shown(cut)).getBytes(StandardCharsets.UTF_8);
+        // Strings in pcapng are UTF-8 without NUL, and may reach a terminal.
+        return cut(Printable.visible(cut)).getBytes(StandardCharsets.UTF_8);
       }
     }
     return cut.getBytes(StandardCharsets.US_ASCII);
@@ -250,15 +247,6 @@ public final class PcapngWriter implements AutoCloseable {
 
   private static String cut(String text) {
     return text.length() <= COMMENT_CHARS_MAX ? text : text.substring(0, COMMENT_CHARS_MAX);
-  }
-
-  /**
-   * Escapes unprintable characters: pcapng strings are UTF-8 without NUL, and may reach a terminal.
-   */
-  private static String shown(String text) {
-    return UNPRINTABLE
-        .matcher(text)
-        .replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)));
   }
 
   public void flush() {

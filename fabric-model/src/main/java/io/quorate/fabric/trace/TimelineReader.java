@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.quorate.base.text.Obstacle;
+import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import java.io.BufferedReader;
@@ -44,10 +44,10 @@ public final class TimelineReader {
         }
       }
     } catch (NoSuchFileException e) {
-      throw BadFile.whole(file.toString(), Obstacle.of(file, e), "name a run's directory");
+      throw BadFile.whole(file.toString(), FileErrors.of(file, e), "name a run's directory");
     } catch (IOException e) {
       throw BadFile.whole(
-          file.toString(), "cannot be read: " + Obstacle.of(file, e), "name a run's directory");
+          file.toString(), "cannot be read: " + FileErrors.of(file, e), "name a run's directory");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.text.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -64,18 +65,8 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
     if (value.isEmpty()) {
       return;
     }
-    line.append(",\"").append(field).append("\":\"");
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      if (c == '"' || c == '\\') {
-        line.append('\\').append(c);
-      } else if (c < ' ' || Character.isSurrogate(c)) {
-        line.append("\\u").append(String.format("%04x", (int) c));
-      } else {
-        line.append(c);
-      }
-    }
-    line.append('"');
+    String escaped = Printable.visible(value.replace("\\", "\\\\").replace("\"", "\\\""));
+    line.append(",\"").append(field).append("\":\"").append(escaped).append('"');
   }
 
   @Override

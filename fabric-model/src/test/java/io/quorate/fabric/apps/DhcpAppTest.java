@@ -146,7 +146,7 @@ final class DhcpAppTest {
   @Test
   void aLeaseThatCannotBeSavedIsNotAcknowledged(@TempDir Path directory) throws IOException {
     restart(directory);
-    Files.createDirectory(directory.resolve("DHCP.next"));
+    Files.createDirectory(directory.resolve("DHCP.store.next"));
     assertThat(send(request(1, FIRST).with(Dhcp.SERVER_ID, SERVER))).isEmpty();
     assertThat(net.problems).singleElement().asString().contains("its store cannot be saved");
     assertThat(offer(2)).contains(FIRST);

@@ -1,6 +1,6 @@
 package io.quorate.fabric.run;
 
-import io.quorate.base.text.StagedDirectory;
+import io.quorate.base.disk.StagedDirectory;
 import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;

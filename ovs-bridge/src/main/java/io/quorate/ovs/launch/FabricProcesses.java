@@ -1,5 +1,6 @@
 package io.quorate.ovs.launch;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -11,7 +12,6 @@ import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.SwitchCommands;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.Deployment;
-import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.text.Printable;
 import io.quorate.check.Checker;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
@@ -92,7 +93,7 @@ final class AttachedHistory {
         throw e;
       }
       // A bug in the user's model must not cost the run's recordings.
-      unchecked.add("the history: the model threw " + e.toString().replaceAll("\\p{Cc}", " "));
+      unchecked.add("the history: the model threw " + Printable.unbroken(e.toString()));
       return null;
     }
     if (verdict instanceof Verdict.Invalid && keyValue && plan.ownServers()) {

@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.disk.StagedDirectory;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
 import io.quorate.check.history.HistoryWriter;
@@ -14,13 +15,10 @@ import io.quorate.fabric.file.Units;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
-import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,11 +49,8 @@ public final class LiveRunDirectory implements AutoCloseable {
   public static final String LIVE = "live.json";
 
   static final String FABRIC = "fabric.yaml";
-  private static final int NUMBER_MAX = 10_000;
 
-  private final Path draft;
-  private final Path place;
-  private boolean finished;
+  private final StagedDirectory draft;
 
   /**
    * What was run.
@@ -82,40 +77,25 @@ public final class LiveRunDirectory implements AutoCloseable {
     }
   }
 
-  private LiveRunDirectory(Path draft, Path place) {
+  private LiveRunDirectory(StagedDirectory draft) {
     this.draft = draft;
-    this.place = place;
   }
 
   public static LiveRunDirectory create(Path wanted) {
-    Path first = wanted.toAbsolutePath().normalize();
     try {
-      Files.createDirectories(first.getParent());
-      for (int number = 1; number <= NUMBER_MAX; number++) {
-        Path place = number == 1 ? first : first.resolveSibling(first.getFileName() + "-" + number);
-        Path draft = place.resolveSibling("." + place.getFileName() + ".part");
-        if (!Files.exists(place) && !Files.exists(draft) && !Files.exists(gone(draft))) {
-          return new LiveRunDirectory(Files.createDirectory(draft), place);
-        }
-      }
-      throw new IOException("all numbers are taken");
+      return new LiveRunDirectory(StagedDirectory.reserve(wanted.toAbsolutePath().normalize()));
     } catch (IOException e) {
       throw BadFile.whole(
           wanted.toString(), "cannot be made: " + e.getMessage(), "give a directory that can be");
     }
   }
 
-  /** The name of a draft while it is being deleted. */
-  private static Path gone(Path draft) {
-    return draft.resolveSibling(draft.getFileName() + ".gone");
-  }
-
   public Path draft() {
-    return draft;
+    return draft.path();
   }
 
   public Path place() {
-    return place;
+    return draft.place();
   }
 
   /** True if the directory is one that a live run left. */
@@ -150,17 +130,17 @@ public final class LiveRunDirectory implements AutoCloseable {
     for (LiveResult.ServiceResult service : result.services()) {
       boolean first = service.group() == heading.fabric().group().id();
       String name = first ? "" : "-" + service.group();
-      HistoryWriter.writeEdn(service.history(), draft.resolve("history" + name + ".edn"));
-      HistoryWriter.writeJsonLines(service.history(), draft.resolve("history" + name + ".jsonl"));
+      HistoryWriter.writeEdn(service.history(), draft.file("history" + name + ".edn"));
+      HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
     }
     finish(heading.faults(), text(heading, result), json(heading, result));
   }
 
   public void finish(FaultSchedule faults, String summary, String json) {
     try {
-      Files.writeString(draft.resolve("faults.yaml"), FaultFile.write(faults));
-      Files.writeString(draft.resolve("summary.txt"), summary);
-      Files.writeString(draft.resolve(LIVE), json + "\n");
+      Files.writeString(draft.file("faults.yaml"), FaultFile.write(faults));
+      Files.writeString(draft.file("summary.txt"), summary);
+      Files.writeString(draft.file(LIVE), json + "\n");
     } catch (IOException e) {
       throw unwritable(e);
     }
@@ -169,7 +149,7 @@ public final class LiveRunDirectory implements AutoCloseable {
 
   private BadFile unwritable(IOException e) {
     return BadFile.whole(
-        place.toString(), "cannot be written: " + e.getMessage(), "is there room on the disk?");
+        place().toString(), "cannot be written: " + e.getMessage(), "is there room on the disk?");
   }
 
   public static String text(Heading heading, LiveResult result) {
@@ -314,25 +294,15 @@ public final class LiveRunDirectory implements AutoCloseable {
   /** Moves the draft to its final name as it is. */
   public void keep() {
     try {
-      Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
-      finished = true;
+      draft.moveTo(place());
     } catch (IOException e) {
       throw unwritable(e);
     }
   }
 
-  /** Deletes an unfinished draft. Renaming it first keeps other threads from writing into it. */
+  /** Deletes an unfinished draft. */
   @Override
-  public synchronized void close() {
-    if (finished) {
-      return;
-    }
-    Path gone = gone(draft);
-    try {
-      Files.move(draft, gone, StandardCopyOption.ATOMIC_MOVE);
-      FileTrees.delete(gone);
-    } catch (IOException | UncheckedIOException e) {
-      // What remains is hidden and named ".part", so it cannot pass for a finished run.
-    }
+  public void close() {
+    draft.discard();
   }
 }

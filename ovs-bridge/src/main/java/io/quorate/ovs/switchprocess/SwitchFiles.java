@@ -1,10 +1,11 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.topology.Deployment;
-import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +97,7 @@ public final class SwitchFiles {
           registers(serviceIndex), later.resolve(REGISTERS), StandardCopyOption.REPLACE_EXISTING);
       FileTrees.sync(later.resolve(REGISTERS));
     }
-    FileTrees.replace(later.resolve(STARTS), starts + "\n");
+    AtomicFile.replaceDurably(later.resolve(STARTS), starts + "\n");
     FileTrees.sync(own());
     return later.resolve(LOG);
   }
@@ -188,7 +189,7 @@ public final class SwitchFiles {
       Files.createDirectories(instance(serviceIndex));
       Files.createDirectories(RunFile.INPUTS.in(directory));
       int start = Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) + 1 : 1;
-      FileTrees.replace(file, start + "\n");
+      AtomicFile.replaceDurably(file, start + "\n");
       return start;
     } catch (IOException | NumberFormatException e) {
       throw BadFile.whole(

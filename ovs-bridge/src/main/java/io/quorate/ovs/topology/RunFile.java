@@ -1,5 +1,6 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.base.disk.AtomicFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -43,9 +44,6 @@ public enum RunFile {
 
   LAUNCH_OPTIONS("crew.json");
 
-  /** Suffix of temporary files during atomic replacement. */
-  private static final String NEXT = ".next";
-
   private final String fileName;
 
   RunFile(String fileName) {
@@ -58,7 +56,10 @@ public enum RunFile {
 
   /** True for the entries above and their temporary files. */
   static boolean isOurs(String name) {
-    String whole = name.endsWith(NEXT) ? name.substring(0, name.length() - NEXT.length()) : name;
+    String whole =
+        name.endsWith(AtomicFile.NEXT)
+            ? name.substring(0, name.lastIndexOf(AtomicFile.NEXT))
+            : name;
     return Arrays.stream(values()).anyMatch(each -> each.fileName.equals(whole));
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class RunFiles {
   /** Atomic and durable. */
   void replaceDescription(Fabric next) {
     try {
-      FileTrees.replace(RunFile.DESCRIPTION.in(directory), FabricFile.write(next));
+      AtomicFile.replaceDurably(RunFile.DESCRIPTION.in(directory), FabricFile.write(next));
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
     }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.base.disk.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

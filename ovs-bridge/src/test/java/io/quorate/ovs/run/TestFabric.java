@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
@@ -12,7 +13,6 @@ import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
-import io.quorate.ovs.topology.FileTrees;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;

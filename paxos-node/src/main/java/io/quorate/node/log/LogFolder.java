@@ -1,5 +1,7 @@
 package io.quorate.node.log;
 
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
@@ -71,7 +72,7 @@ final class LogFolder {
     if (parent != null && !Files.isDirectory(folder)) {
       createDurably(parent);
       Files.createDirectories(folder);
-      sync(parent);
+      FileTrees.sync(parent);
     }
     return folder;
   }
@@ -299,8 +300,7 @@ final class LogFolder {
     FileChannel channel = create(half);
     try {
       Segment.fill(channel, logNumber, base, segmentBytes);
-      Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
-      syncFolder();
+      AtomicFile.renameDurably(half, file);
       return new Segment(file, channel, base, segmentBytes);
     } catch (IOException e) {
       channel.close();
@@ -327,8 +327,7 @@ final class LogFolder {
       }
       channel.force(true);
     }
-    Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
-    syncFolder();
+    AtomicFile.renameDurably(half, file);
   }
 
   void delete(List<Segment> segments) throws IOException {
@@ -341,13 +340,7 @@ final class LogFolder {
 
   /** Makes durable which files there are. */
   void syncFolder() throws IOException {
-    sync(folder);
-  }
-
-  private static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    FileTrees.sync(folder);
   }
 
   /** Bytes that the file system would still give us. */

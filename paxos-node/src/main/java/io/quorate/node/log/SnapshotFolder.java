@@ -1,5 +1,6 @@
 package io.quorate.node.log;
 
+import io.quorate.base.disk.AtomicFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +9,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -105,8 +105,7 @@ final class SnapshotFolder implements SnapshotFiles {
     public void commit() throws IOException {
       writeAndSync();
       channel.close();
-      Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-      folder.syncFolder();
+      AtomicFile.renameDurably(temporary, target);
     }
 
     @Override

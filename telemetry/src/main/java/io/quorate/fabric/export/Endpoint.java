@@ -1,6 +1,6 @@
 package io.quorate.fabric.export;
 
-import io.quorate.fabric.file.Entry;
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Ipv6Address;
@@ -18,7 +18,7 @@ public record Endpoint(String address, int port) {
     Supplier<RuntimeException> invalid =
         () ->
             complaint.bad(
-                Entry.quoted(text) + " is not an IP address and port",
+                Printable.quoted(text) + " is not an IP address and port",
                 "write one like 127.0.0.1:6343 or \"[::1]:6343\"");
     if (!parts.matches()) {
       throw invalid.get();

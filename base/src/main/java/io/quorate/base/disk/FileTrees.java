@@ -1,10 +1,9 @@
-package io.quorate.ovs.topology;
+package io.quorate.base.disk;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
@@ -27,15 +26,6 @@ public final class FileTrees {
         }
       }
     }
-  }
-
-  /** Replaces a file atomically and durably, by way of {@code NAME.next}. */
-  public static void replace(Path file, String text) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.writeString(next, text);
-    sync(next);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    sync(file.resolveSibling("."));
   }
 
   /** Calls fsync(2) on a file or directory. */

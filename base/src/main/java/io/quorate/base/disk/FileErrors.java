@@ -1,4 +1,4 @@
-package io.quorate.base.text;
+package io.quorate.base.disk;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Describes why a file cannot be read, such as {@code permission denied}. */
-public final class Obstacle {
+/** Describes why a file cannot be read or written, such as {@code permission denied}. */
+public final class FileErrors {
   private static final String LOOP = "levels of symbolic links";
 
-  private Obstacle() {}
+  private FileErrors() {}
 
   public static String of(Path file, IOException failure) {
     return switch (failure) {
@@ -20,7 +20,7 @@ public final class Obstacle {
       case NoSuchFileException _ -> "no such file";
       case AccessDeniedException _ -> "permission denied";
       case FileSystemException other when String.valueOf(other.getReason()).contains(LOOP) ->
-          "its symbolic links go round in a circle";
+          "its symbolic links form a loop";
       case FileSystemException other when other.getReason() != null -> other.getReason();
       default -> {
         String message = failure.getMessage();

@@ -3,10 +3,10 @@ package io.quorate.base.text;
 import java.io.IOException;
 
 /** The input is compressed in an unsupported format. */
-public final class PackedText extends IOException {
+public final class UnsupportedCompression extends IOException {
   private static final long serialVersionUID = 1L;
 
-  PackedText(String how) {
-    super("is packed (" + how + "); unpack it first");
+  UnsupportedCompression(String format) {
+    super("is compressed with " + format + "; decompress it first");
   }
 }
