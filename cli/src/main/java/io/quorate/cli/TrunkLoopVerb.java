@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.PeerConfig;
@@ -9,7 +10,6 @@ import io.quorate.trunk.config.TrunkLimits;
 import io.quorate.trunk.loop.LoopClient;
 import io.quorate.trunk.loop.LoopException;
 import io.quorate.trunk.loop.Payloads;
-import io.quorate.trunk.text.Quantities;
 import io.quorate.trunk.udp.RelayConfig;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -114,12 +114,12 @@ final class TrunkLoopVerb implements Callable<Integer> {
   }
 
   private int blockBytes(TrunkLimits limits) {
-    long bytes = Quantities.parseBytes(blocks);
+    long bytes = SizeUnits.bytes(blocks);
     if (bytes > limits.messageBytes()) {
       throw BadFile.whole(
           "--blocks " + blocks,
           "exceeds the limit on messages",
-          "give at most " + Quantities.formatBytes(limits.messageBytes()));
+          "give at most " + SizeUnits.format(limits.messageBytes()));
     }
     return (int) bytes;
   }

@@ -2,11 +2,11 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.base.unit.SizeUnits;
 import io.quorate.trunk.ClockSample;
 import io.quorate.trunk.PeerStats;
 import io.quorate.trunk.Refusal;
 import io.quorate.trunk.Traffic;
-import io.quorate.trunk.text.Quantities;
 import io.quorate.trunk.udp.RelayEndpoint;
 import io.quorate.trunk.udp.RelayStats;
 import java.io.IOException;
@@ -97,7 +97,7 @@ final class TrunkStatus {
         count(peer.connections()),
         clock == null ? "-" : String.format(Locale.ROOT, "%.2fms", clock.roundTripMicros() / 1e3),
         clock == null ? "-" : String.format(Locale.ROOT, "%+.2fms", clock.offsetMicros() / 1e3),
-        Quantities.formatBytes(peer.queuedBytes()),
+        SizeUnits.format(peer.queuedBytes()),
         count(peer.dropped()),
         count(peer.refused()));
   }
@@ -109,8 +109,8 @@ final class TrunkStatus {
         direction,
         count(traffic.messages()),
         count(traffic.frames()),
-        Quantities.formatBytes(traffic.plainBytes()),
-        Quantities.formatBytes(traffic.wireBytes()),
+        SizeUnits.format(traffic.plainBytes()),
+        SizeUnits.format(traffic.wireBytes()),
         String.format(Locale.ROOT, "%.2f", traffic.compressionRatio()),
         acknowledged);
   }

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.base.unit.RateUnits;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings of a node; immutable. {@code docs/nodes.md} describes the file. */
@@ -31,6 +33,7 @@ public final class NodeConfig {
           "snapshot-rate",
           "format");
 
+  private static final Pattern RATE = Pattern.compile("(?i)/|bit|ps|per");
   private static final Duration TIMEOUT_MAX = Duration.ofDays(365);
   private static final int MESSAGE_BYTES_MIN = 3 << 20;
 
@@ -111,6 +114,13 @@ public final class NodeConfig {
     return value.integer(1, ReplicaConfig.ID_MAX);
   }
 
+  /** A rate such as {@code 64MiB/s}, or the size that is written in a second. */
+  private static long readRate(ConfigValue value) {
+    return RATE.matcher(value.text()).find()
+        ? RateUnits.bytesPerSecond(value.text())
+        : value.bytes(1, Long.MAX_VALUE);
+  }
+
   private NodeConfig withSetting(String key, ConfigValue value) {
     return switch (key) {
       case "founders" -> withFounders(value.list().stream().map(NodeConfig::readId).toList());
@@ -121,7 +131,7 @@ public final class NodeConfig {
       case "queue-requests" -> withQueueRequests(value.integer(1, Integer.MAX_VALUE));
       case "queue-bytes" -> withQueueBytes(value.bytes(1, Long.MAX_VALUE));
       case "snapshot-after" -> withSnapshotAfterBytes(value.bytes(1, Long.MAX_VALUE));
-      case "snapshot-rate" -> withSnapshotBytesPerSecond(value.bytes(1, Long.MAX_VALUE));
+      case "snapshot-rate" -> withSnapshotBytesPerSecond(readRate(value));
       case "format" -> withFormat(value.integer(Formats.OLDEST, Formats.NEWEST));
       default -> this;
     };

@@ -71,6 +71,15 @@ final class NodeConfigTest {
         .containsExactly(List.of(2, 3), false, 2000L, 3000L, 400L, 5, 1024L, 2048L, 4096L, 1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"1MB", "1000000", "1 MB/s", "8Mbit/s"})
+  void unitsAreThoseOfAFabricsFile(String rate) throws IOException {
+    NodeConfig config = read(BASE + "request-timeout: 5 seconds\nsnapshot-rate: " + rate);
+
+    assertThat(config.requestTimeout()).hasSeconds(5);
+    assertThat(config.snapshotBytesPerSecond()).isEqualTo(1_000_000);
+  }
+
   @Test
   void theManualStatesTheDefaults() throws IOException {
     List<String> defaults =

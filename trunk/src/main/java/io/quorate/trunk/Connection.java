@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.quorate.base.text.Printable;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerOptions;
-import io.quorate.trunk.text.Text;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.FrameReader;
 import io.quorate.trunk.wire.FrameType;
@@ -160,7 +160,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   void refuse(Refusal kind, String detail) {
     if (!closed) {
       trunk.refusals().add(kind, remote + ": " + detail);
-      String reason = Text.printable(kind.label() + ": " + detail);
+      String reason = Printable.line(kind.label() + ": " + detail);
       write(FrameType.REFUSAL, reason.getBytes(StandardCharsets.UTF_8));
       close(reason);
     }
@@ -203,6 +203,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
       session.close();
     }
     var _ = channel.close();
-    owner.closed(this, Text.printable(reason));
+    owner.closed(this, Printable.line(reason));
   }
 }

@@ -70,10 +70,10 @@ final class RefusalTest {
     }
     assertThat(lines)
         .containsExactly(
-            "unknown peer: at<U+000A>0",
-            "unknown peer: 59 more in the last minute; the latest: at<U+000A>59",
-            "unknown peer: 40 more in the last minute; the latest: at<U+000A>99",
-            "unknown peer: at<U+000A>250");
+            "unknown peer: at\\u000a0",
+            "unknown peer: 59 more in the last minute; the latest: at\\u000a59",
+            "unknown peer: 40 more in the last minute; the latest: at\\u000a99",
+            "unknown peer: at\\u000a250");
   }
 
   @Test

@@ -24,7 +24,7 @@ final class LenientReader extends Reader {
           + "\u0090\u2018\u2019\u201c\u201d\u2022\u2013\u2014\u02dc\u2122\u0161\u203a\u0153\u009d\u017e\u0178";
 
   private final InputStream in;
-  private final boolean isUtf8;
+  private final boolean fallsBackToWestern;
   private final CharsetDecoder decoder;
   private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
   private final CharBuffer chars = CharBuffer.allocate(BUFFER_BYTES).limit(0);
@@ -33,9 +33,10 @@ final class LenientReader extends Reader {
   private boolean needsBytes = true;
   private boolean isAfterReturn;
 
-  LenientReader(InputStream in, Charset charset) {
+  LenientReader(InputStream in, Charset charset, TextBytes.Invalid invalid) {
     this.in = in;
-    this.isUtf8 = charset.equals(StandardCharsets.UTF_8);
+    this.fallsBackToWestern =
+        charset.equals(StandardCharsets.UTF_8) && invalid == TextBytes.Invalid.WINDOWS_1252;
     this.decoder =
         charset
             .newDecoder()
@@ -71,7 +72,7 @@ final class LenientReader extends Reader {
       hasBegun = true;
       chars.position(chars.get(0) == BYTE_ORDER_MARK ? 1 : 0);
     }
-    endLinesAlike();
+    normalizeLineEnds();
   }
 
   private void decode() {
@@ -83,7 +84,7 @@ final class LenientReader extends Reader {
       result = decoder.decode(bytes, chars, hasEnded);
       chars.limit(chars.capacity());
       if (result.isError()) {
-        chars.put(isUtf8 ? western(bytes.get()) : replaced(result.length()));
+        chars.put(fallsBackToWestern ? western(bytes.get()) : replaced(result.length()));
       }
     } while (result.isError() && chars.remaining() > 1);
     needsBytes = result.isUnderflow();
@@ -101,7 +102,7 @@ final class LenientReader extends Reader {
     return at >= 0 && at < WESTERN.length() ? WESTERN.charAt(at) : (char) code;
   }
 
-  private void endLinesAlike() {
+  private void normalizeLineEnds() {
     char[] text = chars.array();
     int end = chars.limit();
     int to = chars.position();

@@ -18,6 +18,13 @@ public final class TextBytes {
   private static final Map<String, String> COMPRESSED =
       Map.of("504b0304", "zip", "425a68", "bzip2", "fd377a58", "xz", "28b52ffd", "zstd");
 
+  /** How bytes that are not valid UTF-8 are read. */
+  public enum Invalid {
+    WINDOWS_1252,
+    /** As U+FFFD. */
+    REPLACED
+  }
+
   private TextBytes() {}
 
   /**
@@ -27,17 +34,22 @@ public final class TextBytes {
    * @throws UnsupportedCompression for compression formats other than gzip
    */
   public static Reader reader(InputStream bytes) throws IOException {
+    return reader(bytes, Invalid.WINDOWS_1252);
+  }
+
+  /** Like {@link #reader(InputStream)}, with a choice for invalid bytes. */
+  public static Reader reader(InputStream bytes, Invalid invalid) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(bytes);
     String mark = mark(buffered);
     if (mark.startsWith(GZIP)) {
-      return reader(new GZIPInputStream(buffered));
+      return reader(new GZIPInputStream(buffered), invalid);
     }
     for (Map.Entry<String, String> each : COMPRESSED.entrySet()) {
       if (mark.startsWith(each.getKey())) {
         throw new UnsupportedCompression(each.getValue());
       }
     }
-    return new LenientReader(buffered, charset(mark));
+    return new LenientReader(buffered, charset(mark), invalid);
   }
 
   private static String mark(BufferedInputStream bytes) throws IOException {

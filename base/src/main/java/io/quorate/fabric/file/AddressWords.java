@@ -37,7 +37,7 @@ public final class AddressWords {
     String written = text.strip().toLowerCase(Locale.ROOT);
     if (!MAC.matcher(written).matches()) {
       throw complaint.bad(
-          Printable.quoted(text) + " is no MAC address",
+          Printable.quoted(text) + " is not a MAC address",
           "write six bytes in hexadecimal, like 02:00:0a:00:00:01");
     }
     String[] parts = SEPARATOR.split(written.replaceFirst("^0x", ""), -1);
@@ -59,7 +59,7 @@ public final class AddressWords {
     if (!matcher.matches()) {
       throw IPV6.matcher(written).matches()
           ? complaint.bad(
-              Printable.quoted(text) + " is an IPv6 address, and hosts here speak IPv4",
+              Printable.quoted(text) + " is an IPv6 address, but hosts use IPv4",
               "write one like 10.0.0.1")
           : noIpv4(complaint, text);
     }
@@ -86,7 +86,7 @@ public final class AddressWords {
 
   private static RuntimeException noIpv4(Complaint complaint, String text) {
     return complaint.bad(
-        Printable.quoted(text) + " is no IPv4 address",
+        Printable.quoted(text) + " is not an IPv4 address",
         "write four numbers from 0 to 255, like 10.0.0.1");
   }
 
@@ -118,8 +118,8 @@ public final class AddressWords {
     boolean hasNetwork = Integer.bitCount(mask) < 31;
     if (hasNetwork && ((address & ~mask) == 0 || (address | mask) == -1)) {
       throw complaint.bad(
-          Printable.quoted(text) + " is the address of a network, or of all in it",
-          "write that of one host, like 10.0.0.1");
+          Printable.quoted(text) + " is a network or broadcast address",
+          "write a host's address, like 10.0.0.1");
     }
   }
 }

@@ -30,8 +30,25 @@ public final class Entry {
 
   private final Node node;
 
+  /** Whether tags are ignored, any size is allowed, and {@code ""} counts as missing. */
+  private final boolean isLenient;
+
   Entry(Node node) {
+    this(node, false);
+  }
+
+  private Entry(Node node, boolean isLenient) {
     this.node = node;
+    this.isLenient = isLenient;
+  }
+
+  /** An entry of a {@link ConfigFile}. */
+  static Entry lenient(Node node) {
+    return new Entry(node, true);
+  }
+
+  private Entry child(Node child) {
+    return new Entry(child, isLenient);
   }
 
   Node node() {
@@ -39,8 +56,8 @@ public final class Entry {
   }
 
   /** Creates an error at this entry's position. */
-  public BadFile bad(String what, String mend) {
-    return BadFile.at(file(), line(), column(), what, mend);
+  public BadFile bad(String problem, String remedy) {
+    return BadFile.at(file(), line(), column(), problem, remedy);
   }
 
   /** The file's name, as the user gave it. */
@@ -108,7 +125,7 @@ public final class Entry {
     }
     List<Node> nodes = sequence.getValue();
     refuseSize(nodes.size());
-    return nodes.stream().map(item -> new Entry(item)).toList();
+    return nodes.stream().map(this::child).toList();
   }
 
   /**
@@ -155,10 +172,9 @@ public final class Entry {
     refuseSize(mapping.getValue().size());
     SequencedMap<String, Keyed> table = new LinkedHashMap<>();
     for (NodeTuple tuple : mapping.getValue()) {
-      Entry key = new Entry(tuple.getKeyNode());
+      Entry key = child(tuple.getKeyNode());
       String name = key.text("a key");
-      requireFirst(
-          name, key, table.putIfAbsent(name, new Keyed(key, new Entry(tuple.getValueNode()))));
+      requireFirst(name, key, table.putIfAbsent(name, new Keyed(key, child(tuple.getValueNode()))));
     }
     return table;
   }
@@ -208,7 +224,7 @@ public final class Entry {
   private static void requireFirst(String name, Entry key, @Nullable Keyed earlier) {
     if (earlier != null) {
       throw key.bad(
-          "key " + quoted(name) + " is here twice, first on " + key.lineOf(earlier.key()),
+          "key " + quoted(name) + " appears twice, first on " + key.lineOf(earlier.key()),
           "remove one of them");
     }
   }
@@ -249,12 +265,14 @@ public final class Entry {
 
   /** True for {@code key:} without a value. */
   public boolean isMissing() {
-    return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().isEmpty();
+    return node instanceof ScalarNode scalar
+        && scalar.getValue().isEmpty()
+        && (isLenient || scalar.isPlain());
   }
 
   private String found() {
     if (isMissing()) {
-      return "nothing is here";
+      return "the value is missing";
     }
     return switch (node) {
       case SequenceNode _ -> "found a list";
@@ -265,14 +283,14 @@ public final class Entry {
 
   private void refuseForeignTag() {
     String tag = node.getTag().getValue();
-    if (!isMissing() && !TAGS.contains(tag)) {
-      throw bad("the YAML tag " + quoted(tag) + " means nothing here", "remove it");
+    if (!isLenient && !isMissing() && !TAGS.contains(tag)) {
+      throw bad("the YAML tag " + quoted(tag) + " is not supported", "remove it");
     }
   }
 
   private void refuseSize(int size) {
-    if (size > SIZE_MAX) {
-      throw bad(size + " entries", "at most " + SIZE_MAX + " are read");
+    if (!isLenient && size > SIZE_MAX) {
+      throw bad("found " + size + " entries", "write at most " + SIZE_MAX);
     }
   }
 }

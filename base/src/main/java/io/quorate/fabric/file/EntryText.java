@@ -28,7 +28,7 @@ final class EntryText {
 
   private void value(Entry entry, int depth) {
     if (depth > DEPTH_MAX) {
-      throw entry.bad("nested deeper than " + DEPTH_MAX + " levels", "no setting needs that");
+      throw entry.bad("nested deeper than " + DEPTH_MAX + " levels", "use fewer levels");
     }
     if (entry.isMissing()) {
       return;
@@ -43,7 +43,7 @@ final class EntryText {
         add(comma);
         // A flow sequence cannot hold an empty item.
         if (each.isMissing()) {
-          throw each.bad("nothing is here", "write an item of the list, or take the mark out");
+          throw each.bad("the item is empty", "write a value, or remove the dash");
         }
         value(each, depth + 1);
         comma = ", ";

@@ -29,9 +29,13 @@ final class PasteCleanup {
 
   static String clean(TextFile file) {
     String text = file.text();
-    if (!text.chars().allMatch(c -> c < 0x80)) {
-      text = plain(text);
-    }
+    boolean isAscii = text.chars().allMatch(c -> c < 0x80);
+    return layout(isAscii ? file : new TextFile(file.name(), plain(text)));
+  }
+
+  /** Repairs only Markdown fences and indentation by tabs. */
+  static String layout(TextFile file) {
+    String text = file.text();
     if (text.contains("```") || text.contains("~~~")) {
       text = unfenced(file.name(), text);
     }
@@ -83,7 +87,7 @@ final class PasteCleanup {
     }
     if (fences.length > 2) {
       throw BadFile.at(
-          name, fences[2] + 1, 1, "a second block of Markdown code", "leave only one of them");
+          name, fences[2] + 1, 1, "found a second Markdown code block", "keep only one of them");
     }
     boolean opens = fences.length == 2 || opens(lines, fences[0]);
     if (opens) {

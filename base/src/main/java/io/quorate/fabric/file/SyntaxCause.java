@@ -80,8 +80,8 @@ final class SyntaxCause {
             file.name(),
             1,
             1,
-            "each line begins with what copying has put there",
-            "take that out, so that the first key begins its line");
+            "every line has a prefix from copying",
+            "remove it, so that the first key starts its line");
       }
     }
     int first = 0;
@@ -93,7 +93,7 @@ final class SyntaxCause {
           file.name(),
           first + 1,
           1,
-          Entry.quoted(lines.get(first).strip()) + " is no \"key: value\"",
+          Entry.quoted(lines.get(first).strip()) + " is not \"key: value\"",
           "write # before a title");
     }
     for (int at = Math.max(1, lineNumber - 1); at <= Math.min(lineNumber, lines.size()); at++) {
@@ -103,8 +103,8 @@ final class SyntaxCause {
             file.name(),
             at,
             1,
-            Entry.quoted(line.strip()) + " is no \"key: value\"",
-            "write a colon and a blank behind the key");
+            Entry.quoted(line.strip()) + " is not \"key: value\"",
+            "write a colon and a space after the key");
       }
       if (line.matches("\\s+\\.\\.\\.\\s*")) {
         return BadFile.at(
@@ -112,7 +112,7 @@ final class SyntaxCause {
             at,
             indentation(line) + 1,
             "\"...\" is a placeholder",
-            "write what it stands for, or take it out");
+            "replace it with a value, or remove it");
       }
     }
     if (lineNumber > 1 && lineNumber <= lines.size() && isDeeperThanValue(lines, lineNumber)) {
@@ -120,9 +120,9 @@ final class SyntaxCause {
           file.name(),
           lineNumber,
           indentation(lines.get(lineNumber - 1)) + 1,
-          "%s is indented deeper than %s, which has a value already"
+          "%s is indented deeper than %s, which already has a value"
               .formatted(key(lines, lineNumber), keyOnLine(lines, lineNumber - 1)),
-          "indent both alike");
+          "give both the same indentation");
     }
     boolean atBeginning =
         amongKeys
@@ -151,13 +151,13 @@ final class SyntaxCause {
               lineNumber,
               column,
               "\"-\" is a placeholder",
-              "write \"key: value\", or take it out")
+              "write \"key: value\", or remove it")
           : BadFile.at(
               name,
               lineNumber,
               column,
-              Entry.quoted(line) + " is a list's, and stands among \"key: value\"",
-              "write it as those, or indent it below the key whose list it is");
+              Entry.quoted(line) + " is a list item among \"key: value\" lines",
+              "write it as \"key: value\", or indent it under the key of its list");
     }
     return KEY.matcher(line).matches() ? betweenLevels(name, lines, lineNumber) : null;
   }
@@ -186,7 +186,7 @@ final class SyntaxCause {
             "%s is indented by %s, and belongs neither to %s nor to %s"
                 .formatted(
                     key(lines, lineNumber),
-                    blanks(own),
+                    spaces(own),
                     keyOnLine(lines, at),
                     keyOnLine(lines, inner)),
             "indent it by %d, like the latter, or by %d"
@@ -196,8 +196,8 @@ final class SyntaxCause {
     return null;
   }
 
-  private static String blanks(int count) {
-    return count == 1 ? "1 blank" : count + " blanks";
+  private static String spaces(int count) {
+    return count == 1 ? "1 space" : count + " spaces";
   }
 
   private static String keyOnLine(List<String> lines, int lineNumber) {

@@ -11,7 +11,6 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 
 /**
  * The contents of a small text file.
@@ -24,6 +23,8 @@ public record TextFile(String name, String text) {
   /** Largest file that is read, in bytes. */
   public static final int BYTES_MAX = 1 << 20;
 
+  private static final int CHUNK_CHARS = 8_192;
+
   /**
    * Reads a file.
    *
@@ -35,16 +36,19 @@ public record TextFile(String name, String text) {
     if (name.isEmpty()) {
       throw BadFile.whole("\"\"", "the name of the file is empty", "name a YAML file");
     }
-    try {
-      // Check before opening, because opening a pipe blocks until it has a writer.
-      BasicFileAttributes kind = Files.readAttributes(path, BasicFileAttributes.class);
-      if (!kind.isRegularFile()) {
-        String what = kind.isDirectory() ? "is a directory" : "is not a regular file";
-        throw BadFile.whole(name, what, "name a YAML file");
-      }
-      try (InputStream in = Files.newInputStream(path)) {
-        return of(name, in.readNBytes(BYTES_MAX + 1));
-      }
+    // Check before opening, because opening a pipe blocks until it has a writer.
+    if (Files.exists(path) && !Files.isRegularFile(path)) {
+      String problem = Files.isDirectory(path) ? "is a directory" : "is not a regular file";
+      throw BadFile.whole(name, problem, "name a YAML file");
+    }
+    return read(path, TextBytes.Invalid.WINDOWS_1252);
+  }
+
+  /** Reads a file of any kind. */
+  static TextFile read(Path path, TextBytes.Invalid invalid) {
+    String name = path.toString();
+    try (InputStream in = Files.newInputStream(path)) {
+      return decode(name, in.readNBytes(BYTES_MAX + 1), invalid);
     } catch (NoSuchFileException e) {
       throw BadFile.whole(name, FileErrors.of(path, e), "check the path");
     } catch (IOException e) {
@@ -59,22 +63,25 @@ public record TextFile(String name, String text) {
    *     compression format is unsupported
    */
   public static TextFile of(String name, byte[] bytes) {
+    return decode(name, bytes, TextBytes.Invalid.WINDOWS_1252);
+  }
+
+  private static TextFile decode(String name, byte[] bytes, TextBytes.Invalid invalid) {
     if (bytes.length > BYTES_MAX) {
       throw tooLarge(name);
     }
-    try (Reader reader = TextBytes.reader(new ByteArrayInputStream(bytes))) {
-      char[] text = new char[BYTES_MAX + 1];
-      int size = 0;
-      for (int got = 0; got >= 0 && size < text.length; ) {
-        size += got;
-        got = reader.read(text, size, text.length - size);
+    try (Reader reader = TextBytes.reader(new ByteArrayInputStream(bytes), invalid)) {
+      StringBuilder text = new StringBuilder(bytes.length);
+      char[] chunk = new char[CHUNK_CHARS];
+      for (int got = reader.read(chunk); got >= 0; got = reader.read(chunk)) {
+        if (text.append(chunk, 0, got).length() > BYTES_MAX) {
+          throw tooLarge(name);
+        }
       }
-      if (size > BYTES_MAX) {
-        throw tooLarge(name);
-      }
-      return new TextFile(name, new String(text, 0, size));
+      return new TextFile(name, text.toString());
     } catch (UnsupportedCompression e) {
-      throw BadFile.whole(name, String.valueOf(e.getMessage()), "a text is read as it is");
+      throw BadFile.whole(
+          name, String.valueOf(e.getMessage()), "only plain text and gzip are supported");
     } catch (IOException e) {
       throw unreadable(name, String.valueOf(e.getMessage()));
     }
@@ -92,11 +99,11 @@ public record TextFile(String name, String text) {
   }
 
   private static BadFile unreadable(String name, String why) {
-    return BadFile.whole(name, "cannot be read: " + why, "give a file that can be");
+    return BadFile.whole(name, "cannot be read: " + why, "name a readable file");
   }
 
   private static BadFile tooLarge(String name) {
     return BadFile.whole(
-        name, "is larger than " + (BYTES_MAX >> 20) + " MiB", "no file of this kind needs that");
+        name, "is larger than " + (BYTES_MAX >> 20) + " MiB", "check that it is the right file");
   }
 }

@@ -1,10 +1,17 @@
 package io.quorate.fabric.file;
 
+import io.quorate.base.text.Printable;
+import io.quorate.base.unit.BadQuantity;
+import io.quorate.base.unit.RateUnits;
+import io.quorate.base.unit.SizeUnits;
+import io.quorate.base.unit.TimeUnits;
+import io.quorate.base.unit.TypedNumber;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses and formats quantities: times ({@code 1.5ms}), bandwidths ({@code 10Gbit/s}), sizes
@@ -23,32 +30,15 @@ public final class Units {
   private static final Pattern SPAN =
       Pattern.compile("(.*?\\S)\\s*(?:\\.{2,3}|(?<!\\d[eE])-|\\sto\\s)\\s*([\\d.].*)");
 
-  /** A unit and its size in base units. */
-  private record Scale(String unit, long factor) {}
-
-  private static final List<Scale> TIMES =
-      List.of(
-          new Scale("s", 1_000_000_000),
-          new Scale("ms", 1_000_000),
-          new Scale("us", 1_000),
-          new Scale("ns", 1));
-
-  private static final List<Scale> BANDWIDTHS =
-      List.of(
-          new Scale("Gbit/s", 1_000_000_000),
-          new Scale("Mbit/s", 1_000_000),
-          new Scale("kbit/s", 1_000),
-          new Scale("bit/s", 1));
-
   private Units() {}
 
   /** Creates an exception from a problem and its remedy. */
   @FunctionalInterface
   public interface Complaint {
-    RuntimeException bad(String what, String mend);
+    RuntimeException bad(String problem, String remedy);
   }
 
-  /** A span of time or a span of counts, both ends included. */
+  /** A range of times or counts, both ends included. */
   public record Span(long min, long max) {}
 
   /** A time in nanoseconds, within the bounds (both included). */
@@ -62,16 +52,17 @@ public final class Units {
    * @param complaint creates the exception for invalid text
    */
   public static long timeNs(Complaint complaint, String text, long minNs, long maxNs) {
-    long ns = whole(complaint, text, TimeParser.ns(complaint, text), "ns");
+    long ns = whole(complaint, text, parsed(complaint, text, TimeUnits::exactNs), "ns");
     return within(complaint, text, ns, minNs, maxNs, time(minNs), time(maxNs));
   }
 
   /** Two times in nanoseconds, {@code 80us..120us}, ascending and within the bounds. */
   public static Span timesNs(Entry entry, long minNs, long maxNs) {
-    String text = entry.text("a span of time, like 80us..120us");
+    String text = entry.text("a range of times, like 80us..120us");
     Matcher span = SPAN.matcher(text.strip());
     if (!span.matches()) {
-      throw entry.bad(Entry.quoted(text) + " is no span", "write two times, like 80us..120us");
+      throw entry.bad(
+          Printable.quoted(text) + " is not a range", "write two times, like 80us..120us");
     }
     return ascending(
         entry,
@@ -82,8 +73,8 @@ public final class Units {
 
   /** The first of two times has the second's unit if it has none: {@code 80..120us}. */
   private static String withUnit(Entry entry, String first, String second) {
-    TypedNumber least = TypedNumber.of(entry::bad, first);
-    TypedNumber most = TypedNumber.of(entry::bad, second);
+    TypedNumber least = number(entry, first);
+    TypedNumber most = number(entry, second);
     return least == null || most == null || !least.rest().isEmpty() ? first : first + most.rest();
   }
 
@@ -94,7 +85,7 @@ public final class Units {
 
   /** Formats a time without rounding, such as {@code 1.5ms}. */
   public static String time(long ns) {
-    return ns == 0 ? "0s" : printed(ns, TIMES);
+    return TimeUnits.format(ns);
   }
 
   /** Formats a range of times, such as {@code 80us..120us}. */
@@ -102,13 +93,18 @@ public final class Units {
     return time(minNs) + RANGE_SIGN + time(maxNs);
   }
 
-  /** A bandwidth in bits a second; 0 for {@code unlimited}. */
+  /** A bandwidth in bits per second; 0 for {@code unlimited}. */
   public static long bitsPerSecond(Entry entry) {
     String text = entry.text("a bandwidth, like 10Gbit/s").strip();
     if (text.equalsIgnoreCase(UNLIMITED)) {
       return 0;
     }
-    long bits = whole(entry::bad, text, RateParser.bits(entry::bad, text), "bit/s");
+    Complaint orUnlimited =
+        (problem, remedy) ->
+            entry.bad(
+                problem, remedy.equals(RateUnits.EXAMPLE) ? remedy + ", or unlimited" : remedy);
+    BigDecimal exact = parsed(orUnlimited, text, RateUnits::exactBitsPerSecond);
+    long bits = whole(entry::bad, text, exact, "bit/s");
     long min = 1_000;
     long max = 1_000_000_000_000_000L;
     return within(entry::bad, text, bits, min, max, bandwidth(min), bandwidth(max));
@@ -116,27 +112,28 @@ public final class Units {
 
   /** Formats a bandwidth; 0 is {@code unlimited}. */
   public static String bandwidth(long bitsPerSecond) {
-    return bitsPerSecond == 0 ? UNLIMITED : printed(bitsPerSecond, BANDWIDTHS);
+    return bitsPerSecond == 0 ? UNLIMITED : RateUnits.format(bitsPerSecond);
   }
 
   /** A number of bytes, {@code 1500 bytes} or {@code 64MiB}, within the bounds. */
   public static long bytes(Entry entry, long min, long max) {
     String text = entry.text("a number of bytes");
-    long bytes = whole(entry::bad, text, SizeParser.bytes(entry::bad, text), " byte");
+    long bytes = whole(entry::bad, text, parsed(entry::bad, text, SizeUnits::exactBytes), " byte");
     return within(entry::bad, text, bytes, min, max, Long.toString(min), Long.toString(max));
   }
 
   /** A probability, 0..1, from {@code 0.1%} or {@code 0.001}. */
   public static double probability(Entry entry) {
     String text = entry.text("a probability, like 1%").strip();
-    TypedNumber typed = TypedNumber.of(entry::bad, text);
+    TypedNumber typed = number(entry, text);
     if (typed == null || !typed.rest().toLowerCase(Locale.ROOT).matches("|%|percent|pct")) {
       throw entry.bad(
-          Entry.quoted(text) + " is no probability", "write a percentage, like 0.1%, or 0.001");
+          Printable.quoted(text) + " is not a probability",
+          "write a percentage, like 0.1%, or 0.001");
     }
     BigDecimal share = typed.rest().isEmpty() ? typed.number() : typed.number().movePointLeft(2);
     if (share.compareTo(BigDecimal.ONE) > 0) {
-      throw entry.bad(Entry.quoted(text) + " is more than certain", "write 0% to 100%, or 0 to 1");
+      throw entry.bad(Printable.quoted(text) + " is more than 100%", "write 0% to 100%, or 0 to 1");
     }
     return share.doubleValue();
   }
@@ -150,15 +147,16 @@ public final class Units {
 
   /** Parses a multiplier such as {@code 1.3}. The lower bound must not be negative. */
   public static double factor(Entry entry, double min, double max) {
-    String text = entry.text("how many times as much, like 1.3").strip();
-    TypedNumber typed = TypedNumber.of(entry::bad, text);
+    String text = entry.text("a factor, like 1.3").strip();
+    TypedNumber typed = number(entry, text);
     if (typed == null || !typed.rest().matches("|[xX\u00d7]|times")) {
-      throw entry.bad(Entry.quoted(text) + " is no factor", "write a number, like 1.3");
+      throw entry.bad(Printable.quoted(text) + " is not a factor", "write a number, like 1.3");
     }
     double factor = typed.number().doubleValue();
     if (factor < min || factor > max) {
       throw entry.bad(
-          Entry.quoted(text) + " is out of range", "write " + factor(min) + " to " + factor(max));
+          Printable.quoted(text) + " is out of range",
+          "write " + factor(min) + " to " + factor(max));
     }
     return factor;
   }
@@ -179,11 +177,11 @@ public final class Units {
 
   /** Two whole numbers, {@code 60..120 ticks}, ascending and within the bounds. */
   public static Span counts(Entry entry, String unit, long min, long max) {
-    String text = entry.text("a span, like 60..120 " + unit);
+    String text = entry.text("a range, like 60..120 " + unit);
     Matcher span = SPAN.matcher(text.strip());
     if (!span.matches()) {
       throw entry.bad(
-          Entry.quoted(text) + " is no span", "write two numbers, like 60..120 " + unit);
+          Printable.quoted(text) + " is not a range", "write two numbers, like 60..120 " + unit);
     }
     return ascending(
         entry,
@@ -193,10 +191,10 @@ public final class Units {
   }
 
   private static long count(Entry entry, String text, String unit, long min, long max) {
-    TypedNumber typed = TypedNumber.of(entry::bad, text);
+    TypedNumber typed = number(entry, text);
     if (typed == null || !isUnit(typed.rest(), unit) || !isWhole(typed.number())) {
       throw entry.bad(
-          Entry.quoted(text) + " is no number of " + unit,
+          Printable.quoted(text) + " is not a number of " + unit,
           "write a whole number, like " + Math.max(min, Math.min(max, 64)));
     }
     long number = whole(entry::bad, text, typed.number(), unit);
@@ -216,7 +214,7 @@ public final class Units {
   private static long whole(Complaint complaint, String text, BigDecimal exact, String smallest) {
     if (!isWhole(exact)) {
       throw complaint.bad(
-          Entry.quoted(text) + " is not a whole number of " + smallest.strip(),
+          Printable.quoted(text) + " is not a whole number of " + smallest.strip(),
           "round it to 1" + smallest);
     }
     // A clamped value still fails the caller's range check.
@@ -227,27 +225,34 @@ public final class Units {
       Complaint complaint, String text, long value, long min, long max, String least, String most) {
     if (value < min || value > max) {
       throw complaint.bad(
-          Entry.quoted(text) + " is out of range", "write something from " + least + " to " + most);
+          Printable.quoted(text) + " is out of range",
+          "write a value from " + least + " to " + most);
     }
     return value;
   }
 
   private static Span ascending(Entry entry, String text, long min, long max) {
     if (min > max) {
-      throw entry.bad(Entry.quoted(text) + " runs backwards", "write the smaller one first");
+      throw entry.bad(
+          Printable.quoted(text) + " is in descending order", "write the smaller one first");
     }
     return new Span(min, max);
   }
 
-  /** Formats the value exactly, in the largest unit that does not exceed it. */
-  private static String printed(long value, List<Scale> scales) {
-    for (Scale scale : scales) {
-      if (value >= scale.factor()) {
-        // Factors are powers of ten, so the quotient is exact.
-        BigDecimal number = BigDecimal.valueOf(value).divide(BigDecimal.valueOf(scale.factor()));
-        return number.stripTrailingZeros().toPlainString() + scale.unit();
-      }
+  private static BigDecimal parsed(
+      Complaint complaint, String text, Function<String, BigDecimal> parser) {
+    try {
+      return parser.apply(text);
+    } catch (BadQuantity e) {
+      throw complaint.bad(e.problem(), e.remedy());
     }
-    throw new IllegalArgumentException("nothing to print for " + value);
+  }
+
+  private static @Nullable TypedNumber number(Entry entry, String text) {
+    try {
+      return TypedNumber.of(text);
+    } catch (BadQuantity e) {
+      throw entry.bad(e.problem(), e.remedy());
+    }
   }
 }

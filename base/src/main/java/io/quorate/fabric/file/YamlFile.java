@@ -27,15 +27,19 @@ public final class YamlFile {
   /**
    * The file's single document.
    *
-   * @throws BadFile if it is empty, not YAML, nested too deep, or has more than one document
+   * @throws BadFile if it is empty, not YAML, nested too deeply, or has more than one document
    */
   public static Entry parse(TextFile given) {
-    TextFile file = new TextFile(given.name(), PasteCleanup.clean(given));
+    return new Entry(compose(given, PasteCleanup.clean(given)));
+  }
+
+  /** Parses a repaired text, whose lines have the same numbers as those of the given file. */
+  static Node compose(TextFile given, String text) {
+    TextFile file = new TextFile(given.name(), text);
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(file.name())
             .setSchema(new FailsafeSchema())
-            .setCodePointLimit(TextFile.BYTES_MAX)
             // Entry rejects such keys with their position; the composer gives none.
             .setAllowNonScalarKeys(true)
             // Accept any %YAML version: the differences do not affect these files.
@@ -43,20 +47,15 @@ public final class YamlFile {
             .build();
     try {
       checkDepth(file, settings);
-      Node root =
-          new Compose(settings)
-              .composeString(file.text())
-              .orElseThrow(
-                  () ->
-                      BadFile.whole(
-                          file.name(), "is empty", "begin with a copy of a shipped file"));
-      return new Entry(root);
+      return new Compose(settings)
+          .composeString(text)
+          .orElseThrow(() -> BadFile.whole(file.name(), "is empty", "start from an example"));
     } catch (MarkedYamlEngineException e) {
       throw syntax(given, file, e);
     } catch (ReaderException e) {
       throw badCharacter(file, e);
-    } catch (YamlEngineException e) {
-      throw BadFile.whole(file.name(), "is not YAML (" + e.getMessage() + ")", "mend the syntax");
+    } catch (YamlEngineException | IllegalArgumentException e) {
+      throw BadFile.whole(file.name(), "is not YAML (" + e.getMessage() + ")", "fix the syntax");
     }
   }
 
@@ -76,7 +75,7 @@ public final class YamlFile {
             mark.getLine() + 1,
             mark.getColumn() + 1,
             "nested deeper than " + DEPTH_MAX + " levels",
-            "nothing in such a file needs that");
+            "check the brackets and the indentation");
       }
     }
   }
@@ -96,10 +95,10 @@ public final class YamlFile {
     String context =
         e.getContext() == null || e.getContext().isEmpty() ? "" : e.getContext() + ", ";
     String what = "not YAML: " + context + (e.getProblem() == null ? "" : e.getProblem());
-    String mend = "check indentation, colons, brackets and quotes here and just above";
+    String remedy = "check indentation, colons, brackets and quotes here and just above";
     return mark == null
-        ? BadFile.whole(file.name(), what, mend)
-        : BadFile.at(file.name(), line, column, what, mend);
+        ? BadFile.whole(file.name(), what, remedy)
+        : BadFile.at(file.name(), line, column, what, remedy);
   }
 
   private static BadFile badCharacter(TextFile file, ReaderException e) {

@@ -1,9 +1,11 @@
 /**
  * Reads hand-written input files: YAML with source positions, quantities with units, spelling
- * suggestions and one-line errors ({@link io.quorate.fabric.file.BadFile}). The readers of fabrics
- * and fault schedules build on this package, which knows neither schema.
+ * suggestions and one-line errors ({@link io.quorate.fabric.file.BadFile}). The readers of all YAML
+ * files build on this package, which knows none of their schemas. A module that parses YAML
+ * declares {@code snakeyaml-engine} itself.
  *
- * <p>Offered to programs; {@code docs/releases.md} says what is promised.
+ * <p>Offered to programs, except for {@code ConfigFile}; {@code docs/releases.md} says what is
+ * promised.
  */
 @NullMarked
 package io.quorate.fabric.file;

@@ -1,58 +1,52 @@
 package io.quorate.trunk.config;
 
-import io.quorate.trunk.text.Quantities;
-import io.quorate.trunk.text.Text;
+import io.quorate.base.text.Printable;
+import io.quorate.base.unit.SizeUnits;
+import io.quorate.base.unit.TimeUnits;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.ConfigFile;
+import io.quorate.fabric.file.Entry;
+import io.quorate.fabric.file.Nearest;
+import io.quorate.fabric.file.TextFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * A value in a YAML file, with its position. Every method throws a {@link ConfigException} that
- * names the line if the value is not what the caller asks for.
+ * names the line if the value is not what the caller expects.
  */
 public final class ConfigValue {
 
-  private final String file;
-  private final Node node;
+  private final Entry entry;
 
-  private ConfigValue(String file, Node node) {
-    this.file = file;
-    this.node = node;
+  private ConfigValue(Entry entry) {
+    this.entry = entry;
   }
 
   /** Reads a file of at most 1 MiB, in UTF-8, UTF-16 or UTF-32. */
   public static ConfigValue read(Path file) {
-    try {
-      return parse(file.toString(), Text.read(file));
-    } catch (IllegalArgumentException e) {
-      throw new ConfigException(String.valueOf(e.getMessage()));
-    }
+    return new ConfigValue(translated(() -> ConfigFile.parse(ConfigFile.read(file))));
   }
 
   /** Parses text as if it were the content of the named file. */
   public static ConfigValue parse(String name, String text) {
-    // Text pasted from a web page is often indented with no-break spaces.
-    return new ConfigValue(name, YamlParser.parse(name, text.replace('\u00a0', ' ')));
+    return new ConfigValue(translated(() -> ConfigFile.parse(new TextFile(name, text))));
   }
 
   /** Checks that this mapping has no other keys, and returns it. */
   public ConfigValue allowKeys(Collection<String> keys) {
-    for (NodeTuple entry : entries()) {
-      ConfigValue key = child(entry.getKeyNode());
-      if (!keys.contains(key.text())) {
-        throw key.error(
-            "unknown key '" + key.text() + "'; the keys here are " + String.join(", ", keys));
+    for (Map.Entry<String, Entry.Keyed> each : table().entrySet()) {
+      String key = each.getKey();
+      if (!keys.contains(key)) {
+        String advice = Nearest.advice(key, keys, "the keys here are");
+        throw new ConfigValue(each.getValue().key())
+            .error("unknown key " + Printable.quoted(key) + "; " + advice);
       }
     }
     return this;
@@ -60,7 +54,7 @@ public final class ConfigValue {
 
   /** The value of a key that this mapping must have. */
   public ConfigValue get(String key) {
-    return find(key).orElseThrow(() -> error("the key '" + key + "' is missing"));
+    return find(key).orElseThrow(() -> error("the key " + Printable.quoted(key) + " is missing"));
   }
 
   /** The value of a key that this mapping may have. */
@@ -71,41 +65,25 @@ public final class ConfigValue {
   /** The entries of this mapping, in the file's order. */
   public Map<String, ConfigValue> map() {
     Map<String, ConfigValue> values = new LinkedHashMap<>();
-    for (NodeTuple entry : entries()) {
-      ConfigValue key = child(entry.getKeyNode());
-      if (values.put(key.text(), child(entry.getValueNode())) != null) {
-        throw key.error("the key '" + key.text() + "' appears twice");
-      }
-    }
+    table().forEach((key, keyed) -> values.put(key, new ConfigValue(keyed.value())));
     return values;
   }
 
   /** The items of this list. */
   public List<ConfigValue> list() {
-    if (node instanceof SequenceNode sequence) {
-      return sequence.getValue().stream().map(this::child).toList();
-    }
-    if (isEmpty()) {
-      return List.of();
-    }
-    throw expected("a list");
+    return entry.isMissing()
+        ? List.of()
+        : translated(() -> entry.list("a list")).stream().map(ConfigValue::new).toList();
   }
 
   /** Text that is not empty. */
   public String text() {
-    if (node instanceof ScalarNode scalar && !isEmpty()) {
-      return scalar.getValue();
-    }
-    throw expected("a single value");
+    return translated(() -> entry.text("a single value"));
   }
 
   /** Yes, true or on; no, false or off; in upper or lower case. */
   public boolean bool() {
-    return switch (text().toLowerCase(Locale.ROOT)) {
-      case "yes", "true", "on" -> true;
-      case "no", "false", "off" -> false;
-      default -> throw expected("yes or no");
-    };
+    return translated(entry::yesOrNo);
   }
 
   /** A whole number from {@code min} to {@code max}. */
@@ -119,19 +97,18 @@ public final class ConfigValue {
     throw expected("a whole number from " + min + " to " + max);
   }
 
-  /** A size such as {@code 512}, {@code 64KiB} or {@code 1.5 MB}. */
+  /** A size such as {@code 512}, {@code 64KiB} or {@code 1.5 MB}, rounded down to whole bytes. */
   public long bytes(long min, long max) {
-    long value = check(() -> Quantities.parseBytes(text()));
+    long value = check(() -> SizeUnits.bytes(text()));
     if (value < min || value > max) {
-      throw expected(
-          "a size from " + Quantities.formatBytes(min) + " to " + Quantities.formatBytes(max));
+      throw expected("a size from " + SizeUnits.format(min) + " to " + SizeUnits.format(max));
     }
     return value;
   }
 
-  /** A time such as {@code 500ms} or {@code 3s}. */
+  /** A time such as {@code 500ms}, {@code 5 seconds} or {@code 1h30m}. {@code M} means minutes. */
   public Duration duration() {
-    return check(() -> Quantities.parseDuration(text()));
+    return check(() -> Duration.ofNanos(TimeUnits.ns(text().replace('M', 'm'))));
   }
 
   /** A {@code host:port}. */
@@ -141,12 +118,13 @@ public final class ConfigValue {
 
   /** A path; a relative one starts at the file's directory. */
   public Path path() {
-    return check(() -> Path.of(file).resolveSibling(text()));
+    return check(() -> Path.of(entry.file()).resolveSibling(text()));
   }
 
   /** An exception that reports a problem at this value's position. */
   public ConfigException error(String problem) {
-    return ConfigException.at(file, node.getStartMark(), problem);
+    return new ConfigException(
+        entry.file() + ":" + entry.line() + ":" + entry.column() + ": " + problem);
   }
 
   /** Runs a conversion, and reports its IllegalArgumentException at this value's position. */
@@ -158,31 +136,19 @@ public final class ConfigValue {
     }
   }
 
-  private List<NodeTuple> entries() {
-    if (node instanceof MappingNode mapping) {
-      return mapping.getValue();
-    }
-    if (isEmpty()) {
-      return List.of();
-    }
-    throw expected("'key: value' entries");
-  }
-
-  private boolean isEmpty() {
-    return node instanceof ScalarNode scalar && scalar.getValue().isEmpty();
-  }
-
-  private ConfigValue child(Node child) {
-    return new ConfigValue(file, child);
+  private Map<String, Entry.Keyed> table() {
+    return entry.isMissing() ? Map.of() : translated(() -> entry.table("\"key: value\" entries"));
   }
 
   private ConfigException expected(String wanted) {
-    String found =
-        switch (node) {
-          case ScalarNode scalar -> isEmpty() ? "nothing" : "'" + scalar.getValue() + "'";
-          case SequenceNode _ -> "a list";
-          default -> "'key: value' entries";
-        };
-    return error("expected " + wanted + ", but found " + found);
+    return error("expected " + wanted + ", but found " + Printable.quoted(text()));
+  }
+
+  private static <T> T translated(Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (BadFile e) {
+      throw new ConfigException(e.getMessage());
+    }
   }
 }

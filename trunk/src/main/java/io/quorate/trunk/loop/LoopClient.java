@@ -1,5 +1,6 @@
 package io.quorate.trunk.loop;
 
+import io.quorate.base.unit.SizeUnits;
 import io.quorate.trunk.PeerListener;
 import io.quorate.trunk.PeerStats;
 import io.quorate.trunk.Receiver;
@@ -12,7 +13,6 @@ import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.PeerOptions;
 import io.quorate.trunk.config.TrunkConfig;
-import io.quorate.trunk.text.Quantities;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -150,7 +150,7 @@ public final class LoopClient implements AutoCloseable {
     if (result == SendResult.TOO_LARGE) {
       failure.complete(
           "blocks of "
-              + Quantities.formatBytes(payload.remaining())
+              + SizeUnits.format(payload.remaining())
               + " exceed limits.message of one of the trunks");
     }
     return result == SendResult.QUEUED;

@@ -1,6 +1,7 @@
 package io.quorate.trunk.tls;
 
-import io.quorate.trunk.text.Text;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.ConfigFile;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -102,9 +103,17 @@ public final class PemFiles {
 
   private static List<byte[]> blocks(Path file, String label) {
     return Pattern.compile("-----BEGIN " + label + "-----([^-]*)-----END")
-        .matcher(Text.read(file))
+        .matcher(text(file))
         .results()
         .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
         .toList();
+  }
+
+  private static String text(Path file) {
+    try {
+      return ConfigFile.read(file).text();
+    } catch (BadFile e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 }

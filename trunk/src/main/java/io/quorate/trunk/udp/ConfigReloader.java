@@ -1,8 +1,9 @@
 package io.quorate.trunk.udp;
 
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.ConfigFile;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
-import io.quorate.trunk.text.Text;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +47,8 @@ public final class ConfigReloader {
    */
   private String readOr(String otherwise) {
     try {
-      return Files.isRegularFile(file) ? Text.read(file) : otherwise;
-    } catch (IllegalArgumentException e) {
+      return Files.isRegularFile(file) ? ConfigFile.read(file).text() : otherwise;
+    } catch (BadFile e) {
       return otherwise;
     }
   }

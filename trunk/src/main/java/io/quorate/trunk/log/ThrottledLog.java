@@ -1,5 +1,6 @@
-package io.quorate.trunk.text;
+package io.quorate.trunk.log;
 
+import io.quorate.base.text.Printable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,7 +42,7 @@ public final class ThrottledLog {
     muted = true;
     logged = count();
     var _ = timer.schedule(this::summarize, 1, TimeUnit.MINUTES);
-    log.accept(Text.printable(label + ": " + text));
+    log.accept(Printable.line(label + ": " + text));
   }
 
   private void summarize() {

@@ -1,20 +1,22 @@
-package io.quorate.fabric.file;
+package io.quorate.base.unit;
 
-import io.quorate.fabric.file.Units.Complaint;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses data rates. Lower-case b means bits and upper-case B bytes. Units such as {@code mbps} are
- * rejected as ambiguous: {@code tc} reads them as bytes (tc(8), UNITS), most other tools as bits.
+ * Formats and parses data rates. Lower-case b means bits and upper-case B bytes. Units such as
+ * {@code mbps} are rejected as ambiguous: {@code tc} reads them as bytes (tc(8), UNITS), most other
+ * tools as bits. The parsers throw {@link BadQuantity}.
  */
-final class RateParser {
+public final class RateUnits {
 
-  static final String EXAMPLE =
-      "write a number and bit/s, kbit/s, Mbit/s or Gbit/s, like 10Gbit/s, or unlimited";
+  /** The remedy for a text that is not a rate. */
+  public static final String EXAMPLE =
+      "write a number and bit/s, kbit/s, Mbit/s or Gbit/s, like 10Gbit/s";
 
   private static final Pattern UNIT =
       Pattern.compile(
@@ -24,21 +26,38 @@ final class RateParser {
   private static final Pattern OF_BITS = Pattern.compile("([kKMGT]i?)?b(ps|/s| ?/ ?sec(ond)?)?");
   private static final Pattern OF_BYTES = Pattern.compile("([kKMGT]i?)?B(ps|/s| ?/ ?sec(ond)?)");
 
-  private RateParser() {}
+  private static final List<Scale> SCALES =
+      List.of(
+          new Scale("Gbit/s", 1_000_000_000),
+          new Scale("Mbit/s", 1_000_000),
+          new Scale("kbit/s", 1_000),
+          new Scale("bit/s", 1));
 
-  /** Bits a second, not rounded. */
-  static BigDecimal bits(Complaint complaint, String text) {
-    TypedNumber typed = TypedNumber.of(complaint, text);
+  private RateUnits() {}
+
+  /** Formats a positive rate without rounding, such as {@code 1.5Mbit/s}. */
+  public static String format(long bitsPerSecond) {
+    return Scale.format(bitsPerSecond, SCALES);
+  }
+
+  /** Bytes per second, rounded down. */
+  public static long bytesPerSecond(String text) {
+    return TypedNumber.roundedDown(text, exactBitsPerSecond(text).divide(BigDecimal.valueOf(8)));
+  }
+
+  /** Bits per second, not rounded. */
+  public static BigDecimal exactBitsPerSecond(String text) {
+    TypedNumber typed = TypedNumber.of(text);
     if (typed == null) {
-      throw complaint.bad(Entry.quoted(text) + " is not understood", EXAMPLE);
+      throw BadQuantity.of(text, "is not a data rate", EXAMPLE);
     }
     String unit = typed.rest();
     if (unit.isEmpty()) {
-      throw complaint.bad(Entry.quoted(text) + " lacks its unit", EXAMPLE);
+      throw BadQuantity.of(text, "has no unit", EXAMPLE);
     }
     Matcher matcher = UNIT.matcher(unit);
     if (!matcher.matches() || (matcher.group(1) == null && matcher.group(2) == null)) {
-      throw complaint.bad("unknown unit " + Entry.quoted(unit), EXAMPLE);
+      throw BadQuantity.unknownUnit(unit, EXAMPLE);
     }
     BigDecimal bits = typed.number().multiply(prefix(matcher.group(1)));
     BigDecimal bytes = bits.multiply(BigDecimal.valueOf(8));
@@ -50,8 +69,9 @@ final class RateParser {
     if (isSpeed || base.startsWith("bit") || OF_BITS.matcher(unit).matches()) {
       return bits;
     }
-    throw complaint.bad(
-        Entry.quoted(text) + " can be bits or bytes a second",
+    throw BadQuantity.of(
+        text,
+        "can be bits or bytes per second",
         "write " + printed(bits) + " or " + printed(bytes));
   }
 
@@ -65,6 +85,6 @@ final class RateParser {
   }
 
   private static String printed(BigDecimal bits) {
-    return Units.bandwidth(Math.max(1, bits.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue()));
+    return format(Math.max(1, bits.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue()));
   }
 }

@@ -1,6 +1,5 @@
-package io.quorate.fabric.file;
+package io.quorate.base.unit;
 
-import io.quorate.fabric.file.Units.Complaint;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the exact value
  * @param rest the remaining text, such as a unit, stripped of surrounding whitespace
  */
-record TypedNumber(BigDecimal number, String rest) {
+public record TypedNumber(BigDecimal number, String rest) {
 
   private static final int DIGITS_MAX = 40;
 
@@ -31,13 +30,17 @@ record TypedNumber(BigDecimal number, String rest) {
   private static final Pattern GROUPS =
       Pattern.compile("\\d{1,3}(?:([,_' ])\\d{3})(?:\\1\\d{3})*(\\.\\d+)?");
 
-  /** The number at the beginning of a text; null if there is none. */
-  static @Nullable TypedNumber of(Complaint complaint, String text) {
+  /**
+   * The number at the beginning of a text; null if there is none.
+   *
+   * @throws BadQuantity if it is ambiguous
+   */
+  public static @Nullable TypedNumber of(String text) {
     Matcher matcher = NUMBER.matcher(text.strip());
     if (!matcher.matches()) {
       return null;
     }
-    String digits = digits(complaint, text, matcher.group(1));
+    String digits = digits(text, matcher.group(1));
     if (digits == null || digits.length() > DIGITS_MAX) {
       return null;
     }
@@ -45,13 +48,22 @@ record TypedNumber(BigDecimal number, String rest) {
     return new TypedNumber(new BigDecimal(digits + exponent), matcher.group(3).strip());
   }
 
-  private static @Nullable String digits(Complaint complaint, String text, String written) {
+  /** Drops the fraction of a value that was parsed from the text. */
+  static long roundedDown(String text, BigDecimal exact) {
+    if (exact.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+      throw BadQuantity.of(text, "is too large", "write a smaller value");
+    }
+    return exact.longValue();
+  }
+
+  private static @Nullable String digits(String text, String written) {
     if (PLAIN.matcher(written).matches()) {
       return written;
     }
     if (AMBIGUOUS_COMMA.matcher(written).matches()) {
-      throw complaint.bad(
-          Entry.quoted(text) + " can be a thousand or a fraction",
+      throw BadQuantity.of(
+          text,
+          "has an ambiguous comma",
           "write " + written.replace(",", "") + " or " + written.replace(',', '.'));
     }
     if (GROUPS.matcher(written).matches()) {
