@@ -93,9 +93,9 @@ final class BadInputTest {
           attach --mininet --switches s1 --duration 1s --model kv | is for your own clients
           run WAN --workload sql                              | unknown kind "sql"
           run WAN --workload kv:keys=0                        | keys out of range
-          run WAN --duration 8                                | lacks its unit
+          run WAN --duration 8                                | has no unit
           run WAN --duration 0s                               | --duration 0s: too short
-          run WAN --duration 9999min                          | is out of range; write something from 0s
+          run WAN --duration 9999min                          | is out of range; write a value from 0s
           run WAN --duration 1week                            | unknown unit "week"
           run WAN --seed one                                  | '--seed': 'one' is not a whole number
           run WAN --seed 9999999999999999999                  | is out of range; write a number from
@@ -153,7 +153,7 @@ final class BadInputTest {
           check @queue.edn --engine knossos                   | Knossos is not on the class path; add its jars
           check @queue.edn --initial [1                       | --initial [1
           check @queue.edn --reading aloud                    | --reading aloud: no such reading
-          check @queue.edn --budget soon                      | is not understood; write a number and
+          check @queue.edn --budget soon                      | is not a time; write a number and
           check                                               | HISTORY
           trace @none                                         | none: is no directory
           trace @half                                         | fabric.yaml: no such file

@@ -52,7 +52,7 @@ class DurabilityTest {
         "durability: volatile; disk: {sync: 1ms} | members that keep nothing have no disks",
         "disk: fast | found \"fast\"; write a disk as \"key: value\"",
         "disk: {size: 1 byte} | unknown key \"size\" in a disk",
-        "disk: {sync: never} | \"never\" is not understood",
+        "disk: {sync: never} | \"never\" is not a time",
         "disk: {capacity: 100 bytes} | \"100 bytes\" is out of range",
         "disk: {capacity: 100 frames} | unknown unit \"frames\"",
       })

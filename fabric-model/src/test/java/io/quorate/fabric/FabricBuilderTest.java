@@ -235,7 +235,7 @@ final class FabricBuilderTest {
             .serviceHosts("S1", "h1")
             .group("S1");
 
-    assertThatThrownBy(twice::build).hasMessageContaining("key \"3\" is here twice");
+    assertThatThrownBy(twice::build).hasMessageContaining("key \"3\" appears twice");
   }
 
   @Test

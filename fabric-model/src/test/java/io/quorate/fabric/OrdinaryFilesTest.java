@@ -123,7 +123,7 @@ class OrdinaryFilesTest {
     assertThat(meaning("---\n" + CLEAN + "...\n")).isEqualTo(clean);
     assertThatThrownBy(() -> meaning("```\n" + CLEAN + "```\n```\na: b\n```\n"))
         .isInstanceOf(BadFile.class)
-        .hasMessageStartingWith("x.yaml:20:1: a second block of Markdown code");
+        .hasMessageStartingWith("x.yaml:20:1: found a second Markdown code block");
   }
 
   private static void assertRefused(String text, String message) {
@@ -134,10 +134,11 @@ class OrdinaryFilesTest {
 
   @Test
   void whatIsNoYamlIsToldByItsCause() {
-    assertRefused("My fabric\n" + CLEAN, "x.yaml:1:1: \"My fabric\" is no \"key: value\"; write #");
+    assertRefused(
+        "My fabric\n" + CLEAN, "x.yaml:1:1: \"My fabric\" is not \"key: value\"; write #");
     assertRefused(
         CLEAN.replace("latency: 80us", "latency:80us"),
-        "x.yaml:10:1: \"latency:80us..120us\" is no \"key: value\"; write a colon and a blank");
+        "x.yaml:10:1: \"latency:80us..120us\" is not \"key: value\"; write a colon and a space");
     assertRefused(
         CLEAN.replace("members: ", "members = "),
         "x.yaml:15:3: found \"members = [S1, S2]\"; write");
@@ -145,7 +146,7 @@ class OrdinaryFilesTest {
     for (String margin : List.of("> ", "+", "7  ")) {
       assertRefused(
           CLEAN.replaceAll("(?m)^(?=.)", margin),
-          "x.yaml:1:1: each line begins with what copying has put there");
+          "x.yaml:1:1: every line has a prefix from copying");
     }
   }
 
@@ -161,9 +162,9 @@ class OrdinaryFilesTest {
   @Test
   void anAddressThatNoHostHereCanHave() {
     assertThatThrownBy(() -> meaning(CLEAN.replace("10.0.0.9", "fe80::1")))
-        .hasMessageContaining("is an IPv6 address, and hosts here speak IPv4");
+        .hasMessageContaining("is an IPv6 address, but hosts use IPv4");
     assertThatThrownBy(() -> meaning(CLEAN.replace("10.0.0.9", "10.0.0.0/24")))
-        .hasMessageContaining("is the address of a network");
+        .hasMessageContaining("is a network or broadcast address");
   }
 
   @Test

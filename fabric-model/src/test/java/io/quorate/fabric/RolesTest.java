@@ -71,7 +71,7 @@ class RolesTest {
         "learners: [A, B, C, D]| test.yaml:10:42: no member is left that votes; leave at least one out of learners and standby",
         "standby: D, leader: D| test.yaml:10:52: leader \"D\" does not vote at first; name one of A, B, C",
         "standby: D, backup: D| test.yaml:10:52: backup \"D\" is not another member than the leader; name one of the other members, or leave \"backup\" out",
-        "standby: D, phase1: 4| test.yaml:10:52: \"4\" is out of range; write something from 1 to 3",
+        "standby: D, phase1: 4| test.yaml:10:52: \"4\" is out of range; write a value from 1 to 3",
       })
   void aMistakeIsToldInOneLine(String keys, String message) {
     BadFile thrown = catchThrowableOfType(BadFile.class, () -> group(keys));

@@ -53,7 +53,7 @@ class TextFileTest {
 
     assertThatThrownBy(() -> TextFile.read(secret))
         .isInstanceOf(BadFile.class)
-        .hasMessage(secret + ": cannot be read: permission denied; give a file that can be");
+        .hasMessage(secret + ": cannot be read: permission denied; name a readable file");
   }
 
   @Test
@@ -62,7 +62,7 @@ class TextFileTest {
 
     assertThatThrownBy(() -> TextFile.read(huge))
         .isInstanceOf(BadFile.class)
-        .hasMessage(huge + ": is larger than 1 MiB; no file of this kind needs that");
+        .hasMessage(huge + ": is larger than 1 MiB; check that it is the right file");
   }
 
   @Test

@@ -205,6 +205,6 @@ class UnitsProperties {
   void aTimeTooLargeForAnythingIsOutOfRange() {
     assertThatThrownBy(() -> Units.timeNs(entry("9999999999999999999s"), 0, 60_000_000_000L))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("is out of range; write something from 0s to 60s");
+        .hasMessageContaining("is out of range; write a value from 0s to 60s");
   }
 }

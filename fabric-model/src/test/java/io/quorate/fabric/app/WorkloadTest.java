@@ -57,7 +57,7 @@ class WorkloadTest {
         "kv:client=2|did you mean \"clients\"?",
         "kv:keys=two|setting keys cannot be \"two\"; write a whole number",
         "kv:keys=5ms|setting keys cannot be \"5ms\"",
-        "kv:think=5|setting think: \"5\" lacks its unit; write a number and ns",
+        "kv:think=5|setting think: \"5\" has no unit; write a number and ns",
         "kv:think=5h|setting think: \"5h\" is out of range",
         "kv:keys=0|keys out of range, which is 1 to 100000",
         "kv:keys=99999999999|keys out of range, which is 1 to 100000",

@@ -122,7 +122,7 @@ class ChangesInFaultFilesTest {
         "{learners: [S1]}| x.yaml:1:32: a change of the group lacks \"acceptors\"; add, for example, \"acceptors: [S1, S2, S3]\"",
         "{acceptors: []}| x.yaml:1:44: nobody is left that votes; name at least one member",
         "{acceptors: [S1, S2, S3], phase1: 1, phase2: 2}| x.yaml:1:77: quorums of 1 and 2 of 3 need not intersect; together they must be more than 3",
-        "{acceptors: [S1], phase1: 2}| x.yaml:1:58: \"2\" is out of range; write something from 1 to 1",
+        "{acceptors: [S1], phase1: 2}| x.yaml:1:58: \"2\" is out of range; write a value from 1 to 1",
         "{group: 2, add: S4}| x.yaml:1:40: there is no group 2; the groups are [1]",
         "{replace: S2}| x.yaml:1:33: unknown key \"replace\" in a change of the group; its keys are group, remove, add, learn, acceptors, learners, phase1, phase2",
       })

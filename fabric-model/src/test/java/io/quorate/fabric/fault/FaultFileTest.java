@@ -248,16 +248,16 @@ class FaultFileTest {
             "x.yaml:2:21: found a list; write the name of a switch or host"),
         Arguments.of(
             "{at: 1, crash: S1}",
-            "x.yaml:2:10: \"1\" lacks its unit; write a number and ns, us, ms, s, min or h, like 200us"),
+            "x.yaml:2:10: \"1\" has no unit; write a number and ns, us, ms, s, min or h, like 200us"),
         Arguments.of(
             "{at: -1s, crash: S1}",
-            "x.yaml:2:10: \"-1s\" is not understood; write a number and ns, us, ms, s, min or h, like 200us"),
+            "x.yaml:2:10: \"-1s\" is not a time; write a number and ns, us, ms, s, min or h, like 200us"),
         Arguments.of(
             "{at: 1s, crash: S1, for: 0s}",
-            "x.yaml:2:30: \"0s\" is out of range; write something from 1ns to 31536000s"),
+            "x.yaml:2:30: \"0s\" is out of range; write a value from 1ns to 31536000s"),
         Arguments.of(
             "{at: 1s, crash: S1, for: ever}",
-            "x.yaml:2:30: \"ever\" is not understood; write a number and ns, us, ms, s, min or h, like 200us"),
+            "x.yaml:2:30: \"ever\" is not a time; write a number and ns, us, ms, s, min or h, like 200us"),
         Arguments.of(
             "{at: 1s, flow-wipe: S1, for: 1s}",
             "x.yaml:2:29: a flow wipe happens at once and has no duration; remove \"for\""),
@@ -274,7 +274,7 @@ class FaultFileTest {
             "x.yaml:2:20: loss lacks \"probability\"; add, for example, \"probability: 10%\""),
         Arguments.of(
             "{at: 1s, loss: {link: S1-S2, probability: 101%}}",
-            "x.yaml:2:47: \"101%\" is more than certain; write 0% to 100%, or 0 to 1"),
+            "x.yaml:2:47: \"101%\" is more than 100%; write 0% to 100%, or 0 to 1"),
         Arguments.of(
             "{at: 1s, loss: {link: S1-S2, chance: 1%}}",
             "x.yaml:2:34: unknown key \"chance\" in loss; its keys are link, probability"),
@@ -283,10 +283,10 @@ class FaultFileTest {
             "x.yaml:2:26: reordering lacks \"hold\"; add, for example, \"hold: 2ms\""),
         Arguments.of(
             "{at: 1s, reordering: {link: S1-S2, probability: 1%, hold: 0s}}",
-            "x.yaml:2:63: \"0s\" is out of range; write something from 1ns to 31536000s"),
+            "x.yaml:2:63: \"0s\" is out of range; write a value from 1ns to 31536000s"),
         Arguments.of(
             "{at: 1s, delay: {link: S1-S2, extra: 0s}}",
-            "x.yaml:2:42: \"0s\" is out of range; write something from 1ns to 31536000s"),
+            "x.yaml:2:42: \"0s\" is out of range; write a value from 1ns to 31536000s"),
         Arguments.of(
             "{at: 1s, partition: {to: [S1]}}",
             "x.yaml:2:25: a partition lacks \"from\"; add, for example, \"from: [S1]\""),
@@ -322,7 +322,7 @@ class FaultFileTest {
             "x.yaml:2:25: a slow disk lacks \"times\"; add, for example, \"times: 100\""),
         Arguments.of(
             "{at: 1s, slow-disk: {on: S1, times: 1}}",
-            "x.yaml:2:41: \"1\" is out of range; write something from 2 to 10000"),
+            "x.yaml:2:41: \"1\" is out of range; write a value from 2 to 10000"),
         Arguments.of(
             "crash S1 at 1s",
             "x.yaml:2:5: found \"crash S1 at 1s\"; write a fault as \"key: value\""));

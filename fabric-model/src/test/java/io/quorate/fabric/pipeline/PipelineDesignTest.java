@@ -122,12 +122,11 @@ final class PipelineDesignTest {
 
   @Test
   void whatMustBeFilledInOrMendedThere() {
-    assertRefused(
-        NOTED, "x.yaml:7:8: \"-\" is a placeholder; write \"key: value\", or take it out");
+    assertRefused(NOTED, "x.yaml:7:8: \"-\" is a placeholder; write \"key: value\", or remove it");
     String filled = NOTED.replaceAll("(?m)^ +-\\n", "");
     assertRefused(
         filled,
-        "x.yaml:16:4: \"goto\" is indented by 3 blanks, and belongs neither to \"L2\" on line 11 nor"
+        "x.yaml:16:4: \"goto\" is indented by 3 spaces, and belongs neither to \"L2\" on line 11 nor"
             + " to \"config\" on line 14; indent it by 4, like the latter, or by 2");
     String indented = filled.replace("   goto:\n      - ARP", "    goto:\n      - ARP");
     assertRefused(
@@ -177,7 +176,7 @@ final class PipelineDesignTest {
         "x.yaml:5:1: this line is indented by a tab, and line 3 by spaces; use spaces in both");
     assertRefused(
         "Our pipeline\n" + CLEAN,
-        "x.yaml:1:1: \"Our pipeline\" is no \"key: value\"; write # before a title");
+        "x.yaml:1:1: \"Our pipeline\" is not \"key: value\"; write # before a title");
     assertRefused(
         CLEAN.replace("goto:\n      - L3", "goto: L2, L3"),
         "x.yaml:28:11: \"L2, L3\" is one text; write several apps as [L2, L3]");
@@ -297,7 +296,7 @@ final class PipelineDesignTest {
         """,
         """
         classifier: {table: 254}
-        = x.yaml:1:21: "254" is out of range; write something from 0 to 253
+        = x.yaml:1:21: "254" is out of range; write a value from 0 to 253
         """,
         """
         classifier: {table: first}
@@ -308,7 +307,7 @@ final class PipelineDesignTest {
           table: 0
             goto: L2
         L2:
-        = x.yaml:3:5: "goto" is indented deeper than "table" on line 2, which has a value already; indent both alike
+        = x.yaml:3:5: "goto" is indented deeper than "table" on line 2, which already has a value; give both the same indentation
         """,
         """
         classifier:
@@ -316,14 +315,14 @@ final class PipelineDesignTest {
             - L2
           - L3
         L2:
-        = x.yaml:4:3: "- L3" is a list's, and stands among "key: value"; write it as those, or indent it below the key whose list it is
+        = x.yaml:4:3: "- L3" is a list item among "key: value" lines; write it as "key: value", or indent it under the key of its list
         """,
         """
         classifier:
           table: 0
           ...
           goto: L2
-        = x.yaml:3:3: "..." is a placeholder; write what it stands for, or take it out
+        = x.yaml:3:3: "..." is a placeholder; replace it with a value, or remove it
         """,
         """
         Our pipeline:
