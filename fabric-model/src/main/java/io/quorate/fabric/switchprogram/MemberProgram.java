@@ -2,6 +2,7 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.paxos.Replica;
 import io.quorate.paxos.wire.EtherType;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,12 @@ public sealed interface MemberProgram permits PaxosProcess, ProtocolProcess {
 
   /** Processes a frame, or drops it if its type is not among those expected. */
   Verdict run(Frame frame, Set<EtherType> expected);
+
+  /** The factory of a program that steps this replica. */
+  static Factory paxos(Replica replica) {
+    return (host, counters, registers, delivery) ->
+        new PaxosProcess(replica, host, counters, registers, delivery);
+  }
 
   @FunctionalInterface
   interface Factory {

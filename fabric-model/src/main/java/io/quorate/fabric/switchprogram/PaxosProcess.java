@@ -53,7 +53,7 @@ public final class PaxosProcess implements MemberProgram {
    * @param registers record delivery progress
    * @param delivery sends ordered packets to the local hosts; null with state-machine delivery
    */
-  public PaxosProcess(
+  PaxosProcess(
       Replica replica,
       ProgramHost host,
       ProgramCounters counters,
@@ -83,10 +83,8 @@ public final class PaxosProcess implements MemberProgram {
   }
 
   /** Creates the journal that stores the replica's records. Call before the first step. */
-  public Journal keepOn(LogDisk disk) {
-    Journal opened = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
-    journal = opened;
-    return opened;
+  public void keepOn(LogDisk disk) {
+    journal = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
   }
 
   /** The replica's journal; null in a volatile group. */

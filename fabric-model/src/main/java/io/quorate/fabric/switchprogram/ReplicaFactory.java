@@ -35,7 +35,7 @@ public final class ReplicaFactory {
   private final Map<String, Integer> starts = new TreeMap<>();
 
   /**
-   * @param serviceFabric the service's view of the fabric
+   * @param serviceFabric the fabric with this service only
    * @param serviceIndex index of the service in the fabric
    * @param random the fabric's generator; each replica splits its own from it
    */

@@ -35,31 +35,11 @@ public final class SwitchPrograms {
   private final @Nullable OnReply onReply;
 
   /**
-   * Creates the programs of a switch that runs Paxos.
-   *
-   * @param replica null if the switch is not a member of the group
-   * @param valueBytesMax longest value that a message can carry
-   * @param registers this service's registers, which may hold state from an earlier process
-   */
-  public SwitchPrograms(
-      Directory directory,
-      Switch of,
-      @Nullable Replica replica,
-      int valueBytesMax,
-      ProgramHost host,
-      Registers registers) {
-    this(directory, of, replica == null ? null : paxos(replica), valueBytesMax, host, registers);
-  }
-
-  private static MemberProgram.Factory paxos(Replica replica) {
-    return (host, counters, registers, delivery) ->
-        new PaxosProcess(replica, host, counters, registers, delivery);
-  }
-
-  /**
-   * Creates the programs of a switch that runs any ordering protocol.
+   * Creates the programs of a switch for one service.
    *
    * @param member null if the switch is not a member of the group
+   * @param valueBytesMax longest value that a message can carry
+   * @param registers this service's registers, which may hold state from an earlier process
    */
   public SwitchPrograms(
       Directory directory,

@@ -13,6 +13,7 @@ import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.switchprogram.AskedBefore;
 import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.ProgramHost;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Ballot;
@@ -86,7 +87,12 @@ final class WiredPipelines {
       Directory directory = new Directory(fabric);
       this.programs =
           new SwitchPrograms(
-              directory, of, replica, 1400, this, AskedBefore.times(1 << 20, directory));
+              directory,
+              of,
+              replica == null ? null : MemberProgram.paxos(replica),
+              1400,
+              this,
+              AskedBefore.times(1 << 20, directory));
     }
 
     @Override

@@ -9,16 +9,15 @@ import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
-import io.quorate.fabric.switchprogram.PaxosProcess;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.StateMachine;
-import io.quorate.paxos.store.Recovered;
 import io.quorate.spi.OrderingProtocol;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +100,7 @@ public final class SimulatedFabric {
       for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
         assignments.add(
             assignment(
-                each.name(),
+                each,
                 serviceIndex,
                 serviceFabrics.get(serviceIndex),
                 directories.get(serviceIndex),
@@ -156,36 +155,24 @@ public final class SimulatedFabric {
   }
 
   private SimulatedInstance.Assignment assignment(
-      String name,
+      Switch at,
       int serviceIndex,
       Fabric serviceFabric,
       Directory directory,
       SwitchWatcher watcher) {
+    String name = at.name();
     int node = serviceFabric.group().node(name);
     ReplicaFactory replicas = new ReplicaFactory(serviceFabric, serviceIndex, random, machines);
     SimulatedDisk disk = disk(name, serviceIndex, serviceFabric, node);
-    MemberProgram.Factory program =
-        node == 0
+    MemberProgram.Factory protocol =
+        disk == null || protocols == null
             ? null
-            : disk == null || protocols == null
-                ? (host, counters, registers, delivery) ->
-                    new PaxosProcess(
-                        replicas.start(name, 1, Recovered.NOTHING),
-                        host,
-                        counters,
-                        registers,
-                        delivery)
-                : protocol(protocols, name, node, serviceFabric, replicas.valueBytesMax(), disk);
+            : protocol(protocols, name, node, serviceFabric, replicas.valueBytesMax(), disk);
+    int valueBytesMax =
+        replicas.valueBytesMax() - (protocols == null ? 0 : ProtocolProcess.ROOM_BYTES);
     return new SimulatedInstance.Assignment(
         serviceIndex,
-        directory,
-        node,
-        program,
-        (incarnation, recovered) -> replicas.start(name, incarnation, recovered),
-        replicas.valueBytesMax() - (protocols == null ? 0 : ProtocolProcess.ROOM_BYTES),
-        new SwitchClock(
-            serviceFabric.group().tickNs(), serviceFabric.group().reads().lease().ticks()),
-        disk,
+        new SwitchInstance.Setup(directory, at, replicas, protocol, valueBytesMax, disk),
         watcher);
   }
 

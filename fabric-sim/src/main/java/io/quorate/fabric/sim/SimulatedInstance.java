@@ -1,15 +1,10 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
-import io.quorate.fabric.switchprogram.MemberProgram;
-import io.quorate.fabric.switchprogram.PaxosProcess;
-import io.quorate.fabric.switchprogram.ProgramHost;
-import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
-import io.quorate.fabric.time.EventTarget;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Counters;
 import io.quorate.paxos.Effect;
@@ -18,84 +13,44 @@ import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One service on one switch: its programs and, on a group member, a replica with its clock. The
- * services of a switch share only ports and tables.
+ * Connects a {@link SwitchInstance} to a simulated switch, its control plane and the run's watcher.
+ * The services of a switch share only ports and tables.
  */
-public final class SimulatedInstance implements ProgramHost {
+public final class SimulatedInstance implements SwitchInstance.Driver {
 
-  /**
-   * What an instance is made from.
-   *
-   * @param serviceIndex of the service among the fabric's services
-   * @param directory of the fabric, as that service has it
-   * @param node Paxos node id; 0 where there is no member
-   * @param program makes what orders requests here; null where there is no member
-   * @param starter makes its further replicas; not asked where there are none
-   * @param valueBytesMax longest packet of a client that can be ordered
-   * @param clock gives the member its ticks
-   * @param disk what the member keeps; null where there is none, or the group is volatile
-   * @param watcher is told what happens here
-   */
-  record Assignment(
-      int serviceIndex,
-      Directory directory,
-      int node,
-      MemberProgram.@Nullable Factory program,
-      ReplicaMember.Starter starter,
-      int valueBytesMax,
-      SwitchClock clock,
-      @Nullable SimulatedDisk disk,
-      SwitchWatcher watcher) {}
+  /** What a switch does for one service. The setup's disk, if any, is a {@link SimulatedDisk}. */
+  record Assignment(int serviceIndex, SwitchInstance.Setup setup, SwitchWatcher watcher) {}
 
-  private final Simulator simulator;
   private final SwitchNode at;
   private final ControlPlane control;
   private final Assignment assignment;
   private final SwitchWatcher watcher;
-  private final SwitchPrograms programs;
-
-  /** The switch's member of the group; null if it has none. */
-  private final @Nullable GroupMember member;
-
-  private final EventTarget onTick = this::tick;
+  private final SwitchInstance logic;
+  private final @Nullable SimulatedMember member;
 
   private int leader;
   private boolean leaderPending;
 
-  private Consumer<Message> operatorHears = message -> {};
+  private Consumer<Message> operator = message -> {};
 
   SimulatedInstance(
       Simulator simulator, SwitchNode at, ControlPlane control, Assignment assignment) {
-    this.simulator = simulator;
     this.at = at;
     this.control = control;
     this.assignment = assignment;
     this.watcher = assignment.watcher();
-    this.programs =
-        new SwitchPrograms(
-            assignment.directory(),
-            at.description(),
-            assignment.program(),
-            assignment.valueBytesMax(),
-            this,
-            Registers.inMemory(Registers.Places.count(assignment.directory())));
-    this.member = member(programs, assignment);
-  }
-
-  private @Nullable GroupMember member(SwitchPrograms made, Assignment from) {
-    return switch (made.member()) {
-      case null -> null;
-      case PaxosProcess paxos ->
-          new ReplicaMember(this, made, paxos, from.starter(), from.disk(), from.watcher());
-      case ProtocolProcess protocol ->
-          new ProtocolMember(this, protocol, Objects.requireNonNull(from.disk()), from.watcher());
-    };
+    SwitchInstance.Setup setup = assignment.setup();
+    Registers registers = Registers.inMemory(Registers.Places.count(setup.directory()));
+    this.logic = new SwitchInstance(setup, registers, this);
+    this.member =
+        logic.node() == 0
+            ? null
+            : new SimulatedMember(simulator, this, logic, (SimulatedDisk) setup.disk(), watcher);
   }
 
   /** Name of the switch. */
@@ -103,100 +58,54 @@ public final class SimulatedInstance implements ProgramHost {
     return at.name();
   }
 
-  /** Paxos node id; 0 where there is no replica. */
+  /** Paxos node id; 0 if the switch is not a member. */
   public int node() {
-    return assignment.node();
+    return logic.node();
   }
 
-  long tickNs() {
-    return assignment.clock().tickNs();
-  }
-
-  /** Place of the service among the fabric's services. */
   public int serviceIndex() {
     return assignment.serviceIndex();
   }
 
   public SwitchPrograms programs() {
-    return programs;
+    return logic.programs();
   }
 
   public @Nullable Replica replica() {
-    return member instanceof ReplicaMember own ? own.replica() : null;
+    return logic.replica();
   }
 
-  /** Where the replica's records go; null where there is none. */
+  /** Null unless the member is a durable replica. */
   public @Nullable Journal journal() {
-    return member instanceof ReplicaMember own ? own.journal() : null;
+    return logic.journal();
   }
 
-  /** A figure over all replicas that ran here; 0 where there is none. */
+  /** The sum of a counter over all replicas that ran here. */
   public long counted(ToLongFunction<Counters> figure) {
-    return member instanceof ReplicaMember own ? own.counted(figure) : 0;
+    return member == null ? 0 : member.counted(figure);
   }
 
-  /** The slot that the member goes on with; 0 where there is none. */
+  /** The slot that the member delivers next; 0 if there is no member. */
   public long nextSlot() {
-    return member == null ? 0 : member.nextSlot();
+    return logic.nextSlot();
   }
 
-  // ---------------------------------------------------------------- the switch
-
-  /** True while the switch has neither crashed nor been paused. */
+  /** True while the switch is neither down nor paused. */
   public boolean isRunning() {
     return at.isRunning();
   }
 
-  /** The member, if there is one, boots, and its clock begins to tick at this time. */
-  void boot(long firstTickNs) {
-    if (member != null) {
-      member.boot();
-      simulator.at(firstTickNs, onTick, 0, null);
-      at.drainEmitted();
-    }
+  SwitchInstance logic() {
+    return logic;
   }
 
-  void startAgain() {
-    if (member != null) {
-      member.startAgain();
-    }
+  /** Null if the switch is not a member. */
+  @Nullable SimulatedMember member() {
+    return member;
   }
 
-  /** The member stays down, because its log lacks synced records. */
-  void takesNoPart(String why) {
-    conditionChanged("takes no part: " + why);
-    leader = 0;
-    leaderPending = true;
-    at.drainEmitted();
-  }
-
-  void crash() {
-    if (member != null) {
-      member.crash();
-    }
-  }
-
-  void tearLog() {
-    if (member != null) {
-      member.tearLog();
-    }
-  }
-
-  void diskExchanged() {
-    if (member != null) {
-      member.diskExchanged();
-    }
-  }
-
-  void resume() {
-    if (member != null) {
-      member.resume();
-    }
-  }
-
-  /** The disk of the member; null where there is none. */
-  @Nullable SimulatedDisk disk() {
-    return member == null ? null : member.disk();
+  long tickNs() {
+    return assignment.setup().directory().fabric().group().tickNs();
   }
 
   /** Sends the frames that programs have emitted. */
@@ -204,94 +113,29 @@ public final class SimulatedInstance implements ProgramHost {
     at.drainEmitted();
   }
 
-  /** All that followed from the last event has happened. */
+  /** Everything that followed from the last event has happened. */
   void drained() {
-    programs.pump();
+    logic.programs().pump();
     if (member != null) {
       member.drained();
-    }
-  }
-
-  private void tick(long code, @Nullable Object payload) {
-    SwitchClock clock = assignment.clock();
-    if (clock.ticks()) {
-      if (at.isRunning()) {
-        if (member != null) {
-          member.mindDisk();
-        }
-        giveTicks(1);
-      } else {
-        clock.miss();
-      }
-    }
-    simulator.after(clock.intervalNs(), onTick, 0, null);
-  }
-
-  /** After a pause, delivers the ticks that the replica must not miss. */
-  void giveOwedTicks() {
-    giveTicks(assignment.clock().takeOwed());
-  }
-
-  /** After a restart, discards the missed ticks. */
-  void forgetOwedTicks() {
-    assignment.clock().takeOwed();
-  }
-
-  private void giveTicks(int count) {
-    for (int left = count; left > 0; left--) {
-      watcher.ticked(this);
-      step(new Event.Ticked());
-    }
-  }
-
-  /** The clock runs so many times as fast; or no longer does. */
-  void drift(double factor, boolean on) {
-    if (on) {
-      assignment.clock().drift(factor);
-    } else {
-      assignment.clock().undrift(factor);
-    }
-  }
-
-  /** The clock jumps by so many ticks, ahead or back. */
-  void jump(int ticks) {
-    if (ticks < 0) {
-      assignment.clock().fallBehind(-ticks);
-    } else {
-      giveTicks(ticks);
-    }
-  }
-
-  /** The direct link to a peer went up or down. */
-  void hint(SimulatedInstance peer, boolean up) {
-    if (peer.node() > 0) {
-      step(new Event.Link(peer.node(), up));
     }
   }
 
   /** Proposes an operator's reconfiguration. */
   void propose(Value change) {
     watcher.changeAsked(this, change);
-    step(new Event.Proposed(change));
+    logic.step(new Event.Proposed(change));
   }
 
   /** Sets the receiver of the replica's answers to {@link #propose}. */
-  void answerTo(Consumer<Message> operator) {
-    operatorHears = operator;
+  void answerTo(Consumer<Message> receiver) {
+    operator = receiver;
   }
 
-  /** If the replica leads, it is to hand over to that of the switch, if it has one. */
-  void handOverTo(String switchName) {
-    int successor = control.node(serviceIndex(), switchName);
-    if (successor > 0) {
-      step(new Event.HandOver(successor));
-    }
-  }
-
-  private void step(Event event) {
-    if (member != null) {
-      member.step(event);
-    }
+  /** A member that restarts knows no leader. */
+  void forgetLeader() {
+    leader = 0;
+    leaderPending = true;
   }
 
   /** Applies a leader change between frames, since flows must not change during one. */
@@ -306,7 +150,19 @@ public final class SimulatedInstance implements ProgramHost {
     watcher.conditionChanged(this, condition);
   }
 
-  // ---------------------------------------------------------------- what the programs ask
+  // ---------------------------------------------------------------- effects
+
+  @Override
+  public void beforeStep(Event event) {
+    if (event instanceof Event.Ticked) {
+      watcher.ticked(this);
+    }
+  }
+
+  @Override
+  public void afterStep() {
+    at.drainEmitted();
+  }
 
   @Override
   public void emit(byte[] frame) {
@@ -348,7 +204,7 @@ public final class SimulatedInstance implements ProgramHost {
 
   @Override
   public void operatorAnswered(Message message) {
-    operatorHears.accept(message);
+    operator.accept(message);
   }
 
   @Override

@@ -21,10 +21,10 @@ public final class SimulatedOperator {
   private final List<SimulatedInstance> members;
   private final Operator operator;
   private final long intervalNs;
-  private boolean asking;
+  private boolean retrying;
 
   /**
-   * @param members of the group, each with the instance that it has there
+   * @param members the instances of the group's members
    */
   SimulatedOperator(
       Simulator simulator,
@@ -40,8 +40,8 @@ public final class SimulatedOperator {
 
   public void want(Change change) {
     operator.want(change);
-    if (!asking) {
-      asking = true;
+    if (!retrying) {
+      retrying = true;
       simulator.after(0, this::goOn, 0, null);
     }
   }
@@ -53,17 +53,17 @@ public final class SimulatedOperator {
 
   private void goOn(long code, @Nullable Object payload) {
     operator.goOn(leader());
-    asking = !operator.pending().isEmpty();
-    if (asking) {
+    retrying = !operator.pending().isEmpty();
+    if (retrying) {
       simulator.after(intervalNs, this::goOn, 0, null);
     }
   }
 
   /** The member that believes it leads; of several, the most recent. */
-  private @Nullable LeadingSeat leader() {
+  private @Nullable LeadingMember leader() {
     return members.stream()
         .filter(SimulatedInstance::isRunning)
-        .map(LeadingSeat::of)
+        .map(LeadingMember::of)
         .filter(each -> each != null && each.replica.isLeader())
         .max(Comparator.comparingLong(each -> each.replica.promised().packed()))
         .orElse(null);
@@ -77,12 +77,12 @@ public final class SimulatedOperator {
     }
   }
 
-  private record LeadingSeat(SimulatedInstance instance, Replica replica)
+  private record LeadingMember(SimulatedInstance instance, Replica replica)
       implements Operator.Leader {
 
-    static @Nullable LeadingSeat of(SimulatedInstance instance) {
+    static @Nullable LeadingMember of(SimulatedInstance instance) {
       Replica replica = instance.replica();
-      return replica == null ? null : new LeadingSeat(instance, replica);
+      return replica == null ? null : new LeadingMember(instance, replica);
     }
 
     @Override

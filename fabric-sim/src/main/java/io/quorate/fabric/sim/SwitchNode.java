@@ -18,11 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A switch of the running fabric: ports, a flow pipeline, and for each of the fabric's services a
- * {@link SimulatedInstance}, with the programs that flows run and, on a member of its group, a
- * replica.
- */
+/** A simulated switch: ports, a flow pipeline, and a {@link SimulatedInstance} for each service. */
 public final class SwitchNode implements FabricNode, SwitchFaults {
 
   /** Frames that wait at a switch that is paused; a further one is lost. */
@@ -32,15 +28,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private static final long EXPIRY_NS = 100_000_000;
 
   /** A frame that came while the switch was paused. */
-  private static final class Waiting {
-    final int port;
-    final byte[] frame;
-
-    Waiting(int port, byte[] frame) {
-      this.port = port;
-      this.frame = frame;
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Waiting(int port, byte[] frame) {}
 
   private final Simulator simulator;
   private final Switch description;
@@ -48,8 +37,10 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private final SwitchDatapath datapath;
   private final Pipeline pipeline;
 
-  /** One for each of the fabric's services, in their order. */
   private final List<SimulatedInstance> instances = new ArrayList<>();
+
+  /** Of the services whose groups the switch belongs to. */
+  private final List<SimulatedMember> members = new ArrayList<>();
 
   private final Map<String, Lane> hostLanes = new LinkedHashMap<>();
 
@@ -66,10 +57,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private long framesLostWhileDown;
 
-  /**
-   * @param classifier tells which of the fabric's services a frame is about
-   * @param assignments what this switch does for each of them
-   */
+  /** A switch with one assignment for each service; the classifier finds a frame's service. */
   SwitchNode(
       Simulator simulator,
       Switch description,
@@ -81,6 +69,10 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     for (SimulatedInstance.Assignment each : assignments) {
       instances.add(new SimulatedInstance(simulator, this, plane, each));
     }
+    instances.stream()
+        .map(SimulatedInstance::member)
+        .filter(Objects::nonNull)
+        .forEach(members::add);
   }
 
   /** A switch without services; the classifier is null in a plain network. */
@@ -116,15 +108,16 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     return datapath.isLive(port);
   }
 
-  /**
-   * Switches on: the replicas boot and their clocks begin to tick.
-   *
-   * @param firstTickNs of a replica with ticks of this length, so that the clocks of a fabric do
-   *     not beat as one
-   */
+  /** Boots the members. {@code firstTickNs} maps a tick's length to the time of the first tick. */
   void powerOn(LongUnaryOperator firstTickNs) {
     simulator.after(EXPIRY_NS, this::expireFlows, 0, null);
-    instances.forEach(instance -> instance.boot(firstTickNs.applyAsLong(instance.tickNs())));
+    for (SimulatedInstance instance : instances) {
+      long firstNs = firstTickNs.applyAsLong(instance.tickNs());
+      SimulatedMember member = instance.member();
+      if (member != null) {
+        member.boot(firstNs);
+      }
+    }
   }
 
   @Override
@@ -136,7 +129,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     return description;
   }
 
-  /** One for each of the fabric's services, in their order. */
+  /** In service order. */
   public List<SimulatedInstance> instances() {
     return Collections.unmodifiableList(instances);
   }
@@ -165,7 +158,11 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     return !down && !paused;
   }
 
-  /** Frames that came while the switch was down, or paused with no more room to wait. */
+  boolean isDown() {
+    return down;
+  }
+
+  /** Frames that arrived while the switch was down, or paused with a full queue. */
   public long framesLostWhileDown() {
     return framesLostWhileDown;
   }
@@ -233,7 +230,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private void hint(int port, boolean up) {
     Lane lane = lane(port);
     if (isRunning() && lane != null && lane.to() instanceof SwitchNode peer) {
-      instances.forEach(instance -> instance.hint(peer.instances.get(instance.serviceIndex()), up));
+      instances.forEach(instance -> instance.logic().linkChanged(peer.name(), up));
     }
   }
 
@@ -246,10 +243,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   // ---------------------------------------------------------------- faults
 
-  /**
-   * Ports towards other switches and clients lose their carrier. What is on the wire to a service
-   * host arrives; what the switch has not sent yet it still knows when it starts again.
-   */
+  /** Ports to switches and clients lose their carrier. Packets for service hosts are not lost. */
   @Override
   public void crash() {
     paused = false;
@@ -258,7 +252,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     framesLostWhileDown += waiting.size();
     waiting.clear();
     fabricCables.forEach(Cable::takeDown);
-    instances.forEach(SimulatedInstance::crash);
+    members.forEach(SimulatedMember::crash);
     instances.forEach(instance -> instance.conditionChanged("crashed"));
   }
 
@@ -266,32 +260,31 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   public void restart() {
     fabricCables.forEach(Cable::bringUp);
     down = false;
-    instances.forEach(SimulatedInstance::forgetOwedTicks);
     instances.forEach(instance -> instance.conditionChanged("restarted"));
     control.restarted(this);
-    instances.forEach(SimulatedInstance::startAgain);
+    members.forEach(SimulatedMember::restart);
   }
 
   @Override
   public void reboot() {
-    instances.forEach(SimulatedInstance::crash);
-    instances.forEach(SimulatedInstance::startAgain);
+    members.forEach(SimulatedMember::crash);
+    members.forEach(SimulatedMember::restart);
   }
 
   @Override
   public void tearLog() {
-    instances.forEach(SimulatedInstance::tearLog);
-    instances.forEach(SimulatedInstance::startAgain);
+    members.forEach(SimulatedMember::tearLog);
+    members.forEach(SimulatedMember::restart);
   }
 
   @Override
   public void loseLog(boolean on) {
     if (!down) {
-      instances.forEach(SimulatedInstance::crash);
+      members.forEach(SimulatedMember::crash);
     }
     disks().forEach(on ? SimulatedDisk::lose : SimulatedDisk::putBack);
     if (isRunning()) {
-      instances.forEach(SimulatedInstance::startAgain);
+      members.forEach(SimulatedMember::restart);
     }
   }
 
@@ -311,12 +304,12 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private void exchangeDisks(Consumer<SimulatedDisk> action) {
     if (!down) {
-      instances.forEach(SimulatedInstance::crash);
+      members.forEach(SimulatedMember::crash);
     }
     disks().forEach(action);
-    instances.forEach(SimulatedInstance::diskExchanged);
+    members.forEach(SimulatedMember::diskExchanged);
     if (isRunning()) {
-      instances.forEach(SimulatedInstance::startAgain);
+      members.forEach(SimulatedMember::restart);
     }
   }
 
@@ -355,17 +348,17 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   public void resume() {
     paused = false;
     instances.forEach(instance -> instance.conditionChanged("resumed"));
-    instances.forEach(SimulatedInstance::resume);
     control.resumed(this);
-    instances.forEach(SimulatedInstance::giveOwedTicks);
+    members.forEach(SimulatedMember::resume);
     for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
-      receive(next.port, next.frame);
+      receive(next.port(), next.frame());
     }
+    members.forEach(SimulatedMember::tick);
   }
 
   @Override
   public void handOver(String to) {
-    instances.forEach(instance -> instance.handOverTo(to));
+    instances.forEach(instance -> instance.logic().handOver(to));
   }
 
   @Override
@@ -379,17 +372,17 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   }
 
   private List<SimulatedDisk> disks() {
-    return instances.stream().map(SimulatedInstance::disk).filter(Objects::nonNull).toList();
+    return members.stream().map(SimulatedMember::disk).filter(Objects::nonNull).toList();
   }
 
   @Override
   public void drift(double factor, boolean on) {
-    instances.forEach(instance -> instance.drift(factor, on));
+    members.forEach(member -> member.drift(factor, on));
   }
 
   @Override
   public void jump(int ticks) {
-    instances.forEach(instance -> instance.jump(ticks));
+    instances.forEach(instance -> instance.logic().jump(ticks));
   }
 
   @Override

@@ -42,6 +42,9 @@ final class RunningFabric implements SwitchWatcher {
   /** What switches did, as {@code S1 crashed} or {@code S2 trusts 3}. */
   final List<String> notes = new ArrayList<>();
 
+  /** Ticks that each switch's member was given. */
+  final Map<String, Integer> ticks = new LinkedHashMap<>();
+
   private final FaultInjection faults;
 
   RunningFabric(Fabric description) {
@@ -158,7 +161,9 @@ final class RunningFabric implements SwitchWatcher {
   public void received(SimulatedInstance at, int from, Message message) {}
 
   @Override
-  public void ticked(SimulatedInstance at) {}
+  public void ticked(SimulatedInstance at) {
+    ticks.merge(at.name(), 1, Integer::sum);
+  }
 
   @Override
   public void sent(SimulatedInstance at, int to, Message message) {}

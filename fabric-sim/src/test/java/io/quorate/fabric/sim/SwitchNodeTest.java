@@ -119,12 +119,80 @@ class SwitchNodeTest {
     assertThat(fabric.handed.get("h7")).as("was not handed it again").hasSize(1);
   }
 
+  @Test
+  void aNewLeaderRedirectsAPausedSwitch() {
+    RunningFabric fabric = RunningFabric.shipped("leaf-spine-five");
+    fabric.runMs(10);
+
+    fabric.fault("pause: P1");
+    fabric.runMs(500);
+
+    assertPointsToLeader(fabric, "P1");
+  }
+
+  @Test
+  void aRedirectThatWasCutOffIsRepeated() {
+    RunningFabric fabric = RunningFabric.shipped("leaf-spine-five");
+    fabric.runMs(10);
+    fabric.fault("controller-cut: P1", "for: 600ms");
+
+    fabric.fault("pause: P1");
+    fabric.runMs(590);
+    assertThat(fabric.leaderEntries("P1")).allMatch(flow -> flow.endsWith("actions=run_code:1"));
+    fabric.runMs(600);
+
+    assertPointsToLeader(fabric, "P1");
+  }
+
+  private static void assertPointsToLeader(RunningFabric fabric, String at) {
+    int leader = fabric.at(fabric.leader()).node();
+    assertThat(fabric.leaderEntries(at))
+        .anyMatch(flow -> flow.contains("mod_dl_dst:02:7a:00:01:00:0" + leader))
+        .noneMatch(flow -> flow.contains("run_code"));
+  }
+
+  // ---------------------------------------------------------------- clocks
+
+  @Test
+  void clockRatesMultiplyAndTheEndOfOneLeavesTheOther() {
+    RunningFabric fabric = RunningFabric.shipped("wan-three");
+    fabric.at("S3").drift(2, true);
+    fabric.at("S3").drift(4, true);
+    assertThat(ticksIn10Ms(fabric, "S3")).isEqualTo(80);
+
+    fabric.at("S3").drift(2, false);
+    assertThat(ticksIn10Ms(fabric, "S3")).isEqualTo(40);
+
+    fabric.at("S3").drift(4, false);
+    assertThat(ticksIn10Ms(fabric, "S3")).isEqualTo(10);
+  }
+
+  private static int ticksIn10Ms(RunningFabric fabric, String at) {
+    fabric.runMs(1);
+    fabric.ticks.clear();
+    fabric.runMs(10);
+    return fabric.ticks.getOrDefault(at, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wan-three", "wan-three-kv-leases"})
+  void aPauseCountsAsOneTickOrAsAWholeLease(String name) {
+    RunningFabric fabric = RunningFabric.shipped(name);
+    fabric.at("S3").pause();
+    fabric.runMs(500);
+
+    fabric.at("S3").resume();
+
+    int lease = fabric.description.group().reads().lease().ticks();
+    assertThat(fabric.ticks).containsEntry("S3", Math.max(1, lease));
+  }
+
   // ---------------------------------------------------------------- flows lost and found
 
   @Test
   void aWipedTableIsFilledAgainAfterAWhile() {
     RunningFabric fabric = RunningFabric.shipped("wan-three");
-    fabric.runMs(10);
+    fabric.runMs(200); // Between two periodic checks.
     int before = fabric.entries("S2").size();
 
     fabric.fault("flow-wipe: S2");

@@ -69,6 +69,12 @@ public record SwitchFlow(
         table, priority, cookie, idleTimeoutS, hardTimeoutS, tellsRemoval, match, others);
   }
 
+  /** A copy whose removal the switch reports. */
+  public SwitchFlow reportingRemoval() {
+    return new SwitchFlow(
+        table, priority, cookie, idleTimeoutS, hardTimeoutS, true, match, actions);
+  }
+
   /** In ovs-ofctl syntax, as far as it is supported. */
   @Override
   public String toString() {

@@ -23,19 +23,7 @@ final class UpdateTranslator {
     return new SwitchTables(
         plain.groups(),
         plain.meters(),
-        plain.flows().stream().map(UpdateTranslator::reportingRemoval).toList());
-  }
-
-  private static SwitchFlow reportingRemoval(SwitchFlow flow) {
-    return new SwitchFlow(
-        flow.table(),
-        flow.priority(),
-        flow.cookie(),
-        flow.idleTimeoutS(),
-        flow.hardTimeoutS(),
-        true,
-        flow.match(),
-        flow.actions());
+        plain.flows().stream().map(SwitchFlow::reportingRemoval).toList());
   }
 
   /** Reads groups and meters only if the update has some: OpenFlow tells adding from modifying. */

@@ -11,7 +11,6 @@ import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogImage;
 import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
-import io.quorate.ovs.switchprocess.InstanceFactory;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.Deployment;
@@ -41,12 +40,12 @@ public final class NewLogs {
         files.create(serviceIndex, registers);
         InstanceMachine.Position position =
             new InstanceMachine.Position(fabric, serviceIndex, each.name());
-        if (InstanceFactory.isDurable(position)) {
+        if (position.isDurable()) {
           Registers.joinCluster(files.openRegisters(serviceIndex, registers), clusterId);
           write(
               Bootstrap.newGroup(replicas.config(each.name()), clusterId),
               files.log(serviceIndex),
-              InstanceFactory.identity(position),
+              position.logIdentity(),
               options);
         }
       }

@@ -8,7 +8,6 @@ import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputHeader;
 import io.quorate.ovs.record.InputLogReader;
 import io.quorate.ovs.record.ReplayedDisk;
-import io.quorate.ovs.switchprocess.InstanceFactory;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.InstanceOutput;
 import io.quorate.ovs.switchprocess.MappedRegisters;
@@ -68,11 +67,11 @@ final class InstanceReplay implements AutoCloseable {
   }
 
   /** When the next input came; {@link Long#MAX_VALUE} when all are executed. */
-  public long nextNs() {
+  long nextNs() {
     return next == null || difference != null ? Long.MAX_VALUE : next.timeNs();
   }
 
-  public void step() {
+  void step() {
     Input input = next;
     if (input == null) {
       throw new IllegalStateException(name + " is at its end");
@@ -104,12 +103,12 @@ final class InstanceReplay implements AutoCloseable {
       case Input.Refused refused -> throw new AssertionError("the reader keeps them: " + refused);
       case Input.Arrived arrived ->
           running().arrived(arrived.program(), new Frame(arrived.frame()));
-      case Input.Stepped stepped -> running().step(stepped.event());
+      case Input.Stepped stepped -> running().instance().step(stepped.event());
       case Input.SyncStarted _ -> running().startSync();
       case Input.Synced synced -> disk.synced();
-      case Input.Pumped pumped -> running().pump();
-      case Input.Stopped stopped -> running().stop();
-      case Input.Doubted doubted -> running().doubt();
+      case Input.Pumped pumped -> running().programs().pump();
+      case Input.Stopped stopped -> running().instance().stop();
+      case Input.Doubted doubted -> running().programs().doubt();
     }
     boolean counts = !(input instanceof Input.Digest || input instanceof Input.Ended);
     inputs += counts ? 1 : 0;
@@ -133,10 +132,10 @@ final class InstanceReplay implements AutoCloseable {
             position,
             started.seed(),
             started.incarnation(),
-            InstanceFactory.isDurable(position) ? disk : null,
+            position.isDurable() ? disk : null,
             MappedRegisters.copyOf(started.registers()),
             new ReplayOutput(),
-            _ -> {});
+            InstanceMachine.Recorder.NONE);
     if (reader.recordsSyncStarts()) {
       machine.syncOnRequest();
     }
@@ -156,7 +155,7 @@ final class InstanceReplay implements AutoCloseable {
     }
   }
 
-  public ReplayReport report() {
+  ReplayReport report() {
     InstanceMachine now = machine;
     Replica replica = now == null ? null : now.replica();
     return new ReplayReport(

@@ -4,7 +4,6 @@ import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.node.log.LogDamage;
 import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.switchprocess.InstanceFactory;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessFaults;
@@ -119,9 +118,7 @@ final class SwitchFaultState {
   /** Indexes of the services for which this switch keeps a log. */
   private int[] logs() {
     return IntStream.range(0, live.fabric().services().size())
-        .filter(
-            place ->
-                InstanceFactory.isDurable(new InstanceMachine.Position(live.fabric(), place, name)))
+        .filter(place -> new InstanceMachine.Position(live.fabric(), place, name).isDurable())
         .toArray();
   }
 

@@ -133,7 +133,7 @@ final class AttachedFlows {
     return (AttachedTables.MARK << AttachedTables.GROUP_SHIFT) + group;
   }
 
-  private static long cookie(long cookie) {
+  static long cookie(long cookie) {
     return AttachedTables.MARK << AttachedTables.COOKIE_SHIFT | cookie;
   }
 }

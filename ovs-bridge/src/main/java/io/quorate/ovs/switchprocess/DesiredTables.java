@@ -4,11 +4,14 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.plan.Routes;
+import io.quorate.fabric.switchcontrol.FlowUpdate;
 import io.quorate.ovs.controller.OpenFlowController;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.topology.Deployment;
 import java.util.ArrayList;
@@ -27,12 +30,13 @@ final class DesiredTables {
   private final @Nullable AttachedFlows guest;
 
   /** Numbers all possible detours up front, so that tags agree across restarts and processes. */
-  DesiredTables(Deployment live, Switch of, FlowBook book, Detours detours, Routes routes) {
+  DesiredTables(Deployment live, Switch of, FlowBook book, Detours detours) {
     this.of = of;
     this.book = book;
     this.detours = detours;
     this.samplers = new CurrentSamplers(live, of, book);
     this.guest = live.isShared() ? new AttachedFlows(live.fabric(), of) : null;
+    Routes routes = new Routes(live.fabric(), _ -> true);
     List<Integer> nobody = book.plans().stream().map(plan -> 0).toList();
     for (List<Participants> now : List.of(book.initial(), everybody())) {
       detours.compile(book.all(of, nobody, routes, now).flows());
@@ -52,10 +56,6 @@ final class DesiredTables {
         .toList();
   }
 
-  String switchName() {
-    return of.name();
-  }
-
   /** Excludes the entries of a shared switch's owner, and those of the controller's apps. */
   Scope scope() {
     if (guest != null) {
@@ -71,13 +71,44 @@ final class DesiredTables {
         : all;
   }
 
-  SwitchTables wanted(List<Integer> leaders, Routes routes, List<Participants> now) {
-    FlowBook.Entries entries = book.all(of, leaders, routes, now);
+  SwitchTables all(FlowUpdate.Synchronise wanted) {
+    SwitchTables tables =
+        adapt(book.all(of, wanted.leaders(), wanted.routes(), wanted.participants()));
+    return new SwitchTables(
+        tables.groups(),
+        tables.meters(),
+        tables.flows().stream().map(DesiredTables::watched).toList());
+  }
+
+  /** One entry reports its removal, so that a wipe is repaired at once; not on a shared switch. */
+  private static SwitchFlow watched(SwitchFlow flow) {
+    return flow.cookie() == FlowPlan.COOKIE_PAXOS && flow.priority() == 0
+        ? flow.reportingRemoval()
+        : flow;
+  }
+
+  /** The entries that a redirect changes. */
+  SwitchTables leaderEntries(FlowUpdate.Redirect redirect) {
+    int serviceIndex = redirect.serviceIndex();
+    List<Flow> flows =
+        book.towardsLeader(of, serviceIndex, redirect.leader(), redirect.participants());
+    long plain = book.plans().get(serviceIndex).leaderCookie();
+    long cookie = guest == null ? plain : AttachedFlows.cookie(plain);
+    return new SwitchTables(
+        List.of(),
+        List.of(),
+        adapt(new FlowBook.Entries(List.of(), flows)).flows().stream()
+            .filter(flow -> flow.cookie() == cookie)
+            .toList());
+  }
+
+  /** Adds what only a real switch has: detours, samplers, and the marks of a shared switch. */
+  private SwitchTables adapt(FlowBook.Entries entries) {
     if (guest != null && !entries.meters().isEmpty()) {
       throw BadFile.whole(
           "meter \"" + entries.meters().getFirst() + "\"",
-          "cannot be put on a switch that others use, whose meters are theirs",
-          "leave it out");
+          "is not supported on a shared switch, whose meters belong to its owner",
+          "remove it");
     }
     List<Flow> flows = new ArrayList<>(samplers.get().addTo(detours.compile(entries.flows())));
     for (Flow back : detours.returns()) {

@@ -5,9 +5,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
-import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.WriteAheadLog;
-import io.quorate.paxos.Durability;
 import java.security.SecureRandom;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -16,7 +14,7 @@ import java.util.function.Consumer;
  * Opens a {@link LiveInstance}: opens its registers, counts the start, and opens its log. {@code
  * failed} is called on the loop when a log fails permanently.
  */
-public record InstanceFactory(
+record InstanceFactory(
     Fabric fabric,
     String switchName,
     SwitchFiles files,
@@ -46,24 +44,18 @@ public record InstanceFactory(
         output);
   }
 
-  public static boolean isDurable(InstanceMachine.Position position) {
-    return position.node() > 0
-        && position.serviceFabric().group().durability() == Durability.DURABLE;
-  }
-
-  public static LogIdentity identity(InstanceMachine.Position position) {
-    return new LogIdentity(
-        position.fabric().name(), position.serviceFabric().group().id(), position.node());
-  }
-
   private LiveInstance.Log log(InstanceMachine.Position position) {
-    if (!isDurable(position)) {
+    if (!position.isDurable()) {
       return LiveInstance.Log.NONE;
     }
     try {
       return LiveInstance.Log.of(
           WriteAheadLog.open(
-              files.log(position.serviceIndex()), identity(position), options.log(), loop, failed));
+              files.log(position.serviceIndex()),
+              position.logIdentity(),
+              options.log(),
+              loop,
+              failed));
     } catch (BadFile refused) {
       return LiveInstance.Log.refused(String.valueOf(refused.getMessage()));
     }

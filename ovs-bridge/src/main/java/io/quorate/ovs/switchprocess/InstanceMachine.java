@@ -7,31 +7,29 @@ import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
-import io.quorate.fabric.switchprogram.PaxosProcess;
-import io.quorate.fabric.switchprogram.ProgramHost;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.fabric.trace.TraceDigest;
+import io.quorate.node.log.LogIdentity;
 import io.quorate.paxos.Ballot;
-import io.quorate.paxos.Bootstrap;
+import io.quorate.paxos.Durability;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
-import io.quorate.paxos.store.Recovered;
 import java.util.List;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deterministic part of a {@link LiveInstance}: a switch's programs and replica for one
- * service. Replaying its recorded inputs must give the same digest. Not thread-safe.
+ * The deterministic part of a {@link LiveInstance}: a {@link SwitchInstance} and the digest of its
+ * effects. Replaying its recorded inputs must give the same digest. Not thread-safe.
  */
-public final class InstanceMachine implements ProgramHost {
+public final class InstanceMachine implements SwitchInstance.Driver {
 
   /** Kinds of record in the digest. */
   private static final int EMITTED = 1;
@@ -45,7 +43,7 @@ public final class InstanceMachine implements ProgramHost {
   private static final int VERDICT = 8;
   private static final byte[] NOTHING = {};
 
-  /** Identifies an instance by its switch and the index ({@code serviceIndex}) of its service. */
+  /** Identifies an instance by its switch and its service. */
   public record Position(Fabric fabric, int serviceIndex, String switchName) {
 
     /** The fabric with this service only. */
@@ -61,15 +59,34 @@ public final class InstanceMachine implements ProgramHost {
     }
 
     public int node() {
-      List<String> members = serviceFabric().group().members();
-      return members.indexOf(switchName) + 1;
+      return serviceFabric().group().node(switchName);
+    }
+
+    /** True if the instance has a log. */
+    public boolean isDurable() {
+      return node() > 0 && serviceFabric().group().durability() == Durability.DURABLE;
+    }
+
+    public LogIdentity logIdentity() {
+      return new LogIdentity(fabric.name(), serviceFabric().group().id(), node());
     }
   }
 
+  /** Receives the inputs that arise inside the machine. */
+  public interface Recorder {
+    Recorder NONE = new Recorder() {};
+
+    /** Called before the step. */
+    default void stepped(Event event) {}
+
+    /** The output did not take a packet; they are numbered from 1. */
+    default void portRefused(long packet) {}
+  }
+
   private final int node;
-  private final SwitchPrograms programs;
+  private final SwitchInstance instance;
   private final InstanceOutput output;
-  private final LongConsumer refused;
+  private final Recorder recorder;
   private final TraceDigest digest = new TraceDigest();
   private long handOvers;
   private int trusted;
@@ -81,7 +98,6 @@ public final class InstanceMachine implements ProgramHost {
    * Restores the programs and, on a member, the replica, without booting it.
    *
    * @param disk null for a volatile member
-   * @param refused receives the number, from 1, of each packet that the output did not take
    */
   public InstanceMachine(
       Position position,
@@ -90,54 +106,35 @@ public final class InstanceMachine implements ProgramHost {
       @Nullable LogDisk disk,
       Registers registers,
       InstanceOutput output,
-      LongConsumer refused) {
+      Recorder recorder) {
     this.output = output;
-    this.refused = refused;
+    this.recorder = recorder;
     this.node = position.node();
+    Fabric fabric = position.serviceFabric();
     ReplicaFactory replicas =
-        new ReplicaFactory(
-            position.serviceFabric(), position.serviceIndex(), new SeededRandom(seed));
-    String name = position.switchName();
-    this.programs =
-        new SwitchPrograms(
-            new Directory(position.serviceFabric()),
-            position.at(),
-            node == 0 ? null : replicas.start(name, incarnation, Recovered.NOTHING),
-            replicas.valueBytesMax(),
-            this,
-            registers);
-    PaxosProcess paxos = programs.paxos();
-    if (paxos != null) {
-      if (disk != null) {
-        Journal journal = paxos.keepOn(disk);
-        Recovered found = journal.read(Bootstrap.existingGroup(replicas.config(name)));
-        if (found != null) {
-          programs.startAgainFromDisk(replicas.start(name, incarnation, found));
-        }
-      } else if (incarnation > 1) {
-        programs.startAgain(replicas.start(name, incarnation, Recovered.NOTHING));
-      }
-    }
-    programs.resume();
+        new ReplicaFactory(fabric, position.serviceIndex(), new SeededRandom(seed));
+    SwitchInstance.Setup setup =
+        new SwitchInstance.Setup(
+            new Directory(fabric), position.at(), replicas, null, replicas.valueBytesMax(), disk);
+    this.instance = new SwitchInstance(setup, registers, this);
+    instance.recover(_ -> incarnation);
   }
 
-  /** Paxos node id; 0 where there is no replica. */
-  public int node() {
+  public SwitchInstance instance() {
+    return instance;
+  }
+
+  /** Paxos node id; 0 if the switch is not a member. */
+  int node() {
     return node;
   }
 
   public SwitchPrograms programs() {
-    return programs;
+    return instance.programs();
   }
 
   public @Nullable Replica replica() {
-    PaxosProcess paxos = programs.paxos();
-    return paxos == null ? null : paxos.replica();
-  }
-
-  public @Nullable Journal journal() {
-    PaxosProcess paxos = programs.paxos();
-    return paxos == null ? null : paxos.journal();
+    return instance.replica();
   }
 
   public long digest() {
@@ -165,52 +162,32 @@ public final class InstanceMachine implements ProgramHost {
 
   /** Runs a program on a frame that came to the switch's Paxos port. */
   public Verdict arrived(int program, Frame frame) {
-    Verdict verdict = programs.run(program, frame);
+    Verdict verdict = programs().run(program, frame);
     digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
     return verdict;
   }
 
-  public void step(Event event) {
-    PaxosProcess paxos = programs.paxos();
-    if (paxos != null) {
-      paxos.step(event);
-    }
-  }
-
   /** Leaves it to {@link #startSync} to start the journal's syncs. */
   public void syncOnRequest() {
-    Journal journal = journal();
+    Journal journal = instance.journal();
     if (journal != null) {
       journal.syncOnRequest();
     }
   }
 
   public void startSync() {
-    Journal journal = journal();
+    Journal journal = instance.journal();
     if (journal != null) {
       journal.startSync();
     }
   }
 
-  /** Delivers as many ordered packets as the output takes. */
-  public void pump() {
-    programs.pump();
-  }
+  // ---------------------------------------------------------------- effects
 
-  /** Gives up the service hosts, because it is unknown which packets they received. */
-  public void doubt() {
-    programs.doubt();
+  @Override
+  public void beforeStep(Event event) {
+    recorder.stepped(event);
   }
-
-  /** Stops the replica and drops the effects that wait for the disk. */
-  public void stop() {
-    Journal journal = journal();
-    if (journal != null) {
-      journal.crash();
-    }
-  }
-
-  // ---------------------------------------------------------------- what the programs ask
 
   @Override
   public void emit(byte[] frame) {
@@ -225,7 +202,7 @@ public final class InstanceMachine implements ProgramHost {
     if (taken) {
       digest.add(HANDED_OVER, node, 0, to.ipv4(), frame);
     } else {
-      refused.accept(handOvers);
+      recorder.portRefused(handOvers);
     }
     return taken;
   }

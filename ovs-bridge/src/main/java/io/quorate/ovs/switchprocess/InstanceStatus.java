@@ -1,6 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.switchcontrol.TickClock;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Message;

@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.SwitchFeatures;
@@ -10,11 +11,14 @@ import io.quorate.ovs.openflow.SwitchListener;
 import io.quorate.ovs.openflow.SwitchPort;
 import io.quorate.ovs.topology.Deployment;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Tracks the links between switches over OpenFlow: a link is up if both ports have a carrier. */
 final class LinkStates implements AutoCloseable {
@@ -22,14 +26,26 @@ final class LinkStates implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final Fabric fabric;
+  private final Switch own;
+  private final BiConsumer<String, Boolean> ownLinkChanged;
   private final Map<String, OpenFlowSwitch> switches = new ConcurrentHashMap<>();
 
   /** By switch, the ports that have a carrier. */
-  private final Map<String, Map<Integer, Boolean>> live = new ConcurrentHashMap<>();
+  private final Map<String, Map<Integer, Boolean>> live = new HashMap<>();
 
-  /** {@code changed} runs on a connection's thread after a port event or a reconnection. */
-  LinkStates(Deployment live, Runnable changed) {
+  /** The neighbours of the own switch whose links were up at the last poll. */
+  private final Set<String> neighboursUp = new HashSet<>();
+
+  /**
+   * @param changed runs on a connection's thread after a port event, a deleted flow or a
+   *     reconnection
+   * @param ownLinkChanged receives a neighbour's name and the new state of the link to it
+   */
+  LinkStates(
+      Deployment live, Switch own, Runnable changed, BiConsumer<String, Boolean> ownLinkChanged) {
     this.fabric = live.fabric();
+    this.own = own;
+    this.ownLinkChanged = ownLinkChanged;
     for (Switch each : fabric.switches()) {
       OpenFlowSwitch connection = live.dial(each.name(), TIMEOUT);
       connection.listen(
@@ -37,6 +53,13 @@ final class LinkStates implements AutoCloseable {
             @Override
             public void portChanged(PortChange change, SwitchPort port) {
               changed.run();
+            }
+
+            @Override
+            public void flowRemoved(FlowRemoved removed) {
+              if (each.equals(own) && removed.flow().cookie() == FlowPlan.COOKIE_PAXOS) {
+                changed.run();
+              }
             }
 
             @Override
@@ -57,19 +80,39 @@ final class LinkStates implements AutoCloseable {
   }
 
   /**
-   * Polls all switches. The ports of an unreachable switch count as down, except those of the own
-   * switch, which keep their last known state.
+   * Polls all switches and returns the names of the links that are down. The ports of an
+   * unreachable switch count as down, except those of the own switch, which keep their last known
+   * state.
    */
-  void ask(Switch own) {
+  Set<String> poll() {
     for (Switch each : fabric.switches()) {
       OpenFlowSwitch connection = connection(each.name());
       if (connection.isConnected() || !each.equals(own)) {
-        live.put(each.name(), ask(connection));
+        live.put(each.name(), ports(connection));
       }
+    }
+    Set<String> down = new HashSet<>();
+    for (Link link : fabric.links()) {
+      if (switches.containsKey(link.a()) && switches.containsKey(link.b())) {
+        boolean up = isLive(link.a(), link.b()) && isLive(link.b(), link.a());
+        if (!up) {
+          down.add(link.name());
+        }
+        if (link.a().equals(own.name()) || link.b().equals(own.name())) {
+          noteOwnLink(link.a().equals(own.name()) ? link.b() : link.a(), up);
+        }
+      }
+    }
+    return down;
+  }
+
+  private void noteOwnLink(String neighbour, boolean up) {
+    if (up ? neighboursUp.add(neighbour) : neighboursUp.remove(neighbour)) {
+      ownLinkChanged.accept(neighbour, up);
     }
   }
 
-  private static Map<Integer, Boolean> ask(OpenFlowSwitch connection) {
+  private static Map<Integer, Boolean> ports(OpenFlowSwitch connection) {
     if (!connection.isConnected()) {
       return Map.of();
     }
@@ -81,13 +124,7 @@ final class LinkStates implements AutoCloseable {
     }
   }
 
-  /** True if the link's ports at its switches have a carrier. */
-  boolean isUp(Link link) {
-    return Stream.of(link.a(), link.b()).allMatch(end -> isLive(link, end));
-  }
-
-  private boolean isLive(Link link, String end) {
-    String peer = end.equals(link.a()) ? link.b() : link.a();
+  private boolean isLive(String end, String peer) {
     return fabric.switches().stream()
         .filter(each -> each.name().equals(end))
         .flatMap(each -> each.ports().stream())

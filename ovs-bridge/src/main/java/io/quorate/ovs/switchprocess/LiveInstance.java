@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.program.LogDisk;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.record.Input;
@@ -21,10 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One service on one live switch: an {@link InstanceMachine} with its log. Every input is recorded
  * before it is applied. For the switch's thread only.
  */
-final class LiveInstance implements AutoCloseable {
-
-  /** Free log space that a member needs to restart after a full disk. */
-  private static final long ROOM_BYTES = 1 << 14;
+final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
 
   /** {@code incarnation} counts starts from 1; {@code recording} is null to record nothing. */
   record Config(
@@ -62,7 +60,6 @@ final class LiveInstance implements AutoCloseable {
   private final @Nullable InputLogWriter recorder;
   private String refusal = "";
 
-  private boolean full;
   private boolean closed;
 
   /** The problem that was logged last, if any. */
@@ -92,7 +89,7 @@ final class LiveInstance implements AutoCloseable {
                 : recorder == null ? log : new RecordedDisk(log, recorder, System::nanoTime),
             config.registers(),
             output,
-            this::portRefused);
+            this);
     machine.syncOnRequest();
     this.refusal = refusal();
     if (!refusal.isEmpty()) {
@@ -112,9 +109,7 @@ final class LiveInstance implements AutoCloseable {
 
   /** Why the member is not started; empty if it is. */
   private String refusal() {
-    Journal journal = machine.journal();
-    boolean opened = config.log().refusal().isEmpty();
-    return opened ? (journal == null ? "" : journal.damage()) : config.log().refusal();
+    return config.log().refusal().isEmpty() ? logic().damage() : config.log().refusal();
   }
 
   /** A member that does not start leaves no recording. */
@@ -124,9 +119,9 @@ final class LiveInstance implements AutoCloseable {
         .accept(
             "node "
                 + machine.node()
-                + " takes no part: "
+                + " cannot start: "
                 + refusal
-                + "; replace the member, as if its node were lost for good");
+                + "; replace the member as you would a lost one");
     Path file = config.recording();
     if (recorder != null && file != null) {
       recorder.close();
@@ -157,8 +152,19 @@ final class LiveInstance implements AutoCloseable {
     }
   }
 
-  private void portRefused(long count) {
-    record(new Input.Refused(System.nanoTime(), Input.Asked.PORT, count));
+  @Override
+  public void stepped(Event event) {
+    record(new Input.Stepped(System.nanoTime(), event));
+  }
+
+  @Override
+  public void portRefused(long packet) {
+    record(new Input.Refused(System.nanoTime(), Input.Asked.PORT, packet));
+  }
+
+  /** For events and ticks. Frames, syncs and deliveries must go through this class. */
+  SwitchInstance logic() {
+    return machine.instance();
   }
 
   InstanceMachine machine() {
@@ -184,34 +190,21 @@ final class LiveInstance implements AutoCloseable {
     return refusal;
   }
 
-  /** True if the member stopped on a full disk that has space again. */
-  boolean couldStartAgain() {
-    WriteAheadLog log = log();
-    return full && log != null && log.hasRoom(ROOM_BYTES) && !machine.programs().isWaiting();
-  }
-
   Verdict arrived(int program, Frame frame) {
     record(new Input.Arrived(System.nanoTime(), program, frame.bytes()));
     return machine.arrived(program, frame);
   }
 
-  void step(Event event) {
-    if (machine.node() > 0) {
-      record(new Input.Stepped(System.nanoTime(), event));
-      machine.step(event);
-    }
-  }
-
   void pump() {
     if (machine.programs().isWaiting()) {
       record(new Input.Pumped(System.nanoTime()));
-      machine.pump();
+      machine.programs().pump();
     }
   }
 
   /** Starts one sync for all records so far, if anything waits for them. */
   void sync() {
-    Journal journal = machine.journal();
+    Journal journal = logic().journal();
     if (journal != null && journal.needsSync()) {
       record(new Input.SyncStarted(System.nanoTime()));
       machine.startSync();
@@ -220,32 +213,22 @@ final class LiveInstance implements AutoCloseable {
 
   void doubt() {
     record(new Input.Doubted(System.nanoTime()));
-    machine.doubt();
+    machine.programs().doubt();
   }
 
-  /** True if a record found no room: the member takes no part until it is started again. */
+  /** True if the member has stopped on a full disk. */
   boolean isFull() {
-    Journal journal = machine.journal();
-    return journal != null && journal.isFull();
+    return logic().isFull();
   }
 
-  /** Logs a full disk, or a problem that needs an operator, once. */
-  void tellTrouble() {
+  /** Logs a problem that needs an operator, once. */
+  void logTrouble() {
     Replica replica = machine.replica();
     String now = replica == null ? null : replica.trouble();
     if (now != null && !now.equals(trouble)) {
       config.logger().accept("node " + machine.node() + " needs help: " + now);
     }
     trouble = now;
-    if (!full && isFull()) {
-      full = true;
-      config
-          .logger()
-          .accept(
-              "there is no room for the log of node "
-                  + machine.node()
-                  + ": it takes no part until there is");
-    }
   }
 
   @Override
@@ -255,7 +238,7 @@ final class LiveInstance implements AutoCloseable {
     }
     closed = true;
     record(new Input.Stopped(System.nanoTime()));
-    machine.stop();
+    logic().stop();
     if (recorder != null && refusal.isEmpty()) {
       recorder.close();
     }

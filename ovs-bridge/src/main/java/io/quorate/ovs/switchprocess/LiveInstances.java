@@ -1,6 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.Fabric;
+import io.quorate.fabric.switchcontrol.TickClock;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Event;
@@ -12,22 +12,15 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The instances of a live switch in service order, with their clocks. For its thread only. */
+/** The instances of a live switch, in service order. For its thread only. */
 final class LiveInstances {
 
-  private final Fabric fabric;
   private final List<LiveInstance> instances = new ArrayList<>();
   private final List<LiveInstance> seen = Collections.unmodifiableList(instances);
-  private final List<TickClock> clocks = new ArrayList<>();
   private boolean haveLeases;
 
-  LiveInstances(Fabric fabric) {
-    this.fabric = fabric;
-  }
-
   void add(LiveInstance instance) {
-    clocks.add(new TickClock(fabric.perService().get(instances.size()).group()));
-    haveLeases |= clocks.getLast().hasLeases();
+    haveLeases |= instance.logic().clock().hasLeases();
     instances.add(instance);
   }
 
@@ -35,7 +28,7 @@ final class LiveInstances {
     return haveLeases;
   }
 
-  /** Swaps in a new incarnation; the clock keeps running. */
+  /** Swaps in a new incarnation. */
   void replace(int serviceIndex, LiveInstance next) {
     instances.set(serviceIndex, next);
   }
@@ -49,95 +42,60 @@ final class LiveInstances {
   }
 
   TickClock clock(int serviceIndex) {
-    return clocks.get(serviceIndex);
+    return at(serviceIndex).logic().clock();
   }
 
-  /** Boots the members. Their clocks start after the warm-up, unless leases depend on them. */
-  void boot(long nowNs, long warmUpNs) {
-    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
-      TickClock clock = clocks.get(serviceIndex);
-      clock.start(clock.hasLeases() ? nowNs : nowNs + warmUpNs);
-      instances.get(serviceIndex).step(new Event.Booted());
-    }
+  /** Boots a member. Its clock starts after the warm-up, unless leases depend on it. */
+  void boot(int serviceIndex, long nowNs, long warmUpNs) {
+    TickClock clock = clock(serviceIndex);
+    clock.start(clock.hasLeases() ? nowNs : nowNs + warmUpNs);
+    at(serviceIndex).logic().boot();
   }
 
   /** Nanoseconds until the next tick that may have an effect, capped at {@code mostNs}. */
   long dueInNs(long nowNs, long mostNs) {
     long wait = mostNs;
-    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
-      Replica replica = instances.get(serviceIndex).machine().replica();
+    for (LiveInstance instance : instances) {
+      Replica replica = instance.logic().replica();
       if (replica != null) {
-        clocks.get(serviceIndex).expectQuiet(replica.quietTicks());
-        wait = Math.min(wait, clocks.get(serviceIndex).dueInNs(nowNs));
+        TickClock clock = instance.logic().clock();
+        clock.expectQuiet(replica.quietTicks());
+        wait = Math.min(wait, clock.dueInNs(nowNs));
       }
     }
     return wait;
   }
 
-  /** Delivers the ticks that passed during a sleep; call it before any other event. */
   void wake(long nowNs) {
-    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
-      give(serviceIndex, isMember(serviceIndex) ? clocks.get(serviceIndex).slept(nowNs) : 0);
-    }
-  }
-
-  private void give(int serviceIndex, int ticks) {
-    for (int left = ticks; left > 0; left--) {
-      instances.get(serviceIndex).step(new Event.Ticked());
-    }
-  }
-
-  /** An instance without a replica needs no ticks. */
-  private boolean isMember(int serviceIndex) {
-    return instances.get(serviceIndex).machine().node() > 0;
+    instances.forEach(instance -> instance.logic().wake(nowNs));
   }
 
   void tick(long nowNs) {
-    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
-      give(serviceIndex, isMember(serviceIndex) ? clocks.get(serviceIndex).due(nowNs) : 0);
-    }
+    instances.forEach(instance -> instance.logic().tick(nowNs));
   }
 
-  /** Delivers this many ticks at once or, if negative, skips them. */
   void jump(int ticks) {
-    for (int serviceIndex = 0; serviceIndex < instances.size(); serviceIndex++) {
-      if (ticks < 0) {
-        clocks.get(serviceIndex).fallBehind(-ticks);
-      } else {
-        give(serviceIndex, ticks);
-      }
-    }
+    instances.forEach(instance -> instance.logic().jump(ticks));
   }
 
   void faults(ProcessFaults faults) {
-    instances.forEach(instance -> faults.on(instance.log()));
-    clocks.forEach(clock -> clock.run(faults.clockRate()));
+    for (LiveInstance instance : instances) {
+      faults.on(instance.log());
+      instance.logic().clock().setRate(faults.clockRate());
+    }
   }
 
   boolean isBacklog() {
     return instances.stream().anyMatch(each -> each.machine().programs().isWaiting());
   }
 
-  /** Reports the state of the link to a neighbour. */
-  void hint(String peer, boolean up) {
-    for (LiveInstance instance : instances) {
-      int node =
-          new InstanceMachine.Position(fabric, instance.position().serviceIndex(), peer).node();
-      if (node > 0) {
-        instance.step(new Event.Link(node, up));
-      }
-    }
+  void linkChanged(String peer, boolean up) {
+    instances.forEach(instance -> instance.logic().linkChanged(peer, up));
   }
 
   /** Transfers leadership to the member on the given switch. */
   void handOver(String to) {
-    for (LiveInstance instance : instances) {
-      int successor =
-          new InstanceMachine.Position(fabric, instance.position().serviceIndex(), to).node();
-      if (successor > 0) {
-        instance.step(new Event.HandOver(successor));
-      }
-    }
+    instances.forEach(instance -> instance.logic().handOver(to));
   }
 
   /** Transfers leadership to the next acceptor. */
@@ -147,7 +105,7 @@ final class LiveInstances {
       if (leader != null) {
         List<Integer> voters = leader.configuration().acceptors();
         int next = voters.indexOf(instance.machine().node()) + 1;
-        instance.step(new Event.HandOver(voters.get(next % voters.size())));
+        instance.logic().step(new Event.HandOver(voters.get(next % voters.size())));
       }
     }
   }
@@ -155,13 +113,14 @@ final class LiveInstances {
   void reconfigure(int serviceIndex, long sequence, Configuration next) {
     byte[] change = ConfigurationBytes.of(next);
     instance(serviceIndex)
+        .logic()
         .step(new Event.Proposed(Value.change(SessionId.OPERATOR, sequence, change)));
   }
 
-  /** Why a configuration could not follow now, as far as the member knows; null if it could. */
+  /** Why the member would refuse this configuration; null if it would not. */
   @Nullable String objection(int serviceIndex, Configuration next) {
     Replica replica = instance(serviceIndex).machine().replica();
-    return replica == null ? "no member" : replica.objection(next);
+    return replica == null ? "the switch is not a member" : replica.objection(next);
   }
 
   private LiveInstance instance(int serviceIndex) {

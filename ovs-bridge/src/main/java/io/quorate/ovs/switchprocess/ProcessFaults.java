@@ -18,6 +18,7 @@ public record ProcessFaults(
   /** Limit for overlapping faults combined. */
   private static final long DISK_TIMES_MAX = 1_000_000;
 
+  /** Keeps the rate finite, as JSON requires. */
   private static final double CLOCK_MOST = 100;
 
   public ProcessFaults {

@@ -21,7 +21,6 @@ import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
-import io.quorate.paxos.Event;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ import java.util.function.Consumer;
  * Runs the programs and replicas behind the Paxos port of one live switch. One event loop handles
  * frames, ticks, completed syncs and commands, and flushes emitted frames once per iteration.
  */
-public final class SwitchProcess implements AutoCloseable {
+final class SwitchProcess implements AutoCloseable {
 
   private static final int FRAME_BYTES_MAX = 9_100;
   private static final long FLOWS_WAIT_MS = 20_000;
@@ -60,10 +59,10 @@ public final class SwitchProcess implements AutoCloseable {
   private final Switch of;
   private final Classifier classifier;
   private final Detours detours = new Detours();
-  private final LiveInstances instances;
+  private final LiveInstances instances = new LiveInstances();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final RawPort port;
-  private final FlowReconciler flows;
+  private final LiveFlows flows;
   private final HostDelivery line;
   private final FrameAuthentication sealing;
   private final ControlSocket control;
@@ -87,15 +86,14 @@ public final class SwitchProcess implements AutoCloseable {
       Access access,
       Consumer<String> logger) {
     this.fabric = live.fabric();
-    this.instances = new LiveInstances(fabric);
     this.logger = logger;
     this.classifier = new Classifier(fabric);
     this.of = live.switchNamed(switchName);
     this.sealing = access.sealing();
     this.port = access.port();
     this.flows =
-        new FlowReconciler(
-            live, of, detours, (peer, up) -> post(() -> instances.hint(peer, up)), logger);
+        new LiveFlows(
+            live, of, detours, (peer, up) -> post(() -> instances.linkChanged(peer, up)), logger);
     this.line =
         new HostDelivery(of, flows.connection(), !live.isShared(), this::post, this::hostsInDoubt);
     this.files = new SwitchFiles(live, switchName);
@@ -143,17 +141,19 @@ public final class SwitchProcess implements AutoCloseable {
     }
   }
 
-  public void run() throws InterruptedException {
+  void run() throws InterruptedException {
     reloadSettings();
     if (!faults.controllerCut() && !flows.awaitReady(FLOWS_WAIT_MS)) {
-      logger.accept("the switch's flows could not be installed yet; going on");
+      logger.accept("the switch's flows are not installed yet; continuing");
     }
     if (!barrier.arriveAndAwait()) {
-      logger.accept("not all switches have their flows yet; going on");
+      logger.accept("not all switches have their flows yet; continuing");
     }
     serving = true;
     reloadSettings(); // Commands were rejected during start-up.
-    instances.boot(System.nanoTime(), WARM_UP_NS);
+    for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
+      instances.boot(serviceIndex, System.nanoTime(), WARM_UP_NS);
+    }
     logger.accept("running");
     FrameHandler handler = new Incoming();
     turn(handler, 0); // Sends and syncs what booting has produced.
@@ -181,7 +181,7 @@ public final class SwitchProcess implements AutoCloseable {
       task.run();
     }
     instances.tick(System.nanoTime());
-    startAgainWhereThereIsRoom();
+    instances.all().forEach(this::checkDisk);
     instances.all().forEach(LiveInstance::pump);
     port.flush();
     instances.all().forEach(LiveInstance::sync);
@@ -189,7 +189,7 @@ public final class SwitchProcess implements AutoCloseable {
     if (line.isIdle()) {
       instances.all().forEach(each -> each.machine().programs().handedOver());
     }
-    instances.all().forEach(LiveInstance::tellTrouble);
+    instances.all().forEach(LiveInstance::logTrouble);
   }
 
   /**
@@ -203,23 +203,30 @@ public final class SwitchProcess implements AutoCloseable {
     }
   }
 
-  /** Restarts members that stopped on a full disk. */
-  private void startAgainWhereThereIsRoom() {
-    for (int serviceIndex = 0;
-        serviceIndex < instances.all().size() && line.isIdle();
-        serviceIndex++) {
-      if (instances.at(serviceIndex).couldStartAgain()) {
-        logger.accept(
-            "there is room again: node " + instances.at(serviceIndex).machine().node() + " starts");
-        instances.at(serviceIndex).machine().programs().handedOver(); // The line is idle.
-        instances.at(serviceIndex).close();
-        flows.trust(serviceIndex, 0);
-        LiveInstance next = factory.open(serviceIndex, new PortOutput(serviceIndex));
-        instances.replace(serviceIndex, next);
-        faults.on(next.log());
-        next.step(new Event.Booted());
+  private void checkDisk(LiveInstance instance) {
+    int node = instance.machine().node();
+    switch (instance.logic().checkDisk()) {
+      case NONE -> {}
+      case FULL ->
+          logger.accept("the disk of node " + node + " is full; it stops until there is room");
+      case HAS_ROOM -> {
+        if (line.isIdle()) {
+          logger.accept("the disk has room again: node " + node + " restarts");
+          restart(instance);
+        }
       }
     }
+  }
+
+  /** No packets may be on their way to the service hosts. */
+  private void restart(LiveInstance instance) {
+    int serviceIndex = instance.position().serviceIndex();
+    instance.machine().programs().handedOver();
+    instance.close();
+    flows.leaderChanged(serviceIndex, 0);
+    instances.replace(serviceIndex, factory.open(serviceIndex, new PortOutput(serviceIndex)));
+    instances.faults(faults);
+    instances.boot(serviceIndex, System.nanoTime(), 0);
   }
 
   /** Spares the group an election time-out. */
@@ -240,7 +247,7 @@ public final class SwitchProcess implements AutoCloseable {
   }
 
   /** Ends {@link #run}, which first hands leadership over; any thread may call. */
-  public void stop() {
+  void stop() {
     stopping = true;
     port.wakeUp();
   }
@@ -254,7 +261,7 @@ public final class SwitchProcess implements AutoCloseable {
   }
 
   private void hostsInDoubt() {
-    logger.accept("nobody knows which packets the service hosts were handed: they are given up");
+    logger.accept("giving up the service hosts: it is unknown which packets they received");
     instances.all().forEach(LiveInstance::doubt);
   }
 
@@ -321,7 +328,7 @@ public final class SwitchProcess implements AutoCloseable {
 
     @Override
     public void leaderChanged(int leader, Ballot ballot) {
-      flows.trust(serviceIndex, leader);
+      flows.leaderChanged(serviceIndex, leader);
       logger.accept((leader == 0 ? "trusts nobody" : "trusts node " + leader) + ", " + ballot);
     }
 
@@ -332,7 +339,7 @@ public final class SwitchProcess implements AutoCloseable {
 
     @Override
     public void memoryLost(List<Integer> members) {
-      logger.accept("too many have lost their memory: nodes " + members);
+      logger.accept("too many members have lost their state: nodes " + members);
     }
   }
 
@@ -340,7 +347,7 @@ public final class SwitchProcess implements AutoCloseable {
 
   private Map<String, Object> command(JsonObject asked) {
     if (!serving) {
-      throw new IllegalStateException("it is being started");
+      throw new IllegalStateException("the switch process is still starting");
     }
     CompletableFuture<Map<String, Object>> answer = new CompletableFuture<>();
     post(
@@ -354,7 +361,7 @@ public final class SwitchProcess implements AutoCloseable {
     try {
       return answer.get(5, TimeUnit.SECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      throw new IllegalStateException("it does not get to answering: " + e, e);
+      throw new IllegalStateException("the switch process did not answer: " + e, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

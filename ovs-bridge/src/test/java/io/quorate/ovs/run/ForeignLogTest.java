@@ -12,12 +12,10 @@ import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.launch.NewLogs;
-import io.quorate.ovs.switchprocess.InstanceFactory;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.InstanceOutput;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Bootstrap;
-import io.quorate.paxos.Event;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.store.RecordCodec;
@@ -70,27 +68,27 @@ final class ForeignLogTest implements InstanceOutput {
   private void boot(int clusterId, List<StoreRecord> records) throws InterruptedException {
     ReplicaConfig config = new ReplicaFactory(fabric, 0, new SeededRandom(0)).config("S3");
     Path path = folder.resolve(clusterId + "-" + records.size());
-    NewLogs.write(
-        Bootstrap.newGroup(config, clusterId), path, InstanceFactory.identity(position), SMALL);
+    NewLogs.write(Bootstrap.newGroup(config, clusterId), path, position.logIdentity(), SMALL);
     try (WriteAheadLog log = open(path)) {
       for (StoreRecord record : records) {
         assertThat(log.append(RecordCodec.encode(record, 0, log.salt()))).isTrue();
       }
     }
     try (WriteAheadLog log = open(path)) {
-      InstanceMachine machine = new InstanceMachine(position, 1, 2, log, registers, this, _ -> {});
+      InstanceMachine machine =
+          new InstanceMachine(position, 1, 2, log, registers, this, InstanceMachine.Recorder.NONE);
       emitted = 0;
-      machine.step(new Event.Booted());
+      machine.instance().boot();
       while (emitted == 0) {
         loop.take().run();
       }
-      machine.pump();
+      machine.programs().pump();
       machine.programs().handedOver();
     }
   }
 
   private WriteAheadLog open(Path path) {
-    return WriteAheadLog.open(path, InstanceFactory.identity(position), SMALL, loop::add, _ -> {});
+    return WriteAheadLog.open(path, position.logIdentity(), SMALL, loop::add, _ -> {});
   }
 
   @Override

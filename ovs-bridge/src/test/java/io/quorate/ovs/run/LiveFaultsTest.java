@@ -70,7 +70,7 @@ final class LiveFaultsTest {
       LiveRunTest.assertFine(result);
       assertThat(result.figures())
           .containsEntry("faults", Integer.toString(faults.faults().size()));
-      awaitSaid(standing, "S3", "node 3 takes no part: the log");
+      awaitSaid(standing, "S3", "node 3 cannot start: the log");
       Path run = standing.lastRun();
       assertThat(ReplayedRun.of(run.resolve("fabric.yaml"), run.resolve("inputs")))
           .isEqualTo(result.replayed());
@@ -92,13 +92,12 @@ final class LiveFaultsTest {
         () -> {
           // Every new leader makes it store a promise.
           List.of("S1", "S3").forEach(to -> injector.apply(new Fault.HandOver(to), true));
-          return said(standing, "S2").indexOf("there is no room for the log of node 2", before)
-              >= 0;
+          return said(standing, "S2").indexOf("the disk of node 2 is full", before) >= 0;
         });
     injector.apply(new Fault.DiskFull("S2"), false);
     Wait.until(
         "S2 does not start again",
-        () -> said(standing, "S2").indexOf("there is room again: node 2", before) >= 0);
+        () -> said(standing, "S2").indexOf("the disk has room again: node 2", before) >= 0);
   }
 
   /** Waits until a switch's process has written this into its log. */
@@ -255,7 +254,7 @@ final class LiveFaultsTest {
       injector.apply(new Fault.ControllerCut("S2"), true);
       awaitSaid(standing, "S2", "flows: the switch is not connected");
       injector.apply(new Fault.ControllerCut("S2"), false);
-      awaitSaid(standing, "S2", "flows are kept again");
+      awaitSaid(standing, "S2", "flows are up to date again");
     }
   }
 
@@ -346,8 +345,8 @@ final class LiveFaultsTest {
 
       assertThat(wasFull.join()).as("S3 found no room").isTrue();
       LiveRunTest.assertFine(result);
-      awaitSaid(standing, "S3", "there is no room for the log of node 3");
-      awaitSaid(standing, "S3", "there is room again: node 3 starts");
+      awaitSaid(standing, "S3", "the disk of node 3 is full");
+      awaitSaid(standing, "S3", "the disk has room again: node 3 restarts");
       assertThat(instance(standing, "S3").flag("disk-full")).isFalse();
     } finally {
       run("umount", disk.toString());

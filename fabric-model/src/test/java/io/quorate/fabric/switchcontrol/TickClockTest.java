@@ -1,10 +1,9 @@
-package io.quorate.ovs.switchprocess;
+package io.quorate.fabric.switchcontrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.ovs.run.TestFabric;
+import io.quorate.fabric.TestFabrics;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +11,7 @@ final class TickClockTest {
 
   private static final long TICK_NS = 1_000_000;
 
-  private final TickClock clock =
-      new TickClock(FabricFile.read(TestFabric.SHIPPED.resolve("wan-three.yaml")).group());
+  private final TickClock clock = new TickClock(TestFabrics.shipped("wan-three").group());
 
   @BeforeEach
   void start() {
@@ -66,9 +64,46 @@ final class TickClockTest {
   }
 
   @Test
+  void aClockThatIsSetBackLosesThatManyTicks() {
+    clock.fallBehind(2);
+
+    assertThat(clock.due(TICK_NS)).isZero();
+    assertThat(clock.due(2 * TICK_NS)).isZero();
+    assertThat(clock.due(3 * TICK_NS)).isEqualTo(1);
+  }
+
+  @Test
+  void aNewRateBeginsAfterTheNextTickAndIsLimited() {
+    clock.setRate(4);
+    assertThat(clock.due(TICK_NS)).isEqualTo(1);
+    assertThat(clock.dueInNs(TICK_NS)).isEqualTo(TICK_NS / 4);
+
+    clock.setRate(1e9);
+    assertThat(clock.due(TICK_NS + TICK_NS / 4)).isEqualTo(1);
+    assertThat(clock.dueInNs(TICK_NS + TICK_NS / 4)).isEqualTo(TICK_NS / 100);
+  }
+
+  @Test
+  void discardedTicksAreNotOwed() {
+    clock.discard(10 * TICK_NS);
+
+    assertThat(clock.due(10 * TICK_NS)).isZero();
+    assertThat(clock.dueInNs(10 * TICK_NS)).isEqualTo(TICK_NS);
+  }
+
+  @Test
+  void aSetbackDoesNotShortenWhatALongPauseOwesToLeases() {
+    PaxosGroup leases = TestFabrics.shipped("wan-three-kv-leases").group();
+    TickClock paused = new TickClock(leases);
+    paused.start(0);
+    paused.fallBehind(1_000);
+
+    assertThat(paused.slept(10_000 * leases.tickNs())).isEqualTo(leases.reads().lease().ticks());
+  }
+
+  @Test
   void withLeasesTheTicksOfAPauseComeBeforeAnyEvent() {
-    PaxosGroup leases =
-        FabricFile.read(TestFabric.SHIPPED.resolve("wan-three-kv-leases.yaml")).group();
+    PaxosGroup leases = TestFabrics.shipped("wan-three-kv-leases").group();
     TickClock paused = new TickClock(leases);
     paused.start(0);
 

@@ -1,0 +1,236 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.plan.Participants;
+import io.quorate.fabric.switchcontrol.FlowReconciler;
+import io.quorate.fabric.switchcontrol.FlowUpdate;
+import io.quorate.ovs.openflow.Change;
+import io.quorate.ovs.openflow.Detours;
+import io.quorate.ovs.openflow.OpenFlowException;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.topology.Deployment;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drives a {@link FlowReconciler} over OpenFlow, on a thread of its own. The differences of each
+ * update go out in one bundle. Thread-safe.
+ */
+final class LiveFlows implements AutoCloseable {
+
+  private static final long PORTS_POLL_MS = 500;
+
+  /** A switch that has not connected within this time counts as down. */
+  private static final long CONNECT_GRACE_NS = 1_000_000_000;
+
+  private static final Scope DELETE_NOTHING = Scope.of(_ -> false, _ -> false, _ -> false);
+
+  private final Deployment live;
+  private final Switch of;
+  private final FlowBook book;
+  private final DesiredTables own;
+  private final LinkStates links;
+  private final Consumer<String> logger;
+
+  /** Guarded by itself. Nothing waits for a switch under this lock. */
+  private final FlowReconciler reconciler;
+
+  /** By name, the other switches that this one has redirected. */
+  private final Map<String, DesiredTables> others = new HashMap<>();
+
+  private final CountDownLatch ready = new CountDownLatch(1);
+  private final long begunNs = System.nanoTime();
+  private final ScheduledExecutorService thread;
+
+  /** True while a poll is queued. The first is queued by the constructor. */
+  private final AtomicBoolean pollQueued = new AtomicBoolean(true);
+
+  /** The leaders that the installed flows point to; empty before the first installation. */
+  private volatile List<Integer> pointed = List.of();
+
+  private final AtomicLong repairs = new AtomicLong();
+  private @Nullable Future<?> timer;
+  private String trouble = "";
+
+  /** {@code linkChanged} receives a neighbour's name and the state of the link to it. */
+  LiveFlows(
+      Deployment live,
+      Switch of,
+      Detours detours,
+      BiConsumer<String, Boolean> linkChanged,
+      Consumer<String> logger) {
+    this.of = of;
+    this.live = live;
+    this.logger = logger;
+    this.book = new FlowBook(live.fabric()).withoutOtherApps();
+    this.reconciler =
+        new FlowReconciler(live.fabric(), of.name(), ParticipantsFile.read(live, book.initial()));
+    this.thread =
+        Executors.newSingleThreadScheduledExecutor(
+            task -> Thread.ofPlatform().daemon().name("flows " + of.name()).unstarted(task));
+    this.own = new DesiredTables(live, of, book, detours);
+    this.links = new LinkStates(live, of, this::switchReported, linkChanged);
+    var _ = thread.scheduleWithFixedDelay(this::poll, 0, PORTS_POLL_MS, TimeUnit.MILLISECONDS);
+  }
+
+  boolean awaitReady(long timeoutMs) throws InterruptedException {
+    return ready.await(timeoutMs, TimeUnit.MILLISECONDS);
+  }
+
+  /** The switch's replica for a service trusts this node. */
+  void leaderChanged(int serviceIndex, int leader) {
+    synchronized (reconciler) {
+      reconciler.leaderChanged(serviceIndex, leader);
+    }
+    thread.execute(this::reconcile);
+  }
+
+  /** Rereads the {@link ParticipantsFile}. */
+  void reloadParticipants() {
+    List<Participants> participants = ParticipantsFile.read(live, book.initial());
+    synchronized (reconciler) {
+      reconciler.participantsChanged(participants);
+    }
+    thread.execute(this::reconcile);
+  }
+
+  OpenFlowSwitch connection() {
+    return links.connection(of.name());
+  }
+
+  /** Cuts or restores the OpenFlow connection; installed flows stay. */
+  void cut(boolean on) {
+    connection().cut(on);
+  }
+
+  /** How often flows had to be changed. */
+  long repairs() {
+    return repairs.get();
+  }
+
+  /** True if the switch's flows point to the leaders that its replicas trust. */
+  boolean arePointed() {
+    synchronized (reconciler) {
+      return pointed.equals(reconciler.leaders());
+    }
+  }
+
+  /** A switch has connected, or has reported a changed port or a deleted flow. */
+  private void switchReported() {
+    synchronized (reconciler) {
+      reconciler.tablesInDoubt();
+    }
+    if (pollQueued.compareAndSet(false, true)) {
+      thread.execute(this::poll);
+    }
+  }
+
+  /** Link states are unknown until all switches have connected, so flows stay untouched. */
+  private boolean isTooEarly() {
+    return ready.getCount() > 0
+        && !links.areAllConnected()
+        && System.nanoTime() - begunNs < CONNECT_GRACE_NS;
+  }
+
+  private void poll() {
+    pollQueued.set(false);
+    if (isTooEarly()) {
+      return;
+    }
+    try {
+      Set<String> down = links.poll();
+      synchronized (reconciler) {
+        reconciler.linksChanged(down);
+      }
+    } catch (RuntimeException e) {
+      report(String.valueOf(e.getMessage()));
+    }
+    reconcile();
+  }
+
+  private void reconcile() {
+    if (isTooEarly()) {
+      return;
+    }
+    for (FlowUpdate update = next(); update != null; update = next()) {
+      try {
+        switch (update) {
+          case FlowUpdate.Synchronise wanted -> synchronise(wanted);
+          case FlowUpdate.Redirect redirect -> redirect(redirect);
+        }
+      } catch (RuntimeException e) {
+        report(String.valueOf(e.getMessage()));
+      }
+    }
+    if (timer != null) {
+      timer.cancel(false);
+    }
+    synchronized (reconciler) {
+      long waitNs = reconciler.dueNs() - System.nanoTime();
+      timer = thread.schedule(this::reconcile, waitNs, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private @Nullable FlowUpdate next() {
+    synchronized (reconciler) {
+      return thread.isShutdown() ? null : reconciler.next(System.nanoTime());
+    }
+  }
+
+  private void synchronise(FlowUpdate.Synchronise wanted) {
+    List<Change> changes = connection().synchronise(own.all(wanted), own.scope());
+    pointed = wanted.leaders();
+    if (!changes.isEmpty()) {
+      repairs.incrementAndGet();
+    }
+    if (!trouble.isEmpty()) {
+      trouble = "";
+      logger.accept("flows are up to date again");
+    }
+    ready.countDown();
+  }
+
+  private void redirect(FlowUpdate.Redirect redirect) {
+    DesiredTables tables =
+        others.computeIfAbsent(
+            redirect.switchName(),
+            name -> new DesiredTables(live, live.switchNamed(name), book, new Detours()));
+    try {
+      links
+          .connection(redirect.switchName())
+          .synchroniseOnce(tables.leaderEntries(redirect), DELETE_NOTHING);
+    } catch (OpenFlowException unreachable) {
+      synchronized (reconciler) {
+        reconciler.redirectFailed(redirect);
+      }
+    }
+  }
+
+  /** Logs a problem once. */
+  private void report(String problem) {
+    if (!problem.equals(trouble)) {
+      trouble = problem;
+      logger.accept("flows: " + problem);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    links.close();
+  }
+}
