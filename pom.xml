@@ -58,7 +58,7 @@
                            Its Netty is replaced by ours; Guava is what its classes touch.
       JMH, HdrHistogram    benchmarks and latency percentiles.
       MicroRaft            benchmarks only: the peer beside the core's figure.
-      Apache Ratis, SOFAJRaft   benchmarks only: the peers beside three durable nodes.
+      Aeron, Apache Ratis, SOFAJRaft   benchmarks only: the peers beside three durable nodes.
       OpenSearch test framework   benchmarks only: its LinearizabilityChecker is the peer beside the
                            checkers' figures. Nothing of what it depends on comes along but the three
                            libraries whose classes that checker touches: OpenSearch's common classes
@@ -96,6 +96,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <jmh.version>1.37</jmh.version>
     <microraft.version>0.7</microraft.version>
+    <aeron.version>1.51.0</aeron.version>
     <ratis.version>3.3.0</ratis.version>
     <jraft.version>1.4.1</jraft.version>
     <opensearch.version>3.8.0</opensearch.version>
@@ -249,6 +250,11 @@
         <groupId>io.microraft</groupId>
         <artifactId>microraft</artifactId>
         <version>${microraft.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.aeron</groupId>
+        <artifactId>aeron-all</artifactId>
+        <version>${aeron.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>

@@ -25,6 +25,7 @@ final class Cluster implements AutoCloseable {
 
   private final Contender contender;
   private final Path folder;
+  private final Path sharedMemory;
   private final List<Process> members = new ArrayList<>();
 
   /** A stopped process would not notice that its input has ended. */
@@ -34,6 +35,7 @@ final class Cluster implements AutoCloseable {
     this.contender = contender;
     Path parent = Path.of(System.getProperty("bench.folder", System.getProperty("java.io.tmpdir")));
     this.folder = Files.createTempDirectory(parent, "quorate-nodes").toAbsolutePath();
+    this.sharedMemory = Files.createTempDirectory(Path.of("/dev/shm"), "quorate-nodes");
     Runtime.getRuntime().addShutdownHook(cleanUp);
     Files.write(folder.resolve("syncs"), new byte[Long.BYTES]);
     Path source = Path.of(System.getProperty("quorate.root", "."), "benchmarks/peers/synccount.c");
@@ -65,13 +67,16 @@ final class Cluster implements AutoCloseable {
                 "-XX:+UseParallelGC",
                 "--sun-misc-unsafe-memory-access=allow",
                 "--enable-native-access=ALL-UNNAMED",
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + folder,
                 "-cp",
                 System.getProperty("java.class.path"),
                 MemberMain.class.getName(),
                 contender.name(),
                 String.valueOf(id),
-                data.toString()));
+                data.toString(),
+                sharedMemory.toString()));
     command.addAll(ports);
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -209,6 +214,7 @@ final class Cluster implements AutoCloseable {
     members.forEach(each -> each.destroyForcibly().onExit().join());
     try {
       FileTrees.delete(folder);
+      FileTrees.delete(sharedMemory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -13,8 +13,9 @@ interface Member {
    *
    * @param id 1 to 3
    * @param ports the loopback ports of all members, by id
+   * @param sharedMemory a folder in memory, for all members
    */
-  record Setup(int id, List<Integer> ports, Path folder) {
+  record Setup(int id, List<Integer> ports, Path folder, Path sharedMemory) {
     String address(int member) {
       return "127.0.0.1:" + ports.get(member - 1);
     }

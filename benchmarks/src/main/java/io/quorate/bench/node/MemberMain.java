@@ -18,7 +18,7 @@ public final class MemberMain {
 
   private MemberMain() {}
 
-  /** Arguments: the contender, the id, the folder, and three ports. */
+  /** Arguments: the contender, the id, the folder, the shared memory, and three ports. */
   public static void main(String[] args) throws IOException {
     PrintStream answers = System.out;
     System.setOut(System.err); // Libraries print, too.
@@ -28,10 +28,12 @@ public final class MemberMain {
               e.printStackTrace();
               Runtime.getRuntime().halt(1);
             });
-    List<Integer> ports = Stream.of(args).skip(3).map(Integer::valueOf).toList();
+    List<Integer> ports = Stream.of(args).skip(4).map(Integer::valueOf).toList();
     Member member =
         Contender.valueOf(args[0])
-            .start(new Member.Setup(Integer.parseInt(args[1]), ports, Path.of(args[2])));
+            .start(
+                new Member.Setup(
+                    Integer.parseInt(args[1]), ports, Path.of(args[2]), Path.of(args[3])));
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {

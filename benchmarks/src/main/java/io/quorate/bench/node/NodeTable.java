@@ -5,21 +5,25 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.function.BinaryOperator;
 
 /**
- * Three durable nodes beside Apache Ratis and SOFAJRaft. All JVMs stay warm for the whole run, and
- * are stopped while another system is measured.
+ * Three durable nodes beside Aeron Cluster, Apache Ratis and SOFAJRaft. All JVMs stay warm for the
+ * whole run, and are stopped while another system is measured.
  *
- * <p>System properties: {@code bench.warmup} and {@code bench.seconds} in seconds, {@code
- * bench.systems} as a regular expression, and {@code bench.folder}.
+ * <p>System properties: {@code bench.warmup}, {@code bench.compile} and {@code bench.seconds} in
+ * seconds, {@code bench.systems} as a regular expression, and {@code bench.folder}.
  */
 public final class NodeTable {
 
   private static final List<Integer> CALLERS = List.of(1, 64, 1024);
   private static final int COMPILE_PERCENT_MAX = 10;
   private static final int HEAP_MIB = 1024;
+  private static final int RATE = 0;
+  private static final int P99 = 2;
 
   private final List<Cluster> clusters = new ArrayList<>();
   private final Samples samples = new Samples();
@@ -63,9 +67,9 @@ public final class NodeTable {
     cluster.pause(1, 2, 3);
   }
 
-  /** Goes on for at most a second warm-up: on few cores, three JVMs take long to compile. */
+  /** Goes on until the compilers are quiet: on few cores, three JVMs take minutes for that. */
   static void awaitCompilers(Cluster cluster) throws IOException, InterruptedException {
-    long deadlineNs = System.nanoTime() + seconds("warmup", 30).toNanos();
+    long deadlineNs = System.nanoTime() + seconds("compile", 600).toNanos();
     boolean busy = true;
     while (busy && System.nanoTime() - deadlineNs < 0) {
       busy = false;
@@ -73,6 +77,9 @@ public final class NodeTable {
         busy |=
             cluster.measure(callers, Duration.ofSeconds(1)).compilePercent() > COMPILE_PERCENT_MAX;
       }
+    }
+    if (busy) {
+      System.err.println(cluster.contender().title() + " is still compiling: its figures are low");
     }
   }
 
@@ -113,18 +120,23 @@ public final class NodeTable {
     }
   }
 
+  /** Compares with each peer at the setting that is fastest for this many callers. */
   private void printRatio(int callers) {
-    Function<Cluster, Samples.Series> rate =
-        each -> samples.series(row(each.contender(), callers), 0);
-    Cluster best =
-        clusters.stream()
-            .skip(1)
-            .max(Comparator.comparingDouble(each -> rate.apply(each).median()))
-            .orElseThrow();
-    System.out.printf(
-        "%d callers: %s times the best peer (%s)%n",
-        callers,
-        rate.apply(clusters.getFirst()).over(rate.apply(best)).text(2),
-        best.contender().title());
+    Map<String, Contender> best = new LinkedHashMap<>();
+    Comparator<Contender> byRate =
+        Comparator.comparingDouble(each -> samples.series(row(each, callers), RATE).median());
+    for (Cluster each : clusters.subList(1, clusters.size())) {
+      best.merge(each.contender().system(), each.contender(), BinaryOperator.maxBy(byRate));
+    }
+    for (Contender peer : best.values()) {
+      System.out.printf(
+          "%d callers, beside %s: %s times the rate, %s times the p99%n",
+          callers, peer.title(), ratio(peer, callers, RATE), ratio(peer, callers, P99));
+    }
+  }
+
+  private String ratio(Contender peer, int callers, int column) {
+    Samples.Series ours = samples.series(row(Contender.QUORATE, callers), column);
+    return ours.over(samples.series(row(peer, callers), column)).text(2);
   }
 }
