@@ -39,7 +39,7 @@
     Every dependency, and why it is here. One place pins the versions; build/outdated tells of which there are newer.
 
       JSpecify             nullness annotations; the only dependency of paxos-core. NullAway reads them.
-      snakeyaml-engine     YAML 1.2 with line and column of every node, for fabric and fault files.
+      snakeyaml-engine     YAML 1.2 with line and column of every node, for all files that users write.
       jackson-core         streaming JSON for histories and the command's JSON output.
       Clojure              by which checkers speaks to Knossos; optional, so nobody gets it from us. Knossos itself
                            comes by -Pknossos, or by the launcher (tools/knossos): Maven Central does not carry it.

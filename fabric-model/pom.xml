@@ -38,6 +38,7 @@
       <artifactId>checkers</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- For the YAML reader of base. -->
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>

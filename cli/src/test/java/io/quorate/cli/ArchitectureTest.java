@@ -192,6 +192,23 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
+  /** These modules come without a YAML parser, which is an optional dependency of base. */
+  @Test
+  void checkersTelemetryAndOpenFlowReadNoYaml() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            CHECK,
+            "io.quorate.fabric.collector",
+            "io.quorate.fabric.export",
+            "io.quorate.ovs.openflow",
+            "io.quorate.ovs.ovsdb")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io.quorate.fabric.file.(ConfigFile|Entry|Fields|ProgramLine|YamlFile)")
+        .check(OURS);
+  }
+
   @Test
   void theFabricKnowsNeitherTheBridgeNorTheCommandLine() {
     noClasses()
