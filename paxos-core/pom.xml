@@ -41,7 +41,7 @@
   <profiles>
     <!--
       Mutation testing: mvn -Pmutation -pl paxos-core test-compile pitest:mutationCoverage, and a part of it with
-      -Dmutated=io.quorate.paxos.role.*. Tests of many random schedules are left out, for each mutant that lives would
+      -Dmutated=io.quorate.paxos.consensus.*. Tests of many random schedules are left out, for each mutant that lives would
       run them all; SampledSchedulesTest runs some of them.
     -->
     <profile>
@@ -80,6 +80,7 @@
               </excludedTestClasses>
               <excludedClasses>
                 <param>io.quorate.paxos.cluster.*</param>
+                <param>io.quorate.paxos.FreshMember</param>
                 <param>io.quorate.paxos.*Test</param>
                 <param>io.quorate.paxos.*Properties</param>
               </excludedClasses>

@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which module may know which, and what the deterministic ones may never touch. */
 final class ArchitectureTest {
@@ -179,6 +181,57 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAPackage("io.quorate.paxos.wire")
         .check(OURS);
+  }
+
+  /** So consensus can be read without knowing of restarts, catching up or changes of membership. */
+  @ParameterizedTest
+  @CsvSource({
+    "state, consensus membership catchup restart replica",
+    "consensus, membership catchup restart replica",
+    "membership, catchup restart replica",
+    "catchup, membership restart replica",
+    "restart, replica"
+  })
+  void aPackageOfTheCoreKnowsOnlyThoseBelowIt(String name, String others) {
+    noClasses()
+        .that()
+        .resideInAPackage("io.quorate.paxos." + name)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(corePackages(others))
+        .orShould()
+        .dependOnClassesThat(named("io.quorate.paxos.Replica"))
+        .check(OURS);
+  }
+
+  @Test
+  void onlyTheCoreUsesItsInternalPackages() {
+    String[] internal = corePackages("state consensus membership catchup restart replica");
+    classes()
+        .that()
+        .resideInAnyPackage(internal)
+        .should()
+        .onlyHaveDependentClassesThat(
+            resideInAnyPackage(internal).or(resideInAPackage("io.quorate.paxos")))
+        .check(OURS);
+  }
+
+  @Test
+  void theTopPackageOfTheCoreHoldsOnlyOfferedTypes() {
+    classes()
+        .that()
+        .resideInAPackage("io.quorate.paxos")
+        .and()
+        .areTopLevelClasses()
+        .and()
+        .doNotHaveSimpleName("package-info")
+        .should()
+        .bePublic()
+        .check(OURS);
+  }
+
+  private static String[] corePackages(String names) {
+    return Stream.of(names.split(" ")).map("io.quorate.paxos."::concat).toArray(String[]::new);
   }
 
   @Test

@@ -1,7 +1,9 @@
 package io.quorate.paxos;
 
 import io.quorate.paxos.machine.SnapshotBytes;
+import io.quorate.paxos.membership.SharedRules;
 import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.state.Records;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;
 import io.quorate.paxos.store.StoreRecord.Group;
 import io.quorate.paxos.store.StoreRecord.Participant;

@@ -1,145 +1,133 @@
 package io.quorate.paxos;
 
+import io.quorate.paxos.state.Counts;
+
 /** Monotonic counters of a replica's unusual events, for its host. */
 public final class Counters {
-  long foreign;
-  long outdated;
-  long unauthorised;
-  long outOfWindow;
-  long oversized;
-  long candidacies;
-  long electionsWon;
-  long handOversBegun;
-  long handOversGivenUp;
-  long handOversTaken;
-  long pollsAtHints;
-  long acceptsRepeated;
-  long repairsAsked;
-  long snapshotsTaken;
-  long snapshotsInstalled;
-  long snapshotsBroken;
-  long readsAnswered;
-  long readsByLease;
-  long readRounds;
-  long readsAbandoned;
-  long heldByPledge;
-  long changeVotesFound;
-  long snapshotsTooLarge;
-  long configuredOtherwise;
+  private final Counts counts;
+
+  /** Counters that belong to no replica, and stay at zero. */
+  public Counters() {
+    this(new Counts());
+  }
+
+  Counters(Counts counts) {
+    this.counts = counts;
+  }
 
   /** Messages from another group or cluster, or from a sender that is not a member. */
   public long foreign() {
-    return foreign;
+    return counts.foreign;
   }
 
   /** Messages of an earlier incarnation of their sender. */
   public long outdated() {
-    return outdated;
+    return counts.outdated;
   }
 
   /** ACCEPT, PREPARE or TRUST that did not come from the owner of its ballot. */
   public long unauthorised() {
-    return unauthorised;
+    return counts.unauthorised;
   }
 
   /** Messages about slots beyond the window. */
   public long outOfWindow() {
-    return outOfWindow;
+    return counts.outOfWindow;
   }
 
   /** Values that would not fit a message of this group. */
   public long oversized() {
-    return oversized;
+    return counts.oversized;
   }
 
   /** Times that this replica stood for election. */
   public long candidacies() {
-    return candidacies;
+    return counts.candidacies;
   }
 
   /** Elections won. */
   public long electionsWon() {
-    return electionsWon;
+    return counts.electionsWon;
   }
 
   /** Times that this replica, leading, began to hand over. */
   public long handOversBegun() {
-    return handOversBegun;
+    return counts.handOversBegun;
   }
 
   /** Times that it went on leading, because its successor did not take over in time. */
   public long handOversGivenUp() {
-    return handOversGivenUp;
+    return counts.handOversGivenUp;
   }
 
   /** Elections won because the leader before had handed over to this replica. */
   public long handOversTaken() {
-    return handOversTaken;
+    return counts.handOversTaken;
   }
 
   /** Pre-votes held because the link to the leader was said to be down. */
   public long pollsAtHints() {
-    return pollsAtHints;
+    return counts.preVotesAtHints;
   }
 
   /** ACCEPTs sent again because the slot was not chosen in time. */
   public long acceptsRepeated() {
-    return acceptsRepeated;
+    return counts.acceptsRepeated;
   }
 
   /** Snapshots of this member's state, taken for others. */
   public long snapshotsTaken() {
-    return snapshotsTaken;
+    return counts.snapshotsTaken;
   }
 
   /** Snapshots installed. */
   public long snapshotsInstalled() {
-    return snapshotsInstalled;
+    return counts.snapshotsInstalled;
   }
 
   /** Downloaded snapshots that were corrupt. */
   public long snapshotsBroken() {
-    return snapshotsBroken;
+    return counts.snapshotsBroken;
   }
 
   /** REPAIRs sent. */
   public long repairsAsked() {
-    return repairsAsked;
+    return counts.repairsAsked;
   }
 
   /** Pieces of snapshots that were refused because the whole is larger than the limit. */
   public long snapshotsTooLarge() {
-    return snapshotsTooLarge;
+    return counts.snapshotsTooLarge;
   }
 
   /** Messages from members with other settings. */
   public long configuredOtherwise() {
-    return configuredOtherwise;
+    return counts.configuredOtherwise;
   }
 
   /** Reads answered without a slot. */
   public long readsAnswered() {
-    return readsAnswered;
+    return counts.readsAnswered;
   }
 
   /** Of the reads answered, those that a lease allowed to answer without asking anybody. */
   public long readsByLease() {
-    return readsByLease;
+    return counts.readsByLease;
   }
 
   /** Rounds begun because reads waited. */
   public long readRounds() {
-    return readRounds;
+    return counts.readRounds;
   }
 
   /** Reads refused because the leader stepped down before it could answer them. */
   public long readsAbandoned() {
-    return readsAbandoned;
+    return counts.readsAbandoned;
   }
 
   /** Votes that this replica, as leader, found in slots of the next configuration. */
   public long changeVotesFound() {
-    return changeVotesFound;
+    return counts.changeVotesFound;
   }
 
   /**
@@ -147,6 +135,6 @@ public final class Counters {
    * promising.
    */
   public long heldByPledge() {
-    return heldByPledge;
+    return counts.heldByLease;
   }
 }

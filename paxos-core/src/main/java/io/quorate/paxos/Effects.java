@@ -1,5 +1,6 @@
 package io.quorate.paxos;
 
+import io.quorate.paxos.state.EffectSink;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class Effects implements Iterable<Effect> {
 
   private final ArrayList<Effect> list = new ArrayList<>();
 
-  private final boolean wantsDeliveries;
+  private final EffectSink sink;
 
   /** Collects all effects. */
   public Effects() {
@@ -21,7 +22,7 @@ public final class Effects implements Iterable<Effect> {
   }
 
   private Effects(boolean wantsDeliveries) {
-    this.wantsDeliveries = wantsDeliveries;
+    this.sink = new EffectSink(list, wantsDeliveries);
   }
 
   /**
@@ -33,12 +34,8 @@ public final class Effects implements Iterable<Effect> {
     return new Effects(false);
   }
 
-  boolean wantsDeliveries() {
-    return wantsDeliveries;
-  }
-
-  void add(Effect effect) {
-    list.add(effect);
+  EffectSink sink() {
+    return sink;
   }
 
   public int size() {

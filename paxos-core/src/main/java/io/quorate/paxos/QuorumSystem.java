@@ -1,5 +1,6 @@
 package io.quorate.paxos;
 
+import io.quorate.paxos.state.MemberIndex;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -12,7 +13,7 @@ public final class QuorumSystem {
   private final int phase2;
   private final int recovery;
 
-  QuorumSystem(Configuration configuration, Members members) {
+  QuorumSystem(Configuration configuration, MemberIndex members) {
     isAcceptor = new boolean[members.size()];
     for (int node : configuration.acceptors()) {
       int index = members.indexOf(node);

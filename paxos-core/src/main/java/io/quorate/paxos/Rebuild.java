@@ -1,8 +1,12 @@
 package io.quorate.paxos;
 
+import io.quorate.paxos.consensus.Acceptor;
+import io.quorate.paxos.consensus.Learner;
+import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.machine.SnapshotBytes;
-import io.quorate.paxos.role.Acceptor;
-import io.quorate.paxos.role.Learner;
+import io.quorate.paxos.membership.SharedRules;
+import io.quorate.paxos.state.Epochs;
+import io.quorate.paxos.state.MemberIndex;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;
 import io.quorate.paxos.store.StoreRecord.Held;
 import java.util.ArrayList;
@@ -69,8 +73,7 @@ public final class Rebuild {
       Configuration next =
           value == null || !value.isChange() ? null : ConfigurationFormat.read(value.bytes());
       if (next != null && furthest.configurations().objection(next, slot) == null) {
-        furthest.members().admitAll(next);
-        found.add(new QuorumSystem(next, furthest.members()));
+        found.add(furthest.configurations().quorumsOf(next));
       }
     }
     return found;
@@ -116,7 +119,7 @@ public final class Rebuild {
     int ahead = round > Integer.MAX_VALUE / 2 ? round : round + ROUNDS_AHEAD;
     Ballot ballot = new Ballot(ahead, next.firstLeader());
     long slot = furthest.nextSlot();
-    Configurations governing = new Configurations(next, new Members(next, false));
+    Epochs governing = new Epochs(next, new MemberIndex(next, false), QuorumSystem::new);
     boolean isOpen = furthest.member().members().isOpen();
     int rules = SharedRules.number(next, isOpen);
     // An open group numbers disks by its versions, and those begin again.

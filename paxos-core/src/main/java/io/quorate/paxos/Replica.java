@@ -1,10 +1,16 @@
 package io.quorate.paxos;
 
+import io.quorate.paxos.consensus.Leader;
+import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
-import io.quorate.paxos.role.Leader;
+import io.quorate.paxos.replica.Components;
+import io.quorate.paxos.replica.EventRouter;
+import io.quorate.paxos.restart.IncarnationTracker;
+import io.quorate.paxos.state.Epochs;
+import io.quorate.paxos.state.MemberIndex;
 import io.quorate.paxos.store.Recovered;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -21,11 +27,7 @@ import org.jspecify.annotations.Nullable;
  * what it is asked to order is delivered. (A member that can send and not hear may depose leaders
  * meanwhile, ever more rarely.)
  *
- * <p>{@code EventRouter} hands each event to the parts. To learn the protocol, read on in this
- * order: {@code Proposer}, {@code Ordering} and {@code Delivery}, phase 2, which is all that
- * happens while nothing fails; {@code Election}, phase 1, which makes a new leader; {@code
- * CatchUp}, which fetches what was missed; {@code Leadership}, which tracks the leader; {@code
- * Rejoin} and {@code Recovery}, which follow a restart; {@code Reads}, which take no slot.
+ * <p>To learn the protocol, read the source of the package {@code consensus}.
  *
  * <p>Not thread-safe; deterministic given the generator.
  */
@@ -34,6 +36,8 @@ public final class Replica {
   private final Components parts;
   private final Member member;
   private final EventRouter router;
+  private final Configurations configurations;
+  private final Counters counters;
 
   /** What the last step has thrown; null while all is well. */
   private @Nullable Throwable broken;
@@ -78,10 +82,13 @@ public final class Replica {
           "incarnation 0: starts count from 1, and this node's 2^32 - 1 are used up");
     }
     int effective = IncarnationTracker.afterReplacedDisk(incarnation, recovered.incarnation());
-    parts = new Components(config, incarnation, effective, machine, random, isHosted);
+    MemberIndex members = new MemberIndex(config, isHosted);
+    Epochs epochs = new Epochs(config, members, QuorumSystem::new);
+    parts = new Components(config, members, epochs, incarnation, effective, machine, random);
     member = parts.member;
     router = new EventRouter(parts, effective, recovered);
-    parts.replay.of(recovered, effective);
+    configurations = new Configurations(epochs);
+    counters = new Counters(member.counts());
   }
 
   /** A member that starts for the first time. */
@@ -129,7 +136,7 @@ public final class Replica {
     }
     requireWhole();
     try {
-      router.step(event, out);
+      router.step(event, out.sink());
     } catch (RuntimeException | Error e) {
       broken = e;
       throw e;
@@ -156,7 +163,7 @@ public final class Replica {
   public void receive(Envelope envelope, Effects out) {
     requireWhole();
     try {
-      router.receive(envelope, out);
+      router.receive(envelope, out.sink());
     } catch (RuntimeException | Error e) {
       broken = e;
       throw e;
@@ -167,7 +174,7 @@ public final class Replica {
    * A step in which a durable replica stores a checkpoint of its state before {@link #nextSlot}.
    */
   public void checkpoint(Effects out) {
-    hostStep(() -> parts.checkpoints.takeCurrent(out), out);
+    hostStep(() -> parts.checkpoints.takeCurrent(out.sink()), out);
   }
 
   /**
@@ -178,7 +185,7 @@ public final class Replica {
    * @throws IllegalArgumentException if it is not a state of this group; discard the replica then
    */
   public void install(long slot, byte[] state, Effects out) {
-    hostStep(() -> parts.catchUp.install(slot, SnapshotBytes.of(state), out), out);
+    hostStep(() -> parts.catchUp.install(slot, SnapshotBytes.of(state), out.sink()), out);
   }
 
   /**
@@ -187,7 +194,7 @@ public final class Replica {
   public void heartbeat(Effects out) {
     Leader leader = parts.leadership.leader();
     if (leader != null) {
-      hostStep(() -> parts.leadership.heartbeats().send(leader, out), out);
+      hostStep(() -> parts.leadership.heartbeats().send(leader, out.sink()), out);
     }
   }
 
@@ -196,7 +203,7 @@ public final class Replica {
     try {
       if (!parts.storeCheck.isDisowned()) {
         work.run();
-        router.conclude(out);
+        router.conclude(out.sink());
       }
     } catch (RuntimeException | Error e) {
       broken = e;
@@ -211,9 +218,7 @@ public final class Replica {
    * sleep through them, and deliver them together before the next event.
    */
   public int quietTicks() {
-    return parts.storeCheck.isDisowned()
-        ? Integer.MAX_VALUE
-        : Math.min(parts.rejoin.quietTicks(), router.quietTicksOfRoles());
+    return router.quietTicks();
   }
 
   /**
@@ -222,10 +227,7 @@ public final class Replica {
    * safe between any two steps; a member that lacks the discarded values gets a snapshot.
    */
   public void trim() {
-    parts.delivery.trim();
-    parts.proposer.trim();
-    parts.reads.trim();
-    parts.catchUp.server().trim();
+    parts.trim();
   }
 
   /** Wraps a message of this replica for the wire. */
@@ -237,7 +239,7 @@ public final class Replica {
    * The id drawn when the group was created; 0 if it has none, or this member has yet to learn it.
    */
   public int clusterId() {
-    return member.cluster().id();
+    return parts.identity.cluster().id();
   }
 
   public ReplicaConfig config() {
@@ -254,7 +256,7 @@ public final class Replica {
    * answer.
    */
   public boolean isRecovering() {
-    return router.recoveringMember() != null;
+    return router.isRecovering();
   }
 
   /**
@@ -263,7 +265,7 @@ public final class Replica {
    */
   public boolean isDisowned() {
     return parts.storeCheck.isDisowned()
-        || (trusted() == 0 && member.cluster().isOutnumbered(configuration()));
+        || (trusted() == 0 && parts.identity.cluster().isOutnumbered(configuration()));
   }
 
   /**
@@ -271,28 +273,12 @@ public final class Replica {
    * known.
    */
   public @Nullable String trouble() {
-    RecoveringMember recoveringMember = router.recoveringMember();
-    String recovering = recoveringMember == null ? null : recoveringMember.objection();
-    @Nullable String[] objections = {
-      parts.storeCheck.objection(),
-      member.cluster().objection(),
-      member.rules().objection(),
-      recovering,
-      parts.catchUp.isBehind() ? member.rules().unconfirmed() : null,
-      parts.catchUp.objection(),
-      parts.copies.objection()
-    };
-    for (String objection : objections) {
-      if (objection != null) {
-        return objection;
-      }
-    }
-    return null;
+    return router.trouble();
   }
 
   /** The latest incarnations that this replica knows of. */
   public Incarnations incarnations() {
-    return member.incarnationTracker().known();
+    return parts.identity.incarnationTracker().known();
   }
 
   /**
@@ -300,17 +286,17 @@ public final class Replica {
    * the recipients of {@link Effect.Broadcast}.
    */
   public List<Integer> audience() {
-    return member.membership().audience();
+    return member.activeMembers().audience();
   }
 
   /** The configuration that governs the slot to be delivered next. */
   public Configuration configuration() {
-    return member.configurations().epochAt(nextSlot()).configuration();
+    return configurations.epochAt(nextSlot()).configuration();
   }
 
   /** The newest configuration known, in force or to come. */
   public Configuration newestConfiguration() {
-    return member.configurations().newest().configuration();
+    return configurations.newest().configuration();
   }
 
   /**
@@ -319,13 +305,13 @@ public final class Replica {
    */
   public boolean isNeeded(int node) {
     return node == config().self()
-        ? member.membership().isNeeded()
+        ? member.activeMembers().isNeeded()
         : audience().contains(node) || parts.leadership.isInvited(node);
   }
 
   /** Why a configuration could not follow now, for the operator; null if it could. */
   public @Nullable String objection(Configuration next) {
-    return member.configurations().objection(next, nextSlot());
+    return configurations.objection(next, nextSlot());
   }
 
   /** The node that this replica believes to lead; 0 if it trusts nobody. */
@@ -353,8 +339,8 @@ public final class Replica {
   }
 
   /** A snapshot of the state, with these configurations in place of the group's own. */
-  byte[] snapshot(Configurations governing) {
-    return parts.answers.snapshot(governing);
+  byte[] snapshot(Epochs governing) {
+    return parts.groupState.snapshot(governing);
   }
 
   /** The highest ballot promised. */
@@ -384,10 +370,10 @@ public final class Replica {
 
   /** Digest of the state machine after the slots delivered so far; 0 without a machine. */
   public long stateDigest() {
-    return parts.answers.stateDigest();
+    return parts.groupState.stateDigest();
   }
 
   public Counters counters() {
-    return member.counters();
+    return counters;
   }
 }

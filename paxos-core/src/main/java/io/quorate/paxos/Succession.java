@@ -27,17 +27,4 @@ public record Succession(int preferred, int backup, int steadyTicks) {
       throw new IllegalArgumentException("node " + backup + " cannot be its own backup");
     }
   }
-
-  /** The node's shortest election timeout, in ticks. */
-  int patienceMin(int node, Timing timing) {
-    return backup == 0 || backup == node
-        ? timing.electionTicksMin()
-        : Math.min(
-            timing.electionTicksMax(), timing.electionTicksMin() + 2 * timing.retransmitTicks());
-  }
-
-  /** The node's longest election timeout, in ticks. */
-  int patienceMax(int node, Timing timing) {
-    return backup == node && node != 0 ? timing.electionTicksMin() : timing.electionTicksMax();
-  }
 }

@@ -7,6 +7,7 @@ import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Trust;
+import io.quorate.paxos.restart.IncarnationTracker;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;

@@ -8,6 +8,8 @@ import io.quorate.paxos.cluster.Hosts;
 import io.quorate.paxos.cluster.Packet;
 import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.machine.KeyValueMachine;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.state.Records;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.List;
@@ -370,12 +372,18 @@ final class RollbackTest {
 
     assertThat(
             Stream.of(1, 2, 3)
-                .map(
-                    start ->
-                        new Replica(config, start, null, new SplittableRandom(1), store)
-                            .member()
-                            .nonce()))
+                .map(start -> new Replica(config, start, null, new SplittableRandom(1), store))
+                .map(RollbackTest::nonceOfItsJoin))
         .doesNotHaveDuplicates();
+  }
+
+  private static int nonceOfItsJoin(Replica replica) {
+    for (Effect effect : replica.step(new Event.Booted())) {
+      if (effect instanceof Effect.Broadcast(Message.Join join)) {
+        return join.nonce();
+      }
+    }
+    throw new AssertionError("it sent no JOIN");
   }
 
   @Test

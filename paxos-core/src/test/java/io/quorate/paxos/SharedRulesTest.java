@@ -7,9 +7,11 @@ import io.quorate.paxos.cluster.Cluster;
 import io.quorate.paxos.cluster.Peers;
 import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.machine.KeyValueMachine;
+import io.quorate.paxos.membership.SharedRules;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Trust;
+import io.quorate.paxos.state.MemberIndex;
 import io.quorate.paxos.store.Recovered;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -73,7 +75,7 @@ final class SharedRulesTest {
   @Test
   void aVolatileMemberTakesValuesFromFollowersOnlyWhileTheLastLeaderAgrees() {
     ReplicaConfig config = ReplicaConfig.of(3, 3);
-    SharedRules rules = new SharedRules(config, new Members(config, false));
+    SharedRules rules = new SharedRules(config, new MemberIndex(config, false));
     Message chosen = new Message.Chosen(0, Value.NOOP);
 
     assertThat(rules.refuse(0, 1, chosen)).isTrue();
@@ -123,7 +125,8 @@ final class SharedRulesTest {
   @Test
   void oneThatIsMendedDoesNotHideAnother() {
     int own = SharedRules.number(follower.config());
-    SharedRules rules = new SharedRules(follower.config(), new Members(follower.config(), false));
+    SharedRules rules =
+        new SharedRules(follower.config(), new MemberIndex(follower.config(), false));
 
     assertThat(rules.refuse(0, 1, new Trust(NEXT, 0, 0, 0, own + 1))).isTrue();
     assertThat(rules.refuse(1, 1, new Trust(NEXT, 0, 0, 0, own + 1))).isTrue();
@@ -136,7 +139,8 @@ final class SharedRulesTest {
   @Test
   void oneThatIsMendedAndStartedAnewIsHeard() {
     int own = SharedRules.number(follower.config());
-    SharedRules rules = new SharedRules(follower.config(), new Members(follower.config(), false));
+    SharedRules rules =
+        new SharedRules(follower.config(), new MemberIndex(follower.config(), false));
 
     assertThat(rules.refuse(1, 1, new Message.Recover(0, own + 1, 0))).isTrue();
     assertThat(rules.refuse(1, 1, new Message.Join(0))).isTrue();

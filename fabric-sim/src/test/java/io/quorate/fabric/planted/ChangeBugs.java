@@ -13,7 +13,7 @@ final class ChangeBugs {
                   "change-in-force-too-soon",
                   "A configuration governs from the slot after the one that it was chosen in.")
               .in(
-                  "paxos/Configurations",
+                  "paxos/state/Epochs",
                   "Epoch begun = epoch(slot + windowSlots + 1, next);",
                   "Epoch begun = epoch(slot + 1, next);"),
           named(
@@ -21,31 +21,31 @@ final class ChangeBugs {
                   "A configuration governs from a window above its slot on, as former members need"
                       + " not have heard of it.")
               .in(
-                  "paxos/Configurations",
+                  "paxos/state/Epochs",
                   "Epoch begun = epoch(slot + windowSlots + 1, next);",
                   "Epoch begun = epoch(slot + windowSlots, next);"),
           named(
                   "change-without-phase-1",
                   "A leader proposes under a new configuration without asking its acceptors.")
               .in(
-                  "paxos/Transition",
+                  "paxos/membership/Transition",
                   "return configurations.endOf(leading.version());",
                   "return Long.MAX_VALUE;"),
           named(
                   "votes-of-strangers-counted",
                   "A learner counts the votes of members that are no acceptors in the slot.")
               .in(
-                  "paxos/role/Learner",
+                  "paxos/consensus/Learner",
                   "quorums.isAcceptor(member) ? decisions.count(",
                   "true ? decisions.count(")
               .in(
-                  "paxos/Ordering",
+                  "paxos/consensus/Phase2",
                   "if (configurations.at(slot).isAcceptor(members.selfIndex())) {",
                   "{"),
           named(
                   "snapshot-without-configurations",
                   "Whoever goes on with a snapshot does not take its configurations.")
-              .in("paxos/Configurations", "epochs = others.epochs; newest = others.newest;", ""));
+              .in("paxos/state/Epochs", "epochs = others.epochs; newest = others.newest;", ""));
 
   private ChangeBugs() {}
 }

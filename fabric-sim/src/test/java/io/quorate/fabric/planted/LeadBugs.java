@@ -14,31 +14,31 @@ final class LeadBugs {
                   "A leader hands over when it has delivered all that it proposed, whoever else"
                       + " has.")
               .in(
-                  "paxos/HandOver",
+                  "paxos/membership/HandOver",
                   "if (leading.followers().deliveredBelow(heir) >= leading.nextSlot() &&",
                   "if ("),
           named(
                   "handed-over-before-drained",
                   "A leader hands over while what it proposed is not chosen.")
               .in(
-                  "paxos/HandOver",
+                  "paxos/membership/HandOver",
                   "} else if (learner.nextSlot() >= leading.nextSlot()) {",
                   "} else {")
               .in(
-                  "paxos/HandOver",
+                  "paxos/membership/HandOver",
                   "if (leading.followers().deliveredBelow(heir) >= leading.nextSlot()",
                   "if (leading.followers().deliveredBelow(heir) >= learner.nextSlot()"),
           named(
                   "handed-back-too-soon",
                   "A server gives the lead back as soon as the switch is heard of.")
               .in(
-                  "paxos/PreferredLeader",
+                  "paxos/membership/PreferredLeader",
                   "return (long) succession.steadyTicks() << doublings;",
                   "return 1;"),
           named(
                   "lease-kept-after-a-hand-over",
                   "A leader that has handed over still answers reads from its lease.")
-              .in("paxos/HandOver", "leading.releaseLease();", ""));
+              .in("paxos/membership/HandOver", "leading.releaseLease();", ""));
 
   private LeadBugs() {}
 }

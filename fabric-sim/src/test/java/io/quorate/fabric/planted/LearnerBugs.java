@@ -11,38 +11,38 @@ final class LearnerBugs {
       List.of(
           named("votes-counted-twice", "A learner counts a repeated vote of a member again.")
               .in(
-                  "paxos/log/Decisions",
+                  "paxos/consensus/Decisions",
                   "voters[first + member / Long.SIZE] |= 1L << (member % Long.SIZE);",
                   "voters[first] = voters[first] << 1 | 1;"),
           named("quorum-of-votes-one-too-small", "A learner takes one vote fewer than a quorum.")
               .in(
-                  "paxos/role/Learner",
+                  "paxos/consensus/Learner",
                   "return decisions.voters(slot) >= configurations.at(slot).phase2();",
                   "return decisions.voters(slot) >= configurations.at(slot).phase2() - 1;"),
           named(
                   "votes-of-two-ballots-added-up",
                   "A learner adds the votes of a higher ballot to those of a lower one.")
               .in(
-                  "paxos/log/Decisions",
+                  "paxos/consensus/Decisions",
                   "ballots[place] = ballot; clearVoters(place);",
                   "ballots[place] = ballot;"),
           named(
                   "votes-of-lower-ballots-added",
                   "A learner counts the votes of a lower ballot with those of a higher one.")
               .in(
-                  "paxos/log/Decisions",
+                  "paxos/consensus/Decisions",
                   "if (ballot < ballots[place]) { return votersAt(place); }",
                   ""),
           named(
                   "value-of-a-lower-ballot-taken",
                   "A learner that knows a quorum delivers a value proposed in a lower ballot.")
               .in(
-                  "paxos/role/Learner",
+                  "paxos/consensus/Learner",
                   "&& hasQuorum(slot) && ballot >= decisions.ballot(slot)",
                   "&& hasQuorum(slot)"),
           named("gap-skipped", "A learner that lacks a slot goes on with the next that it has.")
               .in(
-                  "paxos/role/Learner",
+                  "paxos/consensus/Learner",
                   "Value value = decisions.chosen(nextSlot);",
                   """
                   while (decisions.chosen(nextSlot) == null && nextSlot + 1 < decisions.end()) {
@@ -55,21 +55,21 @@ final class LearnerBugs {
                   "A learner that lost the last votes does not heed what the leader says is"
                       + " chosen.")
               .in(
-                  "paxos/CatchUp",
+                  "paxos/catchup/CatchUp",
                   "if (slot > chosenBelow) {",
                   "if (slot > chosenBelow && learner.isDecided(slot)) {"),
           named(
                   "batch-in-another-order",
                   "A member that does not lead executes a batch from its last value to its first.")
               .in(
-                  "paxos/Delivery",
+                  "paxos/replica/Delivery",
                   "index == last, parts.get(index), out);",
                   "index == last, parts.get(leader == null ? last - index : index), out);"),
           named(
                   "batch-cut-short",
                   "A member that does not lead leaves the last value of a batch out.")
               .in(
-                  "paxos/Delivery",
+                  "paxos/replica/Delivery",
                   "int last = parts.size() - 1;",
                   "int last = parts.size() - (leader == null ? 2 : 1);"),
           named(

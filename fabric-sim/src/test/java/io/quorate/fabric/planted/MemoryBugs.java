@@ -13,7 +13,7 @@ final class MemoryBugs {
                   "watermark-of-the-leader-alone",
                   "The watermark says what the leader has delivered, whoever else has.")
               .in(
-                  "paxos/Heartbeats",
+                  "paxos/consensus/Heartbeats",
                   "Math.min(own, configurations.reached(before,"
                       + " leading.followers().deliveredBelow(own)))",
                   "own"),
@@ -21,9 +21,9 @@ final class MemoryBugs {
                   "watermark-of-what-is-known",
                   "A member that acknowledges counts slots as delivered that it has only heard of.")
               .in(
-                  "paxos/Leadership",
-                  "new Ack(trust.ballot(), learner.nextSlot(),",
-                  "new Ack(trust.ballot(), learner.end(),"),
+                  "paxos/consensus/Election",
+                  "new Ack(ballot, learner.nextSlot(),",
+                  "new Ack(ballot, learner.end(),"),
           named(
                   "watermark-needs-one-too-few",
                   "The watermark counts one member fewer than every later leader will have asked.")
@@ -32,11 +32,17 @@ final class MemoryBugs {
                   "return ascending[phase1 - 1];",
                   "return ascending[Math.min(phase1, acceptors - 1)];"),
           named("slot-reused-early", "A place is used again as soon as its slot is delivered here.")
-              .in("paxos/Window", "Math.min(watermark, learner.nextSlot())", "learner.nextSlot()"),
+              .in(
+                  "paxos/consensus/Window",
+                  "Math.min(watermark, learner.nextSlot())",
+                  "learner.nextSlot()"),
           named(
                   "old-slot-taken-for-new",
                   "A message about a slot that is forgotten finds its place taken, and uses it.")
-              .in("paxos/Window", "if (isOpen(slot) && !isPast(slot)) {", "if (isOpen(slot)) {"),
+              .in(
+                  "paxos/consensus/Window",
+                  "if (isOpen(slot) && !isPast(slot)) {",
+                  "if (isOpen(slot)) {"),
           named(
                   "slot-numbers-wrap",
                   "Of the slot's number in a vote the lowest eight bits are read.")
@@ -53,19 +59,19 @@ final class MemoryBugs {
                   "snapshot-named-a-slot-early",
                   "A snapshot says that it lacks the last slot that is in it.")
               .in(
-                  "paxos/Snapshots",
+                  "paxos/catchup/Snapshots",
                   "new SnapshotName(done.slot(), bytes",
                   "new SnapshotName(done.slot() - 1, bytes"),
           named("snapshot-named-a-slot-late", "A snapshot says that a slot is in it which is not.")
               .in(
-                  "paxos/Snapshots",
+                  "paxos/catchup/Snapshots",
                   "new SnapshotName(done.slot(), bytes",
                   "new SnapshotName(done.slot() + 1, bytes"),
           named(
                   "last-piece-not-awaited",
                   "A snapshot is taken for complete when its last piece is missing.")
               .in(
-                  "paxos/Download",
+                  "paxos/catchup/Download",
                   "return missing() >= pieces;",
                   "return missing() + 1 >= pieces;"));
 

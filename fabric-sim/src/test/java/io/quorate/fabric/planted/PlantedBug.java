@@ -17,7 +17,7 @@ record PlantedBug(String name, String wrong, List<Edit> edits) {
    * A piece of a source file and what stands there instead. White space does not matter, all else
    * does.
    *
-   * @param file a class of the core or the simulator, like {@code paxos/role/Acceptor}
+   * @param file a class of the core or the simulator, like {@code paxos/consensus/Acceptor}
    */
   record Edit(String file, String sound, String unsound) {
 

@@ -11,19 +11,19 @@ final class StoreBugs {
       List.of(
           named("vote-sent-before-stored", "An acceptor tells of its vote and then writes it down.")
               .in(
-                  "paxos/Ordering",
+                  "paxos/consensus/Phase2",
                   "if (acceptor.vote(ballot, slot, value)) {"
                       + " records.voted(ballot, slot, value, out); }",
                   "boolean fresh = acceptor.vote(ballot, slot, value);")
               .in(
-                  "paxos/Ordering",
+                  "paxos/consensus/Phase2",
                   "learn(members.selfIndex(), ballot, slot); }",
                   """
                   if (fresh) { records.voted(ballot, slot, value, out); }
                   learn(members.selfIndex(), ballot, slot); }
                   """),
           named("promise-not-stored", "A promise is not written down.")
-              .in("paxos/Leadership", "records.promised(ballot, out);", ""),
+              .in("paxos/consensus/Acceptor", "records.promised(ballot, out);", ""),
           named(
                   "sync-taken-for-all-that-waits",
                   "What was written while a sync was under way is let out with what it was for.")
@@ -62,40 +62,40 @@ final class StoreBugs {
                   "checkpoint-without-the-votes-above",
                   "A checkpoint keeps only the votes for what is delivered.")
               .in(
-                  "paxos/Checkpoints",
+                  "paxos/restart/Checkpoints",
                   "for (long slot = heldFrom(end); slot < end; slot++) {",
                   "for (long slot = heldFrom(end); slot < learner.nextSlot(); slot++) {"),
           named("checkpoint-without-the-promise", "A checkpoint does not keep the promise.")
               .in(
-                  "paxos/Checkpoints",
+                  "paxos/restart/Checkpoints",
                   "records.haveBegun() ? acceptor.promised()",
                   "records.haveBegun() ? new Ballot(0, acceptor.promised().node())"),
           named(
                   "checkpoint-names-the-next-slot-late",
                   "A checkpoint says that a slot is in its state which is not.")
               .in(
-                  "paxos/Checkpoints",
+                  "paxos/restart/Checkpoints",
                   "Records.NO_PROMISE, learner.nextSlot(),",
                   "Records.NO_PROMISE, learner.nextSlot() + 1,"),
           named(
                   "decision-taken-for-the-own-vote",
                   "What was delivered is written down as the own vote, whatever that was for.")
               .in(
-                  "paxos/Records",
+                  "paxos/state/Records",
                   "boolean known = begun && voted != null && value.equals(voted);",
                   "boolean known = begun && voted != null;"),
           named(
                   "restarted-leader-leads-on",
                   "The first leader leads again when it was started again.")
               .in(
-                  "paxos/EventRouter",
+                  "paxos/replica/EventRouter",
                   "} else { parts.leadership.forgets(out);",
                   "} else { parts.leadership.boot(out);"),
           named(
                   "rest-of-a-batch-lost-at-a-start",
                   "When a log is replayed, the last value of a batch is left out.")
               .in(
-                  "paxos/Delivery",
+                  "paxos/replica/Delivery",
                   "deliverParts(null, slot, value.parts(), out);",
                   """
                   List<Value> parts = value.parts();

@@ -1,0 +1,76 @@
+package io.quorate.paxos.catchup;
+
+import io.quorate.paxos.Limits;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.consensus.Learner;
+import io.quorate.paxos.consensus.Member;
+import io.quorate.paxos.consensus.Window;
+import io.quorate.paxos.state.GroupState;
+
+/**
+ * Decides which delivered values leave memory before the window displaces them. They serve only
+ * lagging members, which otherwise get a snapshot. A group without a state machine keeps them all,
+ * because its snapshots cannot replace them.
+ */
+public final class LogRetention {
+
+  /** A group with long values keeps between one and two segments of this many bytes. */
+  private static final long SEGMENT_BYTES = 32L << 20;
+
+  /** An idle group keeps values up to this fraction of its state, which is costlier to send. */
+  private static final int STATE_SHARE = 8;
+
+  /** Enough for a short last value, which {@code restart.StoreCheck} compares between members. */
+  private static final int IDLE_BYTES_MIN = 512;
+
+  /** What a slot takes besides its value's bytes. */
+  private static final int SLOT_BYTES = 80;
+
+  private final Learner learner;
+  private final Window window;
+  private final StateCopies copies;
+  private final boolean hasMachine;
+  private final boolean hasLongValues;
+  private long segmentSlot;
+  private long segmentBytes;
+
+  public LogRetention(Member member, GroupState groupState, StateCopies copies) {
+    this.learner = member.learner();
+    this.window = member.window();
+    this.copies = copies;
+    this.hasMachine = groupState.hasMachine();
+    this.hasLongValues = member.config().limits().messageBytesMax() > Limits.MESSAGE_BYTES_MOST;
+  }
+
+  /** Counts a delivered value. A whole window of long values would take gigabytes. */
+  public void delivered(Value value) {
+    if (hasLongValues && hasMachine) {
+      segmentBytes += value.length();
+      if (segmentBytes >= SEGMENT_BYTES) {
+        window.discardBelow(segmentSlot);
+        segmentSlot = learner.nextSlot();
+        segmentBytes = 0;
+      }
+    }
+  }
+
+  /** Discards all but the newest values of an idle group. */
+  public void trim() {
+    if (hasMachine) {
+      window.discardBelow(
+          oldestWithin(Math.max(IDLE_BYTES_MIN, copies.stateBytes() / STATE_SHARE)));
+    }
+  }
+
+  /** The slot from which the delivered values take at most this many bytes. */
+  private long oldestWithin(long bytes) {
+    long room = bytes;
+    for (long slot = learner.nextSlot(); ; slot--) {
+      Value value = learner.chosen(slot - 1);
+      if (value == null || SLOT_BYTES + value.length() > room) {
+        return slot;
+      }
+      room -= SLOT_BYTES + value.length();
+    }
+  }
+}

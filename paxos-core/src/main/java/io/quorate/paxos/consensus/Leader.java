@@ -1,0 +1,197 @@
+package io.quorate.paxos.consensus;
+
+import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Timing;
+import java.util.List;
+
+/**
+ * The owner of a ballot that a quorum has promised. It assigns each slot once, and times heartbeats
+ * and retransmissions.
+ */
+public final class Leader {
+
+  private final Ballot ballot;
+  private final Timing timing;
+  private final PendingRequests pendingRequests = new PendingRequests();
+  private final Followers followers;
+  private final Rounds rounds;
+  private long nextSlot;
+  private long repeatBelow;
+  private long repeatEnd;
+  private long repeatedTo;
+  private int heartbeatIn;
+  private int repeatIn;
+  private boolean paused;
+  private boolean leaseReleased;
+  private long deliveredBefore;
+  private int stuckTicks;
+  private long version;
+  private long changeSlot = -1;
+  private List<Integer> invited = List.of();
+
+  /**
+   * @param ballot owned by this node
+   * @param nextSlot the first slot that this ballot may give out
+   * @param timing intervals in ticks
+   * @param followers nobody has answered yet
+   * @param rounds none begun yet
+   */
+  Leader(Ballot ballot, long nextSlot, Timing timing, Followers followers, Rounds rounds) {
+    this.ballot = ballot;
+    this.nextSlot = nextSlot;
+    this.repeatBelow = nextSlot;
+    this.repeatEnd = nextSlot;
+    this.repeatedTo = nextSlot;
+    this.timing = timing;
+    this.followers = followers;
+    this.rounds = rounds;
+    this.heartbeatIn = timing.heartbeatTicks();
+    this.repeatIn = timing.retransmitTicks();
+  }
+
+  public Ballot ballot() {
+    return ballot;
+  }
+
+  /** What the other members have answered. */
+  public Followers followers() {
+    return followers;
+  }
+
+  /** The heartbeat rounds that confirm this leadership. */
+  public Rounds rounds() {
+    return rounds;
+  }
+
+  /** The slot that the next value will get. */
+  public long nextSlot() {
+    return nextSlot;
+  }
+
+  /** Gives no new slot out for a while: this leader is about to hand over. */
+  public void pause() {
+    paused = true;
+  }
+
+  /** Resumes after a failed hand-over. */
+  public void resume() {
+    paused = false;
+  }
+
+  /** True while no new slot is given out. */
+  public boolean isPaused() {
+    return paused;
+  }
+
+  /** In this ballot no read is served from a lease any more; others may have been told so. */
+  public void releaseLease() {
+    leaseReleased = true;
+  }
+
+  /** True once the lease of this ballot was released, for good. */
+  public boolean isLeaseReleased() {
+    return leaseReleased;
+  }
+
+  /** Gives the next slot out; it is never given out again in this ballot. */
+  public long takeSlot() {
+    return nextSlot++;
+  }
+
+  /** Sets the nodes that get heartbeats although they have no role yet. */
+  public void invite(List<Integer> nodes) {
+    invited = nodes;
+  }
+
+  /** Nodes that hear the leader and play no role. */
+  List<Integer> invited() {
+    return invited;
+  }
+
+  /** The requests that have a slot and are not delivered yet. */
+  public PendingRequests pendingRequests() {
+    return pendingRequests;
+  }
+
+  /** The newest configuration of which a quorum has promised this ballot. */
+  public long version() {
+    return version;
+  }
+
+  /** Quorums of all configurations up to this version have promised. */
+  public void promisedUpTo(long newVersion) {
+    version = newVersion;
+  }
+
+  /** The slot in which this leader has last proposed a change of the configuration; −1 if none. */
+  public long changeSlot() {
+    return changeSlot;
+  }
+
+  /** Notes that a change is proposed in this slot. */
+  void proposesChange(long slot) {
+    changeSlot = Math.max(changeSlot, slot);
+  }
+
+  /** Ticks before the one in which a heartbeat is due. */
+  int ticksToHeartbeat() {
+    return Math.max(0, heartbeatIn - 1);
+  }
+
+  /** One tick; true when a heartbeat is due. */
+  boolean heartbeatDue() {
+    if (--heartbeatIn > 0) {
+      return false;
+    }
+    heartbeatIn = timing.heartbeatTicks();
+    return true;
+  }
+
+  /** One tick; true when what is not chosen yet is to be proposed again. */
+  boolean repeatDue() {
+    if (--repeatIn > 0) {
+      return false;
+    }
+    repeatIn = timing.retransmitTicks();
+    return true;
+  }
+
+  /**
+   * One tick; true when slots have been open for the longest election timeout, and none was
+   * delivered: then this node has lost its quorum.
+   *
+   * @param delivered the next slot to be delivered here
+   * @param blocked true if it may give no slot out until more members promise
+   * @param boundTicks for which members may be bound to another, and promise nothing
+   */
+  boolean isStuck(long delivered, boolean blocked, int boundTicks) {
+    boolean waits = delivered == deliveredBefore && (delivered < nextSlot || blocked);
+    stuckTicks = waits ? stuckTicks + 1 : 0;
+    deliveredBefore = delivered;
+    return stuckTicks >= timing.electionTicksMax() + (blocked ? boundTicks : 0);
+  }
+
+  /** Starts the next interval; what was proposed before the one that ends may be repeated. */
+  void turnRepeat() {
+    repeatEnd = repeatBelow;
+    repeatBelow = nextSlot;
+  }
+
+  /** One more than the last slot that may be repeated in this interval. */
+  long repeatEnd() {
+    return repeatEnd;
+  }
+
+  /** Notes how far this interval's retransmission has come. */
+  void repeated(long below) {
+    repeatedTo = below;
+  }
+
+  /**
+   * True if what was repeated is chosen up to {@code nextSlot} and there is more: a long backlog
+   * goes as fast as it is voted for, and not a batch an interval.
+   */
+  boolean mayRepeatMore(long nextSlot) {
+    return repeatedTo < repeatEnd && nextSlot >= repeatedTo;
+  }
+}

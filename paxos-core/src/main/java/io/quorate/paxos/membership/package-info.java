@@ -1,0 +1,15 @@
+/**
+ * Planned changes to a group: who is in it, and who leads it.
+ *
+ * <p>Start with {@code state.Epochs}, which has the rule and the argument for it. A change then
+ * passes through {@code WaitingChange} (with {@code QuorumCheck}) before it is proposed, {@code
+ * Reconfiguration} when it is delivered, and {@code Transition} until it is in force. {@code
+ * HandOver} transfers leadership, at the request of an operator, of {@code Retirement} or of {@code
+ * PreferredLeader}. {@code SharedRules} keeps out members that have other settings.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.paxos.membership;
+
+import org.jspecify.annotations.NullMarked;

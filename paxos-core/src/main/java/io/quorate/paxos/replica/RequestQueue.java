@@ -1,0 +1,104 @@
+package io.quorate.paxos.replica;
+
+import io.quorate.paxos.BatchFormat;
+import io.quorate.paxos.Limits;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.consensus.Acceptor;
+import io.quorate.paxos.consensus.Leader;
+import io.quorate.paxos.consensus.PendingRequests;
+import io.quorate.paxos.message.MessageSizes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests that wait while the limit of slots in flight is reached. A free slot takes as many of
+ * them as fit, so batches grow with the load and a lone request never waits (Nagle's algorithm, RFC
+ * 896, for slots).
+ *
+ * <p>When their leader steps down they are refused, and their clients retry.
+ */
+final class RequestQueue {
+
+  private final int batchValues;
+  private final int batchBytesMax;
+  private final int waitingMax;
+  private ArrayDeque<Value> waiting = new ArrayDeque<>(0);
+
+  /** The leader that queued them. */
+  private @Nullable Leader taker;
+
+  RequestQueue(Limits limits) {
+    this.batchValues = limits.batchValues();
+    this.batchBytesMax = MessageSizes.pageBytes(limits.messageBytesMax()) - MessageSizes.VOTE;
+    this.waitingMax = limits.waitingMax();
+  }
+
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
+  /** Frees the queue's memory if it is empty. */
+  void trim() {
+    if (waiting.isEmpty()) {
+      waiting = new ArrayDeque<>(0);
+      taker = null;
+    }
+  }
+
+  boolean isFull() {
+    return waiting.size() >= waitingMax;
+  }
+
+  void add(Leader leader, Value value) {
+    assert isEmpty() || taker == leader : "requests that another leader took in";
+    taker = leader;
+    waiting.add(value);
+  }
+
+  /** Removes and returns the requests, unless the given leader is the one that queued them. */
+  List<Value> abandoned(@Nullable Leader leads) {
+    if (waiting.isEmpty() || taker == leads) {
+      return List.of();
+    }
+    List<Value> left = List.copyOf(waiting);
+    waiting.clear();
+    return left;
+  }
+
+  /** Rebuilds the leader's pending requests from the queue and its proposals from this slot on. */
+  void takeInHand(Leader leader, long fromSlot, Acceptor acceptor) {
+    PendingRequests pendingRequests = leader.pendingRequests();
+    pendingRequests.clear();
+    for (long slot = fromSlot; slot < leader.nextSlot(); slot++) {
+      Value value = acceptor.votedValue(slot);
+      if (value != null) {
+        pendingRequests.addParts(value);
+      }
+    }
+    waiting.forEach(pendingRequests::add);
+  }
+
+  /** The value for the next slot: the first request, batched with others that fit. */
+  Value next() {
+    Value first = waiting.remove();
+    int bytes = BatchFormat.ENTRY + first.length();
+    if (batchValues == 1 || !fits(bytes)) {
+      return first;
+    }
+    List<Value> batch = new ArrayList<>(Math.min(batchValues, 1 + waiting.size()));
+    batch.add(first);
+    while (batch.size() < batchValues && fits(bytes)) {
+      bytes += BatchFormat.ENTRY + waiting.element().length();
+      batch.add(waiting.remove());
+    }
+    return batch.size() == 1 ? first : Value.batch(batch);
+  }
+
+  /** True if another request waits, and fits after this many bytes. */
+  private boolean fits(int bytes) {
+    Value more = waiting.peek();
+    return more != null && bytes + BatchFormat.ENTRY + more.length() <= batchBytesMax;
+  }
+}
