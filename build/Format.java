@@ -1,8 +1,8 @@
 import com.google.googlejavaformat.java.Formatter;
 import com.google.googlejavaformat.java.FormatterException;
-import com.google.googlejavaformat.java.RemoveUnusedImports;
 import com.google.googlejavaformat.java.ImportOrderer;
 import com.google.googlejavaformat.java.JavaFormatterOptions;
+import com.google.googlejavaformat.java.RemoveUnusedImports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * Holds every Java source of the project to google-java-format.
  *
- * <p>{@code Format --check ROOT} names the files that differ and exits 1; {@code Format --fix ROOT} rewrites them.
- * Run by the build ({@code mvn verify}) and by {@code build/format}.
+ * <p>{@code Format --check ROOT} names the files that differ and exits 1; {@code Format --fix ROOT}
+ * rewrites them. Run by the build ({@code mvn verify}) and by {@code build/format}.
  */
 public final class Format {
   public static void main(String[] args) throws IOException, FormatterException {
@@ -30,7 +30,10 @@ public final class Format {
     Path fine = root.resolve("target/formatted");
     List<Path> files = sources(root, fine);
     List<String> complaints =
-        files.parallelStream().map(file -> look(root, file, fix)).filter(each -> !each.isEmpty()).toList();
+        files.parallelStream()
+            .map(file -> look(root, file, fix))
+            .filter(each -> !each.isEmpty())
+            .toList();
     complaints.forEach(System.err::println);
     if (complaints.isEmpty()) {
       Files.createDirectories(fine.getParent());
@@ -49,7 +52,7 @@ public final class Format {
         return "";
       }
       if (!fix) {
-        return "not formatted: " + root.relativize(file) + " (mend: build/format)";
+        return "not formatted: " + root.relativize(file) + " (run build/format to fix it)";
       }
       Files.writeString(file, after);
       System.out.println("formatted " + root.relativize(file));

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "collect",
     description = {
-      "Prints each flow's packets and bytes a second with a 95 %% confidence interval: for every"
-          + " interval, and at the end for the whole time (docs/sampling.md)."
+      "Prints each flow's packets and bytes per second with a 95 %% confidence interval, after"
+          + " every interval and at the end for the whole period (docs/sampling.md)."
     },
     footer = {
       "  ./quorate collect --listen 127.0.0.1:6343",
@@ -42,27 +42,27 @@ final class CollectVerb implements Callable<Integer> {
   @Option(
       names = "--listen",
       paramLabel = "ADDRESS:PORT",
-      description = "Where to receive all formats. Default: 127.0.0.1:6343.")
+      description = "Address to listen on, for all formats. Default: 127.0.0.1:6343.")
   private @Nullable String listen;
 
   @Option(
       names = "--read",
       paramLabel = "FILE",
-      description = "Read a pcap or pcapng capture instead, also with gzip.")
+      description = "Read a pcap or pcapng capture instead; it may be gzipped.")
   private @Nullable Path capture;
 
   @Option(
       names = "--interval",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Time between two tables. Default: 2s.")
+      description = "Time between tables. Default: 2s.")
   private @Nullable Long intervalNs;
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Stop after this time. Default: at Ctrl-C.")
+      description = "Stop after this time. Default: run until Ctrl-C.")
   private @Nullable Long durationNs;
 
   @Option(names = "--by-sampler", description = "Sum the flows of each sampler.")
@@ -84,7 +84,7 @@ final class CollectVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     if (top != null && top < 1) {
-      throw BadFile.whole("--top " + top, "is too few", "give 1 or more");
+      throw BadFile.whole("--top " + top, "is too small", "give 1 or more");
     }
     if (intervalNs != null && intervalNs < INTERVAL_NS_MIN) {
       throw BadFile.whole("--interval", "is too short", "give 10ms or more");

@@ -72,8 +72,8 @@ final class CommandTree {
     root[0]
         .usageMessage()
         .description(
-            "Orders packets with Paxos inside a switch fabric, breaks the fabric, checks what"
-                + " clients saw.")
+            ("Order packets with Paxos inside a switch fabric, inject faults, and check what"
+                + " clients saw."))
         .footer(
             "  ./quorate demo",
             "  ./quorate run fabrics/wan-three.yaml --seed 7 --faults random",

@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "compare",
     description = {
-      "Either may be simulated or live. Without faults, and with a number of requests that is fixed,"
-          + " they agree; docs/live.md says which counters may differ and why."
+      "Either run may be simulated or live. Without faults and with a fixed number of requests,"
+          + " they should agree; docs/live.md explains which counters may differ and why."
     },
     footer = {
       "  ./quorate run fabrics/calm/wan-three.yaml --workload kv:askers=1,clients=1,requests=100",
@@ -27,10 +27,10 @@ final class CompareVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "RUN", description = "Directory that a run left.")
+  @Parameters(index = "0", paramLabel = "RUN", description = "Directory of the first run.")
   private Path run = Path.of("");
 
-  @Parameters(index = "1", paramLabel = "RUN", description = "That of the other.")
+  @Parameters(index = "1", paramLabel = "RUN", description = "Directory of the second run.")
   private Path other = Path.of("");
 
   @Option(names = "--json", description = "Print JSON.")
@@ -57,7 +57,8 @@ final class CompareVerb implements Callable<Integer> {
       return ExitCode.VIOLATION;
     }
     console.complain(
-        "whether they should agree is unknown: %s made the first run, %s the second"
+        ("the runs are from different versions and need not agree: %s made the first run, %s the"
+                + " second")
             .formatted(version, others));
     return ExitCode.UNKNOWN;
   }
@@ -72,10 +73,10 @@ final class CompareVerb implements Callable<Integer> {
                 requests,
                 both,
                 found.beatsEqual()
-                    ? "all compared, for there were as many heartbeats"
-                    : "not compared, for there were not as many heartbeats"));
+                    ? "all compared, because the heartbeat counts are equal"
+                    : "not compared, because the heartbeat counts differ"));
     text.append(
-        "not compared   %d of heartbeats alone, %d of ARP and ping%n"
+        "not compared   %d for heartbeats only, %d for ARP and ping%n"
             .formatted(found.entries(Counting.BEATS), found.entries(Counting.HOSTS)));
     text.append("slots          %d values the same%n".formatted(found.slots()));
     found.differences().forEach(each -> text.append("DIFFERS        ").append(each).append('\n'));

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "doctor",
     description = {
-      "Looks at Open vSwitch, capabilities, offloads, MTUs, socket buffers, Mininet's Python,"
-          + " shadowed flows and what killed runs have left (docs/doctor.md). Changes nothing."
+      "Checks Open vSwitch, capabilities, offloads, MTUs, socket buffers, Mininet's Python,"
+          + " shadowed flows and leftovers of killed runs (docs/doctor.md). Changes nothing."
     },
     footer = {"  sudo ./quorate doctor", "  sudo ./quorate doctor --json"})
 final class DoctorVerb implements Callable<Integer> {

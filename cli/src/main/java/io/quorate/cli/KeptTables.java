@@ -35,9 +35,10 @@ final class KeptTables {
       tables.keep(numbered);
     } catch (UncheckedIOException e) {
       console.complain(
-          "warning: %s: cannot be written: %s; without it the next app may move others: write"
+          ("warning: %s: cannot be written: %s; without it, adding an app may renumber the others;"
+                      + " write")
                   .formatted(tables.path(), reason(tables.path(), e))
-              + " \"table:\" for each");
+              + " \"table:\" for each app");
     }
     return numbered;
   }
@@ -67,7 +68,7 @@ final class KeptTables {
     if (fabric.hasPaxos()) {
       throw BadFile.whole(
           name,
-          "has \"paxos\", and " + verb + " is for plain networks",
+          "has \"paxos\", but " + verb + " works only on plain networks",
           "use run and trace, or a file like fabrics/campus.yaml");
     }
     return fabric;

@@ -52,7 +52,8 @@ public final class Main {
       return line.execute(known(line, words));
     } catch (OutOfMemoryError e) {
       console.complain(
-          "out of memory; give it more by QUORATE_JAVA_OPTIONS=-Xmx8g, or a shorter --duration");
+          "out of memory; raise the limit with QUORATE_JAVA_OPTIONS=-Xmx8g, or use a shorter"
+              + " --duration");
       return ExitCode.UNKNOWN;
     }
   }
@@ -114,7 +115,7 @@ public final class Main {
         console.complain(SimulatedRuns.reason(unwritable));
       }
       default -> {
-        console.complain("this is a fault of quorate itself; please report it with what follows");
+        console.complain("this is a bug in quorate; please report it with the following output");
         e.printStackTrace(console.err());
         return ExitCode.BROKEN;
       }

@@ -59,12 +59,12 @@ final class ManualPage {
       item(page, code.getKey().strip(), code.getValue());
     }
     page.append(".SH ENVIRONMENT\n");
-    item(page, "JAVA_HOME", "A Java 25 or newer, if it is not where such are installed.");
+    item(page, "JAVA_HOME", "Home of Java 25 or newer, if it is not in a standard location.");
     item(page, "QUORATE_JAVA_OPTIONS", "Options for Java, like -Xmx8g.");
-    item(page, "QUORATE_CLASSPATH", "Further jars and folders for the class path.");
+    item(page, "QUORATE_CLASSPATH", "Additional jars and directories for the class path.");
     page.append(".SH FILES\n");
-    item(page, "runs/", "What runs leave, in the current directory.");
-    item(page, "~/.cache/quorate", "What makes starts quick, and Knossos; may be deleted.");
+    item(page, "runs/", "Run directories, in the current directory.");
+    item(page, "~/.cache/quorate", "Startup caches and the downloaded Knossos; safe to delete.");
     page.append(".SH EXAMPLES\n").append(examples(root.usageMessage()));
     return page.toString();
   }

@@ -11,9 +11,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "package",
     description = {
-      "Writes quorate-VERSION.tar.gz and, where dpkg-deb is installed, quorate_VERSION_all.deb, each"
-          + " with launcher, program, manual page, shell completion, fabrics, documents and"
-          + " licences. They need only Java 25. Works in a checkout of the sources."
+      "Writes quorate-VERSION.tar.gz and, where dpkg-deb is installed, quorate_VERSION_all.deb,"
+          + " each with the launcher, program, manual page, shell completion, fabrics,"
+          + " documentation and licences. They need only Java 25. Run it in a source checkout."
     },
     footer = {"  ./quorate package", "  ./quorate package --out dist"})
 final class PackageVerb implements Callable<Integer> {
@@ -24,7 +24,8 @@ final class PackageVerb implements Callable<Integer> {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Directory to write to; replaces files of these names. Default: target/package.")
+          "Directory to write to; existing files with these names are replaced. Default:"
+              + " target/package.")
   String out = "";
 
   PackageVerb(Console console) {

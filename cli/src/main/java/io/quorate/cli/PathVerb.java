@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
     name = "path",
     description = {
       "Starts the network in the simulator, then shows each switch, table and entry that the packet"
-          + " meets, and why it ends. Where it does not arrive, the entry that nearly matched is"
-          + " shown, too. See docs/networks.md."
+          + " passes through, and why its path ends. If it does not arrive, the entry that came"
+          + " closest to matching is also shown. See docs/networks.md."
     },
     footer = {
       "  ./quorate path fabrics/campus.yaml --from h1 'udp,nw_dst=10.0.2.7,tp_dst=53'",
@@ -41,19 +41,21 @@ final class PathVerb implements Callable<Integer> {
               + " its address. The sender fills in the rest.")
   private String packet = "";
 
-  @Option(names = "--from", required = true, paramLabel = "HOST", description = "The sender.")
+  @Option(names = "--from", required = true, paramLabel = "HOST", description = "The sending host.")
   private String from = "";
 
   @Option(
       names = "--after",
       paramLabel = "PACKET",
-      description = "The host first sends this packet, for apps that keep state. Repeatable.")
+      description = "Send this packet first, for apps that keep state. Repeatable.")
   private List<String> earlier = new ArrayList<>();
 
-  @Option(names = "--back", description = "Also follow the receiver's answer.")
+  @Option(names = "--back", description = "Also follow the receiver's reply.")
   private boolean back;
 
-  @Option(names = "--near", description = "Show the entry that nearly matched in every table.")
+  @Option(
+      names = "--near",
+      description = "Show the entry that came closest to matching in every table.")
   private boolean near;
 
   @Option(names = "--json", description = "Print JSON.")

@@ -36,7 +36,7 @@ final class PingVerb implements Callable<Integer> {
   @Option(
       names = "--against",
       paramLabel = "FABRIC",
-      description = "Also list what differs from this other version of the network.")
+      description = "Also list the differences from this other version of the network.")
   private @Nullable String against;
 
   @Option(
@@ -47,7 +47,7 @@ final class PingVerb implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Seed of the links' latencies and losses. Default: 1.")
+      description = "Seed for link latency and loss. Default: 1.")
   private long seed = 1;
 
   @Option(names = "--json", description = "Print JSON.")

@@ -24,8 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "pipeline",
     description = {
-      "Checks the apps of a switch's tables and the ways between them (docs/pipeline.md), and lists"
-          + " them. Tables that the file leaves out are given, and kept in a file beside it."
+      "Checks and lists the apps of a pipeline and the gotos and lookups between them"
+          + " (docs/pipeline.md). Table numbers that the file omits are assigned, and saved in a"
+          + " file next to it."
     },
     footer = {
       "  ./quorate pipeline pipelines/campus.yaml",
@@ -41,17 +42,17 @@ final class PipelineVerb implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "FILE",
-      description = "Fabric file, or one that holds nothing but the apps.")
+      description = "Fabric file, or a file that has only the apps.")
   private String name = "";
 
   @ArgGroup private Form form = new Form();
 
   /** The mutually exclusive output formats. */
   static final class Form {
-    @Option(names = "--dot", description = "Draw it in Graphviz' language.")
+    @Option(names = "--dot", description = "Print the graph in Graphviz DOT format.")
     private boolean dot;
 
-    @Option(names = "--svg", description = "Draw it as SVG, for a browser.")
+    @Option(names = "--svg", description = "Print the graph as SVG.")
     private boolean svg;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -53,7 +53,7 @@ final class ProjectFiles {
 
   private Found read(String name, String... folders) {
     if (name.isEmpty()) {
-      throw BadFile.whole("\"\"", "the name of the file is empty", "name a YAML file");
+      throw BadFile.whole("\"\"", "the file name is empty", "name a YAML file");
     }
     Path given = path(name);
     if (given.isAbsolute() || (Files.exists(given) && !Files.isDirectory(given))) {
@@ -113,7 +113,7 @@ final class ProjectFiles {
       return WordConverters.path(name);
     } catch (TypeConversionException e) {
       throw BadFile.whole(
-          "'" + name + "'", "cannot be the name of a file", "give another, or set LC_ALL=C.UTF-8");
+          "'" + name + "'", "is not a valid file name", "give another, or set LC_ALL=C.UTF-8");
     }
   }
 

@@ -39,7 +39,8 @@ final class ScenarioOptions {
       names = "--workload",
       paramLabel = "KIND:SETTINGS",
       description =
-          "What clients ask for, like kv:clients=4,keys=3,reads=20 (docs/workload.md). Default:"
+          "The requests that clients send, like kv:clients=4,keys=3,reads=20 (docs/workload.md)."
+              + " Default:"
               + " kv.")
   private String workload = WORKLOAD;
 
@@ -47,7 +48,7 @@ final class ScenarioOptions {
       names = "--service",
       paramLabel = "PATH:CLASS",
       description =
-          "A service of your own, like target/tickets.jar:com.example.Tickets (docs/testkit.md)."
+          "Your own service, like target/tickets.jar:com.example.Tickets (docs/testkit.md)."
               + " Default: a key-value service.")
   private @Nullable String service;
 
@@ -55,8 +56,8 @@ final class ScenarioOptions {
       names = "--model",
       paramLabel = "CLASS",
       description =
-          "What that service ought to answer: a class beside it (docs/testkit.md). Default: what a"
-              + " copy answers that is alone.")
+          "The model that defines that service's correct answers: a class on the same path"
+              + " (docs/testkit.md). Default: a single, unreplicated copy of the service.")
   private @Nullable String model;
 
   @Option(
@@ -64,15 +65,15 @@ final class ScenarioOptions {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Time until everything is healed, virtual or, live, real; with drawn constants the"
-              + " longest. Default: 8s.")
+          "Time until all faults are healed: virtual in the simulator, real on a live fabric. With"
+              + " randomized settings, this is the maximum. Default: 8s.")
   private long durationNs = DURATION_NS;
 
   @Option(
       names = "--budget",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Real time for checking a history. Default: 60s.")
+      description = "Real-time limit for checking a history. Default: 60s.")
   private long budgetNs = BUDGET_NS;
 
   Budget budget() {
@@ -147,7 +148,7 @@ final class ScenarioOptions {
       if (model != null) {
         throw BadFile.whole(
             "--model " + model,
-            "there is no service of your own that it could be of",
+            "a model needs a service of your own",
             "add --service, or leave it out");
       }
       return asked.protocol();
@@ -155,8 +156,8 @@ final class ScenarioOptions {
     if (asked.protocol() != Protocol.KEY_VALUE) {
       throw BadFile.whole(
           "--workload " + workload,
-          "clients ask your own service, and speak as it does",
-          "write kv, and settings such as clients and think");
+          "with --service, clients use that service's protocol",
+          "write kv, with settings such as clients and think");
     }
     return new ServiceSource(service, model).load();
   }
@@ -169,7 +170,7 @@ final class ScenarioOptions {
         .ifPresent(
             why -> {
               throw BadFile.whole(
-                  fabricName, why, "mend it; what is to fail for a while goes into a fault file");
+                  fabricName, why, "fix the fabric; temporary failures belong in a fault file");
             });
     new TrialRun(calm, fabricName).requireAnswers();
   }
@@ -184,7 +185,7 @@ final class ScenarioOptions {
       throw BadFile.whole(
           "workload \"" + workload + "\"",
           "the service of " + fabric.name() + " is a state machine",
-          "take a fabric with `delivery: packets`, or the workload kv");
+          "use a fabric with `delivery: packets`, or the workload kv");
     }
   }
 

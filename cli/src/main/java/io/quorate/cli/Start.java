@@ -18,7 +18,7 @@ public final class Start {
       System.err.println(
           "quorate: this is Java "
               .concat(version)
-              .concat(", and it needs 25 or newer: install one"));
+              .concat(", but Quorate needs 25 or newer: install one"));
       System.exit(2);
     }
     Main.main(args);

@@ -41,50 +41,52 @@ final class TraceVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "RUN", description = "Directory that a run left.")
+  @Parameters(index = "0", paramLabel = "RUN", description = "A run directory.")
   private Path run = Path.of("");
 
   @Option(
       names = "--slot",
       paramLabel = "A[..B]",
       converter = SlotsConverter.class,
-      description = "Only events about these slots.")
+      description = "Show only events about these slots.")
   private Slots slots = new Slots(TimelineFilter.ALL_SLOTS, Long.MAX_VALUE);
 
   @Option(
       names = "--node",
       paramLabel = "NAME",
       split = ",",
-      description = "Only events at these nodes, and frames from or to them.")
+      description = "Show only events at these nodes, and frames from or to them.")
   private List<String> nodes = new ArrayList<>();
 
   @Option(
       names = "--from",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Only events from this virtual time on.")
+      description = "Show only events at or after this virtual time.")
   private long fromNs;
 
   @Option(
       names = "--to",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Only events up to this virtual time.")
+      description = "Show only events up to this virtual time.")
   private long toNs = Long.MAX_VALUE;
 
   @Option(
       names = "--width",
       paramLabel = "N",
-      description = "Longest line. Default: the terminal's, or 120.")
+      description = "Maximum line width. Default: the terminal's width, or 120.")
   private int width;
 
-  @Option(names = "--ascii", description = "Draw with ASCII only. Default: if nothing else shows.")
+  @Option(
+      names = "--ascii",
+      description = "Draw with ASCII only. Default: only if the output encoding requires it.")
   private boolean ascii;
 
   @Option(
       names = "--sends",
       hidden = true,
-      description = "Show frames as they leave too, in a timeline that has them.")
+      description = "Also show frames as they are sent, if the timeline records that.")
   private boolean sends;
 
   TraceVerb(Console console) {
@@ -114,7 +116,7 @@ final class TraceVerb implements Callable<Integer> {
       out.append(style.legend(columnsWide)).append("\n\n");
       Path timeline = run.resolve(RunDirectory.TIMELINE);
       if (Timeline.show(timeline, filter, columns, columnsWide, style, out) == 0) {
-        out.append("no event is like that\n");
+        out.append("no events match\n");
       }
       out.flush();
     } catch (IOException e) {
@@ -170,7 +172,7 @@ final class TraceVerb implements Callable<Integer> {
       String last = matcher.group(2);
       long max = last == null ? min : Long.parseLong(last);
       if (max < min) {
-        throw new TypeConversionException("'" + text + "' runs backwards");
+        throw new TypeConversionException("'" + text + "' ends before it starts");
       }
       return new Slots(min, max);
     }

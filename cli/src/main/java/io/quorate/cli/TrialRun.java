@@ -46,8 +46,8 @@ final class TrialRun {
     }
     throw BadFile.whole(
         culprit(flows),
-        "clients are never answered, although nothing fails: their packets or the answers get lost"
-            + " in flows of your own",
+        "clients get no replies even without faults: your own flows drop the requests or the"
+            + " replies",
         "see docs/flows.md");
   }
 

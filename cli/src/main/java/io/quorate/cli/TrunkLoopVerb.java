@@ -25,9 +25,10 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate trunk loop}: measures round trips and throughput between two trunks. */
 @Command(
     name = "loop",
-    header = "Measures round trips and throughput between two trunks.",
+    header = "Measure round trips and throughput between two trunks.",
     description = {
-      "Without FILE, both trunks run in this process. With it, this process is the trunk of FILE and measures the way to a peer that runs './quorate trunk'."
+      "Without FILE, both trunks run in this process. With it, this process is the trunk of FILE"
+          + " and measures the path to a peer that runs './quorate trunk'."
     },
     footer = {
       "  ./quorate trunk loop",
@@ -86,7 +87,7 @@ final class TrunkLoopVerb implements Callable<Integer> {
       names = "--duration",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "The length of each of the two measurements. Default: 2s.")
+      description = "The duration of each of the two measurements. Default: 2s.")
   private long durationNs = 2_000_000_000;
 
   @Option(names = "--json", description = "Print the result as JSON.")
@@ -118,7 +119,7 @@ final class TrunkLoopVerb implements Callable<Integer> {
     if (bytes > limits.messageBytes()) {
       throw BadFile.whole(
           "--blocks " + blocks,
-          "exceeds the limit on messages",
+          "exceeds the message size limit",
           "give at most " + SizeUnits.format(limits.messageBytes()));
     }
     return (int) bytes;
@@ -138,7 +139,7 @@ final class TrunkLoopVerb implements Callable<Integer> {
       throw BadFile.whole(
           "--peer",
           "must name one peer of the file",
-          "it has " + config.peers().stream().map(PeerConfig::id).toList());
+          "its peers are " + config.peers().stream().map(PeerConfig::id).toList());
     }
     PeerConfig peer = chosen.getFirst();
     return LoopClient.to(

@@ -46,7 +46,7 @@ final class TrunkVerb implements Callable<Integer> {
       names = "--duration",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Stop after this time. Default: at Ctrl-C.")
+      description = "Stop after this time. Default: run until Ctrl-C.")
   private long durationNs = Long.MAX_VALUE;
 
   private TrunkVerb(Console console) {

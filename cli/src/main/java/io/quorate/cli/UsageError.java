@@ -37,7 +37,7 @@ final class UsageError {
       return "unknown command '"
           + word
           + "'"
-          + (advice.isEmpty() ? "; there are " + String.join(", ", verbs) : advice);
+          + (advice.isEmpty() ? "; the commands are " + String.join(", ", verbs) : advice);
     }
     return "unexpected argument '" + word + "'";
   }

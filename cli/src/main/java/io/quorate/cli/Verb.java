@@ -8,24 +8,24 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The command's verbs. Only the requested one is built in full: see {@link CommandTree}. */
 enum Verb {
-  DEMO("Runs the shipped fabric through a storm, and checks what its clients saw."),
-  RUN("Runs a fabric in the simulator, and judges what its clients saw."),
-  REPLAY("Runs a recorded run again, bit for bit."),
-  SHRINK("Finds the least that a failed run needs to fail."),
-  TRACE("Draws the timeline of a run: a line for each event, a column for each node."),
-  CHECK("Judges whether histories are linearizable."),
-  FLOWS("Prints the flow entries and groups of a fabric's switches, as they are at boot."),
-  PIPELINE("Lists or draws the apps of a switch's tables, and the ways between them."),
-  PING("Shows which hosts of a plain network reach which, and what a change would break."),
-  PATH("Follows one packet through the tables and switches of a plain network."),
-  COMPARE("Compares what flow entries counted and slots hold in two runs of one scenario."),
-  COLLECT("Receives sFlow, NetFlow and IPFIX; prints the rates of flows and their error."),
-  TRUNK("Joins the UDP endpoints of several machines over TCP, or measures such a trunk."),
-  SOAK("Runs many seeds of fabrics, each with faults of its own, until one fails."),
-  LIVE("Builds a fabric on real Open vSwitch, runs it, breaks it, takes it away."),
-  DOCTOR("Says what this machine lacks for live fabrics, or has wrong, and how to mend it."),
-  ATTACH("Orders packets beside a running Mininet, and leaves nothing behind."),
-  PACKAGE("Packs the program as an archive and a Debian package, to install it elsewhere.");
+  DEMO("Run the bundled fabric under faults, and check what its clients saw."),
+  RUN("Run a fabric in the simulator, and check what its clients saw."),
+  REPLAY("Replay a recorded run, bit for bit."),
+  SHRINK("Minimize a failed run."),
+  TRACE("Draw the timeline of a run: a line for each event, a column for each node."),
+  CHECK("Check whether histories are linearizable."),
+  FLOWS("Print the flow entries and groups that a fabric's switches have at boot."),
+  PIPELINE("List or draw the apps of a switch's pipeline and the gotos between them."),
+  PING("Test reachability in a plain network, and show what a change would break."),
+  PATH("Follow one packet through the tables and switches of a plain network."),
+  COMPARE("Compare the flow counters and slot values of two runs of one scenario."),
+  COLLECT("Receive sFlow, NetFlow and IPFIX, and print flow rates with error bounds."),
+  TRUNK("Connect the UDP endpoints of several machines over TCP, or measure such a trunk."),
+  SOAK("Run fabrics with many seeds, each with its own faults, until one fails."),
+  LIVE("Build, run, break and remove a fabric on real Open vSwitch."),
+  DOCTOR("Check that this machine can run live fabrics, and suggest fixes."),
+  ATTACH("Attach to a running Mininet, order its packets, and clean up afterwards."),
+  PACKAGE("Build an archive and a Debian package, to install the program elsewhere.");
 
   private final String header;
 

@@ -37,13 +37,13 @@ final class WordConverters {
 
   static Path path(String text) {
     if (text.isEmpty()) {
-      throw new TypeConversionException("'' is no name of a file or directory");
+      throw new TypeConversionException("'' is not a file or directory name");
     }
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
       throw new TypeConversionException(
-          "'" + text + "' cannot be the name of a file here (" + e.getReason() + ")");
+          "'" + text + "' is not a valid file name here (" + e.getReason() + ")");
     }
   }
 }

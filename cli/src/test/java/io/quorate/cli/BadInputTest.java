@@ -73,16 +73,16 @@ final class BadInputTest {
           run @noise.bin                                      | noise.bin
           run @flow.yaml --out @new                           | flow.yaml
           run @flow-switch.yaml --out @new                    | there is no switch 'S9'
-          run @deaf.yaml --out @new                           | deaf.yaml:3: clients are never answered, although
-          soak @deaf.yaml --seeds 0..1                        | clients are never answered, although
+          run @deaf.yaml --out @new                           | deaf.yaml:3: clients get no replies even without faults
+          soak @deaf.yaml --seeds 0..1                        | clients get no replies even without faults
           run WAN --faults @faults.yaml --out @new            | faults.yaml:2:
           run WAN --faults @kind.yaml --out @new              | did you mean "crash"
           run WAN --faults @nix --out @new                    | nix: no such file
           run WAN --out @taken                                | taken: already exists
           run WAN --out @file/run                             | run: cannot be written
           run WAN --out /proc/quorate-run                     | /proc/quorate-run: cannot be written
-          live down ../..                                     | "../.." is no fabric's name
-          live down /tmp                                      | "/tmp" is no fabric's name
+          live down ../..                                     | "../.." is not a fabric name
+          live down /tmp                                      | "/tmp" is not a fabric name
           live up WAN --key @file                             | group key
           live up WAN --capture @none/x.pcapng                | its directory is not there
           live up fabrics/wan-three-kv.yaml --server cat      | has no service hosts
@@ -101,8 +101,8 @@ final class BadInputTest {
           run WAN --seed 9999999999999999999                  | is out of range; write a number from
           trace @half --width 9999999999                      | is out of range; write a number from
           run EMPTY                                           | the name of the file is empty
-          run WAN --out EMPTY                                 | '--out': '' is no name of a file
-          replay EMPTY                                        | '' is no name of a file
+          run WAN --out EMPTY                                 | '--out': '' is not a file or directory name
+          replay EMPTY                                        | '' is not a file or directory name
           run WAN --sed 1                                     | unknown option '--sed'; did you mean --seed?
           run WAN more                                        | unexpected argument 'more'
           run WAN --out @a --no-out                           | mutually exclusive

@@ -45,7 +45,7 @@ final class CompareVerbTest {
 
     assertThat(compare.exitCode()).isEqualTo(ExitCode.VIOLATION);
     assertThat(compare.out())
-        .contains("run_code:2: 20 packets and 21", "20 values in slots and 21", "DIFFER");
+        .contains("run_code:2: packet counts 20 and 21", "value counts 20 and 21", "DIFFER");
     assertThat(Invocation.of("compare", one, other, "--json").out()).contains("\"agree\":false");
   }
 
@@ -55,6 +55,6 @@ final class CompareVerbTest {
         Invocation.of("compare", run("one", 5), Files.createDirectory(temp.resolve("empty")));
 
     assertThat(compare.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(compare.err()).contains("is not a run's directory (no fabric.yaml); give one");
+    assertThat(compare.err()).contains("is not a run directory (no fabric.yaml); give a directory");
   }
 }

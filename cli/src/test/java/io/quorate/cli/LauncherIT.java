@@ -142,7 +142,7 @@ final class LauncherIT {
     assertThat(call.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(call.err())
         .isEqualTo(
-            "quorate: needs Java 25 or newer, and there is only Java 17: install a JDK 25, or set"
+            "quorate: needs Java 25 or newer, but found only Java 17: install a JDK 25, or set"
                 + " JAVA_HOME to it\n");
   }
 
@@ -156,8 +156,8 @@ final class LauncherIT {
           -XX:+UseZGC          | Multiple garbage collectors selected
           -Xms64m -Xmx32m      | Initial heap size set to a larger value than the maximum heap size
           --bogus              | Unrecognized option: --bogus
-          -version             | with them it does not run the program
-          --dry-run            | with them it does not run the program
+          -version             | the program does not start with these options
+          --dry-run            | the program does not start with these options
           """)
   void javaOptionsWithWhichTheProgramDoesNotRunAreBadInput(String options, String reason)
       throws IOException, InterruptedException {
@@ -169,8 +169,7 @@ final class LauncherIT {
     assertThat(call.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(call.out()).isEmpty();
     assertThat(call.err())
-        .startsWith(
-            "quorate: java does not take QUORATE_JAVA_OPTIONS='" + options + "': " + reason);
+        .startsWith("quorate: java rejected QUORATE_JAVA_OPTIONS='" + options + "': " + reason);
     assertThat(call.err().lines()).hasSize(1);
   }
 

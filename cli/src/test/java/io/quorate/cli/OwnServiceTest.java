@@ -139,13 +139,15 @@ final class OwnServiceTest {
     }
     String here = classes() + ":" + NAME;
 
-    assertRefused(run("Tickets"), "is no PATH:CLASS; write it like target/tickets.jar:com.");
-    assertRefused(run("missing.jar:Tickets"), "there is no missing.jar");
+    assertRefused(
+        run("Tickets"), "is not of the form PATH:CLASS; write it like target/tickets.jar:com.");
+    assertRefused(run("missing.jar:Tickets"), "there is no file or directory missing.jar");
     assertRefused(run(jar + ":Tickets"), "did you mean com.example.Tickets?");
     assertRefused(run(here + "$TicketModel"), "does not implement io.quorate.spi.TextService");
     assertRefused(run(here + "$Needy"), "has no constructor without parameters");
     assertRefused(run(here + "$Tickets", "--model", NAME), "does not implement");
-    assertRefused(run(here + "$Tickets", "--workload", "memcached"), "ask your own service");
+    assertRefused(
+        run(here + "$Tickets", "--workload", "memcached"), "clients use that service's protocol");
     assertRefused(Invocation.of("run", "wan-three", "--model", "Tickets"), "add --service");
   }
 

@@ -72,7 +72,7 @@ final class PipelineVerbTest {
         .containsEntry("/apps/1/terminates", "true")
         .containsEntry(
             "/warnings/0",
-            file + ":4:1: no app leads to \"L3\"; add it to the goto of an app, or take it out");
+            file + ":4:1: no app leads to \"L3\"; add it to the goto of an app, or remove it");
     assertThat(Invocation.of("pipeline", file).err())
         .startsWith("quorate: warning: " + file + ":4:1: no app leads to \"L3\"");
   }

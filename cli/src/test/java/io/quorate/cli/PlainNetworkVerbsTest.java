@@ -209,7 +209,7 @@ final class PlainNetworkVerbsTest {
       delimiter = '|',
       textBlock =
           """
-      ping wan-three                                | is for plain networks
+      ping wan-three                                | works only on plain networks
       run campus --workload kv:keys=1               | has no service
       run campus --faults random --knobs            | no Paxos constants
       path campus --from wep icmp                   | did you mean "web"
@@ -217,7 +217,7 @@ final class PlainNetworkVerbsTest {
       path campus --from h1 tcp,nw_dst=web          | tp_dst is missing
       path campus --from h1 icmp,nw_dst=wep         | did you mean "web"
       path campus --from h1 icmp,nw_dst=10.0.2.0/24 | has a mask
-      path campus --from h1 icmp,nw_dst=h2,reg0=1   | reg0 cannot be chosen
+      path campus --from h1 icmp,nw_dst=h2,reg0=1   | reg0 cannot be set in this packet
       path campus --from h1 ipv6                    | hosts send icmp
       """)
   void badInputIsRefusedInOneLine(String command, String message) {

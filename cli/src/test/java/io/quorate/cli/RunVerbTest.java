@@ -215,7 +215,7 @@ final class RunVerbTest {
     assertThat(run.field("VIOLATION"))
         .startsWith("fresh reads, at ")
         .contains("node 1 answers a read from the state before slot")
-        .contains("when it was asked, a client had been told of slot");
+        .contains("before the read a client had seen slot");
   }
 
   @Test

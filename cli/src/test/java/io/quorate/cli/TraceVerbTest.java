@@ -68,7 +68,7 @@ final class TraceVerbTest {
     Invocation trace = Invocation.of("trace", run, "--slot", 999_999);
 
     assertThat(trace.exitCode()).isZero();
-    assertThat(trace.out()).contains("no event is like that");
+    assertThat(trace.out()).contains("no events match");
   }
 
   @Test

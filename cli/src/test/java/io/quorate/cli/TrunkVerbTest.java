@@ -80,7 +80,7 @@ final class TrunkVerbTest {
     assertRefused(
         "cannot listen on", "trunk", Files.writeString(bad, "id: 1\nlisten: " + peer.address()));
     assertRefused("at most 4MiB", "trunk", "loop", "--blocks", "1GiB");
-    assertRefused("it has [2, 3]", "trunk", "loop", file(directory));
+    assertRefused("its peers are [2, 3]", "trunk", "loop", file(directory));
     assertRefused(
         "exceed limits.message", "trunk", "loop", file(directory), "--peer", 2, "--blocks", "2KiB");
   }

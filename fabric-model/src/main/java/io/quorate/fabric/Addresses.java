@@ -86,7 +86,7 @@ final class Addresses {
     }
     if (address >>> 32 == PAXOS_PREFIX) {
       throw entry.bad(
-          Entry.quoted(text) + " is an address of the switches' Paxos processes",
+          Entry.quoted(text) + " is reserved for the switches' Paxos processes",
           "use one that does not begin with 02:7a");
     }
     return address;
@@ -100,7 +100,8 @@ final class Addresses {
   private static void refuseTaken(Entry entry, @Nullable Entry earlier, String address) {
     if (earlier != null) {
       throw entry.bad(
-          "the address " + address + " is taken on " + entry.lineOf(earlier), "choose another");
+          "the address " + address + " is already used on " + entry.lineOf(earlier),
+          "choose another");
     }
   }
 }

@@ -19,7 +19,7 @@ final class Checks {
   static void known(String what, String name, Collection<String> names) {
     if (!names.contains(name)) {
       throw new IllegalArgumentException(
-          "%s: %s is none of %s".formatted(what, Entry.quoted(name), String.join(", ", names)));
+          "%s: %s is not one of %s".formatted(what, Entry.quoted(name), String.join(", ", names)));
     }
   }
 }

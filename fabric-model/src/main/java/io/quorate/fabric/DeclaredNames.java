@@ -53,8 +53,12 @@ final class DeclaredNames {
     if (earlier != null) {
       String same = earlier.equals(name) ? "" : ", as " + Entry.quoted(earlier);
       throw entry.bad(
-          "the name " + Entry.quoted(name) + " is taken on " + entry.lineOf(where(earlier)) + same,
-          "give " + kind + " a name of its own");
+          "the name "
+              + Entry.quoted(name)
+              + " is already used on "
+              + entry.lineOf(where(earlier))
+              + same,
+          "give " + kind + " a unique name");
     }
     declared.put(name, entry);
     return name;
@@ -65,8 +69,8 @@ final class DeclaredNames {
     String name = entry.text("the name of " + kind);
     if (!declared.containsKey(name)) {
       throw entry.bad(
-          "nothing is called " + Entry.quoted(name),
-          Nearest.advice(name, declared.sequencedKeySet(), "declared are"));
+          "unknown name " + Entry.quoted(name),
+          Nearest.advice(name, declared.sequencedKeySet(), "the declared names are"));
     }
     return name;
   }
@@ -87,7 +91,7 @@ final class DeclaredNames {
   static String checked(Entry entry) {
     String name = plain(entry, CHARS_MAX);
     if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-      throw entry.bad(Entry.quoted(name) + " is a word of the flow syntax", "choose another name");
+      throw entry.bad(Entry.quoted(name) + " is a reserved word in flows", "choose another name");
     }
     return name;
   }
@@ -97,8 +101,8 @@ final class DeclaredNames {
     String name = entry.text("a name");
     if (!NAME.matcher(name).matches()) {
       throw entry.bad(
-          Entry.quoted(name) + " is no name",
-          "begin with a letter; go on with letters, digits, _ . -");
+          Entry.quoted(name) + " is not a valid name",
+          "begin with a letter, and use only letters, digits and _ . -");
     }
     if (name.length() > charsMax) {
       throw entry.bad("the name is longer than " + charsMax + " characters", "shorten it");

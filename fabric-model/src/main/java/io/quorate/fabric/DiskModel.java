@@ -15,7 +15,7 @@ import java.util.List;
 public record DiskModel(Latency sync, long capacityBytes) {
 
   public DiskModel {
-    Checks.within("bytes of a disk", capacityBytes, 1, Long.MAX_VALUE);
+    Checks.within("disk capacity in bytes", capacityBytes, 1, Long.MAX_VALUE);
   }
 
   /**
@@ -35,7 +35,8 @@ public record DiskModel(Latency sync, long capacityBytes) {
       return DEFAULT;
     }
     if (durability == Durability.VOLATILE) {
-      throw given.bad("members that keep nothing have no disks", "remove it, or say durable");
+      throw given.bad(
+          "volatile members have no disks", "remove it, or write \"durability: durable\"");
     }
     Fields fields = given.fields("a disk", List.of("sync", "capacity"));
     Entry sync = fields.get("sync");

@@ -49,7 +49,7 @@ public record Fabric(
   public Fabric {
     if ((service == null) != (group == null) || (group == null && !others.isEmpty())) {
       throw new IllegalArgumentException(
-          "a fabric has both a service and a Paxos group, or neither");
+          "a fabric must have both a service and a Paxos group, or neither");
     }
     if (group == null && pipeline == null) {
       pipeline = learningSwitch();

@@ -74,7 +74,7 @@ final class FabricReader {
     if (nodes.hosts().isEmpty()) {
       throw Objects.requireNonNullElse(top.key("hosts"), top.whole())
           .bad(
-              "no host",
+              "the fabric has no host",
               "add one to hosts, like {host: h1, on: " + switches.getFirst().name() + "}");
     }
     wiring.requireAllReachableFrom(switches.getFirst().name());
@@ -210,7 +210,7 @@ final class FabricReader {
     }
     Entry where = Objects.requireNonNullElse(top.key("hosts"), top.whole());
     if (!anyClient) {
-      throw where.bad("no client", "add one to hosts, like {client: c1, on: WAN0}");
+      throw where.bad("the fabric has no client", "add one to hosts, like {client: c1, on: WAN0}");
     }
     for (Tenant each : all) {
       refuseUnattended(each, served, where);
@@ -230,7 +230,7 @@ final class FabricReader {
     if (own.service().delivery() == Service.Delivery.STATE_MACHINE) {
       throw host.where()
           .bad(
-              "service host " + Entry.quoted(host.name()) + " would get nothing to do",
+              "service host " + Entry.quoted(host.name()) + " would receive no packets",
               "remove it, or write \"delivery: packets\"");
     }
     if (!own.group().members().contains(host.on())) {
@@ -243,7 +243,8 @@ final class FabricReader {
 
   private static List<FlowLine> flowLines(Entry flows) {
     if (flows.isFoldedBlock()) {
-      throw flows.bad("\">\" joins the flows into one line", "write \"|\", which keeps lines");
+      throw flows.bad(
+          "\">\" joins the flows into one line", "write \"|\", which keeps line breaks");
     }
     if (flows.isLiteralBlock()) {
       return blockLines(flows);
@@ -252,7 +253,8 @@ final class FabricReader {
     for (Entry entry : flows.list("a list of flows, or a block of them after \"|\"")) {
       String text = entry.text("a flow (in quotes, if it has \": \" or \" #\" in it)").strip();
       if (text.isEmpty() || !text.codePoints().allMatch(FabricReader::fitsOneLine)) {
-        throw entry.bad("not one line of text", "write each flow as an entry of its own");
+        throw entry.bad(
+            "this flow is not a single line of text", "write each flow as a separate list item");
       }
       lines.add(new FlowLine(text, entry.file() + ":" + entry.line()));
     }
@@ -264,7 +266,7 @@ final class FabricReader {
     List<FlowLine> lines = new ArrayList<>();
     String[] texts = block.text("flows").split("\n", -1);
     if (texts.length > Entry.SIZE_MAX) {
-      throw block.bad(texts.length + " lines", "at most " + Entry.SIZE_MAX + " are read");
+      throw block.bad(texts.length + " lines", "at most " + Entry.SIZE_MAX + " are allowed");
     }
     for (int i = 0; i < texts.length; i++) {
       String text = texts[i].strip();

@@ -24,7 +24,7 @@ public record Link(
     boolean backup) {
 
   public Link {
-    Checks.within("bits a second of link " + name, bitsPerSecond, 0, Long.MAX_VALUE);
+    Checks.within("bits per second of link " + name, bitsPerSecond, 0, Long.MAX_VALUE);
     Checks.within("frames in the queue of link " + name, queueFrames, 1, Integer.MAX_VALUE);
     if (!(loss >= 0 && loss <= 1)) {
       throw new IllegalArgumentException("loss of link " + name + ": " + loss + " is not in 0..1");

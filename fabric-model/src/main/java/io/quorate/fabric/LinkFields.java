@@ -57,7 +57,7 @@ record LinkFields(Latency latency, long bitsPerSecond, int queueFrames, double l
     long meanNs = Units.timeNs(mean, 0, LATENCY_NS_MAX);
     long minNs = min == null ? 0 : Units.timeNs(min, 0, LATENCY_NS_MAX);
     if (min != null && minNs > meanNs) {
-      throw min.bad("the least latency is above the mean", "lower min or raise mean");
+      throw min.bad("the minimum latency is above the mean", "lower min or raise mean");
     }
     return switch (shape.word("normal or exponential")) {
       case "normal" ->
@@ -76,7 +76,7 @@ record LinkFields(Latency latency, long bitsPerSecond, int queueFrames, double l
   private static Latency exponential(long minNs, long meanNs, @Nullable Entry deviation) {
     if (deviation != null) {
       throw deviation.bad(
-          "an exponential latency has no deviation of its own", "remove it, or write normal");
+          "an exponential latency takes no deviation", "remove it, or write normal");
     }
     return new Latency.Exponential(minNs, meanNs);
   }

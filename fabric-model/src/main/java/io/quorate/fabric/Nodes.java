@@ -49,7 +49,7 @@ final class Nodes {
     }
     refuseMore(switchList, switches.size(), SWITCHES_MAX, "switches");
     if (switches.isEmpty()) {
-      throw switchList.bad("no switch", "name at least one, like [S1, S2, S3]");
+      throw switchList.bad("the list of switches is empty", "name at least one, like [S1, S2, S3]");
     }
     if (hostList != null) {
       for (Entry entry : hostList.list("a list of hosts")) {
@@ -131,8 +131,8 @@ final class Nodes {
       Entry given = fields.key(own);
       if (many && given != null && !PlainHostReader.isDhcp(fields.get(own))) {
         throw given.bad(
-            "one " + own + " for several hosts",
-            "declare each host by itself with \"" + key.substring(0, key.length() - 1) + "\"");
+            "several hosts cannot share one " + own,
+            "declare each host separately with \"" + key.substring(0, key.length() - 1) + "\"");
       }
     }
   }
@@ -159,7 +159,7 @@ final class Nodes {
 
   private static void refuseMore(Entry list, int size, int most, String what) {
     if (size > most) {
-      throw list.bad(size + " " + what, "at most " + most + " are possible");
+      throw list.bad(size + " " + what, "at most " + most + " are allowed");
     }
   }
 

@@ -64,7 +64,7 @@ public record PaxosGroup(
     Checks.within("id of a Paxos group", id, 0, ReplicaConfig.ID_MAX);
     if (members.stream().distinct().count() != members.size()) {
       throw new IllegalArgumentException(
-          "members of a Paxos group: one is there twice: " + members);
+          "members of a Paxos group: a name is listed twice in " + members);
     }
     List<String> voters = members.stream().filter(roles::isAcceptor).toList();
     Checks.known("leader of a Paxos group", leader, voters);
@@ -79,16 +79,19 @@ public record PaxosGroup(
     }
     if (quorums.members() != voters.size()) {
       throw new IllegalArgumentException(
-          "members whose votes quorums count: %d, and %d have one"
+          "the quorums are for a group of %d, but the number of acceptors is %d"
               .formatted(quorums.members(), voters.size()));
     }
     Checks.within("nanoseconds in a tick", tickNs, 1, Long.MAX_VALUE);
     Checks.within("ticks between heartbeats", heartbeatTicks, 1, Integer.MAX_VALUE);
     Checks.within(
-        "fewest ticks before an election", electionTicksMin, heartbeatTicks + 1L, electionTicksMax);
+        "minimum ticks before an election",
+        electionTicksMin,
+        heartbeatTicks + 1L,
+        electionTicksMax);
     Checks.within("ticks before a retransmission", retransmitTicks, 1, Integer.MAX_VALUE);
     Checks.within("slots of a window", windowSlots, 1, Limits.WINDOW_SLOTS_MOST);
-    Checks.within("ticks before the lead is handed back", handBackTicks, 0, Integer.MAX_VALUE);
+    Checks.within("ticks before leadership is handed back", handBackTicks, 0, Integer.MAX_VALUE);
   }
 
   /** Node id of a switch; 0 if it is not a member. */

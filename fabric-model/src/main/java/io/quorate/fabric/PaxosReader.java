@@ -120,7 +120,7 @@ final class PaxosReader {
     if (given1 != null && given2 != null && phase1 + phase2 <= members) {
       throw given2.bad(
           "quorums of " + phase1 + " and " + phase2 + " of " + members + " need not intersect",
-          "together they must be more than " + members);
+          "their sum must be more than " + members);
     }
     return new Quorums(
         members,
@@ -140,11 +140,12 @@ final class PaxosReader {
     }
     if (quorums.recovery() >= quorums.members()) {
       throw given.bad(
-          "a member without memory would have to ask "
+          "a recovering member needs answers from "
               + quorums.recovery()
-              + " others, and there are "
-              + (quorums.members() - 1),
-          "add members, choose other quorums, or say durable");
+              + " of the others, but the group has only "
+              + (quorums.members() - 1)
+              + " besides it",
+          "add members, choose other quorums, or write \"durability: durable\"");
     }
     return Durability.VOLATILE;
   }
@@ -155,11 +156,11 @@ final class PaxosReader {
       String name = nodes.useSwitch(entry);
       Entry earlier = members.putIfAbsent(name, entry);
       if (earlier != null) {
-        throw entry.bad(Entry.quoted(name) + " is a member twice", "remove one");
+        throw entry.bad(Entry.quoted(name) + " is listed twice", "remove one");
       }
     }
     if (members.isEmpty()) {
-      throw list.bad("a group without members", "name at least one switch, like [S1, S2, S3]");
+      throw list.bad("the group has no members", "name at least one switch, like [S1, S2, S3]");
     }
     return List.copyOf(members.sequencedKeySet());
   }
@@ -172,7 +173,7 @@ final class PaxosReader {
     String leader = nodes.useSwitch(given);
     if (members.contains(leader) && !voters.contains(leader)) {
       throw given.bad(
-          "leader " + Entry.quoted(leader) + " does not vote at first",
+          "leader " + Entry.quoted(leader) + " is not an initial acceptor",
           "name one of " + String.join(", ", voters));
     }
     if (!members.contains(leader)) {
@@ -191,7 +192,7 @@ final class PaxosReader {
     String backup = nodes.useSwitch(given);
     if (!voters.contains(backup) || backup.equals(leader)) {
       throw given.bad(
-          "backup " + Entry.quoted(backup) + " is not another member than the leader",
+          "backup " + Entry.quoted(backup) + " must be a member other than the leader",
           "name one of the other members, or leave \"backup\" out");
     }
     return backup;
@@ -215,8 +216,11 @@ final class PaxosReader {
     Units.Span span = Units.counts(given, "ticks", 1, 12L * TICKS_MAX);
     if (span.min() < 2L * heartbeatTicks) {
       throw given.bad(
-          "an election after " + span.min() + " ticks, with a heartbeat every " + heartbeatTicks,
-          "wait for at least two heartbeats: " + 2 * heartbeatTicks + " ticks or more");
+          "an election timeout of "
+              + span.min()
+              + " is too short for a heartbeat interval of "
+              + heartbeatTicks,
+          "allow at least two heartbeats: " + 2 * heartbeatTicks + " ticks or more");
     }
     return span;
   }

@@ -85,7 +85,7 @@ final class PlainHostReader {
     }
     if (ip == 0 || !fields.has("ip")) {
       throw given.bad(
-          "a gateway for a host without a fixed address",
+          "a host without a fixed address cannot have a gateway",
           "remove it, or give an address, like \"ip: 10.0.1.7/24\"");
     }
     int gateway = Addresses.parseIpv4(given);

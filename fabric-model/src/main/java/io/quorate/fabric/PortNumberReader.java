@@ -55,7 +55,7 @@ final class PortNumberReader {
     for (String other : peers.sequencedKeySet()) {
       if (given != null && !other.equals(peer) && other.equalsIgnoreCase(name)) {
         throw given.bad(
-            "the port to " + peer + " is called like the neighbour " + other,
+            "the port to " + peer + " has the same name as the neighbour " + other,
             "choose another name");
       }
     }
@@ -69,7 +69,8 @@ final class PortNumberReader {
     }
     Entry earlier = numbers.putIfAbsent(number, key);
     if (earlier != null) {
-      throw key.bad("port " + number + " is taken on " + key.lineOf(earlier), "choose another");
+      throw key.bad(
+          "port " + number + " is already used on " + key.lineOf(earlier), "choose another");
     }
     return number;
   }
@@ -84,7 +85,7 @@ final class PortNumberReader {
     Entry earlier = seen.putIfAbsent(peer, entry);
     if (earlier != null) {
       throw entry.bad(
-          node + " has a second port to " + peer + ", the first on " + entry.lineOf(earlier),
+          node + " has a second port to " + peer + "; the first is on " + entry.lineOf(earlier),
           "remove one");
     }
     return peer;

@@ -29,7 +29,7 @@ final class ReadsReader {
       Entry needless = fields.key(key);
       if (needless != null) {
         throw needless.bad(
-            "\"" + key + "\" means nothing without leases", "write reads: lease, or remove it");
+            "\"" + key + "\" applies only to leases", "write reads: lease, or remove it");
       }
     }
     return new Reads(path, Lease.NONE);
@@ -46,8 +46,7 @@ final class ReadsReader {
       case "index" -> Reads.Path.INDEX;
       case "lease" -> Reads.Path.LEASE;
       default ->
-          throw given.bad(
-              "unknown way of reads " + Entry.quoted(text), "write log, index or lease");
+          throw given.bad("unknown read mode " + Entry.quoted(text), "write log, index or lease");
     };
   }
 
@@ -57,16 +56,17 @@ final class ReadsReader {
     Entry given = fields.need("lease", "lease: " + 4 * heartbeatTicks + " ticks");
     double share = drift == null ? DRIFT : Units.probability(drift);
     if (drift != null && share * PPM > Lease.DRIFT_PPM_MOST) {
-      throw drift.bad("clocks that are off by more than a half", "write at most 50%");
+      throw drift.bad("the clock drift is too large", "write at most 50%");
     }
     int driftPpm = (int) Math.round(share * PPM);
     int ticks = (int) Units.count(given, "ticks", 1, Lease.TICKS_MOST);
     int worth = Lease.worth(ticks, driftPpm);
     if (worth <= heartbeatTicks) {
       throw given.bad(
-          "a lease of %d ticks is worth %d to the leader, no longer than a heartbeat's interval"
+          ("after clock drift, a %d-tick lease leaves the leader %d, which does not outlast the"
+                  + " heartbeat interval")
               .formatted(ticks, Math.max(0, worth)),
-          "write " + 4 * heartbeatTicks + " ticks, say");
+          "write a longer one, such as " + 4 * heartbeatTicks + " ticks");
     }
     return new Lease(ticks, driftPpm);
   }
@@ -76,7 +76,7 @@ final class ReadsReader {
     if (service.group().reads().path() != Reads.Path.LOG
         && service.service().delivery() == Service.Delivery.PACKETS) {
       throw paxos.bad(
-          "reads without a slot, of state that the switches do not have",
+          "index and lease reads need a state machine in the switches",
           "add \"delivery: state machine\" to the service, or leave \"reads\" out");
     }
   }

@@ -46,7 +46,7 @@ public record Roles(List<String> learners, List<String> standby) {
     if (members.stream().noneMatch(roles::isAcceptor)) {
       throw group
           .need(standby.isEmpty() ? LEARNERS : STANDBY, "")
-          .bad("no member is left that votes", "leave at least one out of learners and standby");
+          .bad("no voting member is left", "leave at least one out of learners and standby");
     }
     return roles;
   }
@@ -72,7 +72,7 @@ public record Roles(List<String> learners, List<String> standby) {
       String earlier = taken.putIfAbsent(name, key);
       if (earlier != null) {
         throw entry.bad(
-            Entry.quoted(name) + " stands in " + earlier + " already", "remove one of the two");
+            Entry.quoted(name) + " is already listed in " + earlier, "remove one of the two");
       }
       names.add(name);
     }

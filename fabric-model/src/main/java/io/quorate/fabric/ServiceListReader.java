@@ -36,13 +36,13 @@ final class ServiceListReader {
     List<Entry> several = paxos.list("a Paxos group, or a list of them");
     if (service != null) {
       throw service.bad(
-          "several groups cannot share one service", "write a service into each group's table");
+          "several groups cannot share one service", "write a service inside each group");
     }
     for (Entry entry : several) {
       PaxosGroup group = reader.read(entry);
       if (groups.putIfAbsent(group.id(), group) != null) {
         throw entry.bad(
-            "there is a group " + group.id() + " already", "give each an id, like group: 2");
+            "group " + group.id() + " is already defined", "give each an id, like group: 2");
       }
       services.add(PaxosReader.service(entry));
     }
@@ -55,7 +55,8 @@ final class ServiceListReader {
     Entry nested = PaxosReader.service(paxos);
     if (nested != null) {
       throw nested.bad(
-          "the service of the only group stands by itself", "move it to the top of the file");
+          "with a single group, the service does not belong inside it",
+          "move it to the top level of the file");
     }
   }
 
@@ -82,7 +83,7 @@ final class ServiceListReader {
     Entry given = host.fields().get("group");
     if (host.role() == Host.Role.CLIENT) {
       if (given != null) {
-        throw given.bad("a client asks every service", "leave \"group\" out");
+        throw given.bad("a client sends requests to every service", "leave \"group\" out");
       }
       return Host.EVERY;
     }

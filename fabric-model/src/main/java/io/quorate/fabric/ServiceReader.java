@@ -57,12 +57,12 @@ final class ServiceReader {
     Entry given = get("agree");
     if (given != null && delivery == Service.Delivery.STATE_MACHINE) {
       throw given.bad(
-          "with delivery by a state machine the leader alone answers", "leave \"agree\" out");
+          "with state machine delivery, only the leader replies", "leave \"agree\" out");
     }
     int agree = given == null ? 1 : (int) Units.count(given, "replies", 1, Nodes.HOSTS_MAX);
     if (given != null && agree > serviceHosts) {
       throw given.bad(
-          agree + " replies must agree, but only " + serviceHosts + " can come",
+          agree + " replies must agree, but at most " + serviceHosts + " can arrive",
           "write at most " + serviceHosts);
     }
     return agree;

@@ -100,7 +100,7 @@ final class Wiring {
     Entry between = fields.need("between", "between: [S1, S2]");
     List<Entry> ends = between.list("the two ends, like [S1, S2]");
     if (ends.size() != 2) {
-      throw between.bad(ends.size() + " ends", "a link has two, like [S1, S2]");
+      throw between.bad("a list of " + ends.size(), "a link has two ends, like [S1, S2]");
     }
     String a = nodes.use(ends.get(0));
     String b = nodes.use(ends.get(1));
@@ -117,23 +117,27 @@ final class Wiring {
 
   private void refuseWrongEnds(Entry second, String a, String b) {
     if (a.equals(b)) {
-      throw second.bad("a link from " + Entry.quoted(a) + " to itself", "name two nodes");
+      throw second.bad("a link from " + Entry.quoted(a) + " to itself", "name two different nodes");
     }
     if (!nodes.isSwitch(a) && !nodes.isSwitch(b)) {
-      throw second.bad("a link between two hosts", "attach each to a switch");
+      throw second.bad("two hosts cannot be linked directly", "attach each to a switch");
     }
     Entry earlier = of(a).get(b);
     if (earlier != null) {
       throw second.bad(
-          a + " and " + b + " are linked already, on " + second.lineOf(earlier),
-          "one link between two nodes is all there may be; remove one");
+          a + " and " + b + " are already linked on " + second.lineOf(earlier),
+          "only one link is allowed between two nodes; remove one");
     }
     for (HostDraft host : nodes.hosts()) {
       boolean isEnd = host.name().equals(a) || host.name().equals(b);
       String other = host.name().equals(a) ? b : a;
       if (isEnd && !host.on().equals(other)) {
         throw second.bad(
-            "host " + Entry.quoted(host.name()) + " is on " + host.on() + ", and has one link",
+            "host "
+                + Entry.quoted(host.name())
+                + " is on "
+                + host.on()
+                + " and can have only one link",
             "link it to " + host.on() + ", or remove this link");
       }
     }

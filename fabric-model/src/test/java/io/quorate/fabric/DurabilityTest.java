@@ -49,7 +49,7 @@ class DurabilityTest {
       delimiter = '|',
       value = {
         "durability: often | unknown durability \"often\"; write durable, or volatile",
-        "durability: volatile; disk: {sync: 1ms} | members that keep nothing have no disks",
+        "durability: volatile; disk: {sync: 1ms} | volatile members have no disks",
         "disk: fast | found \"fast\"; write a disk as \"key: value\"",
         "disk: {size: 1 byte} | unknown key \"size\" in a disk",
         "disk: {sync: never} | \"never\" is not a time",
@@ -70,7 +70,8 @@ class DurabilityTest {
     assertThatThrownBy(() -> with(keys))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining(
-            "a member without memory would have to ask 3 others, and there are 2; add members,"
-                + " choose other quorums, or say durable");
+            "a recovering member needs answers from 3 of the others, but the group has only 2"
+                + " besides it; add members,"
+                + " choose other quorums, or write \"durability: durable\"");
   }
 }

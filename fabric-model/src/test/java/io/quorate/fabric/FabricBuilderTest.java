@@ -171,9 +171,9 @@ final class FabricBuilderTest {
 
     assertThatThrownBy(twice::build)
         .hasMessage(
-            "FabricBuilderTest.java:%d: the name \"C1\" is taken on line %d, as \"c1\"; "
+            "FabricBuilderTest.java:%d: the name \"C1\" is already used on line %d, as \"c1\"; "
                     .formatted(before + 5, before + 4)
-                + "give a switch or host a name of its own");
+                + "give a switch or host a unique name");
   }
 
   /** The code that docs/fabric-file.md shows makes the fabric of the file that it shows. */

@@ -35,11 +35,11 @@ final class FabricRecordsTest {
     Quorums of2 = Quorums.majority(2);
     refused(() -> turned(0, 60, 9, of2), "ticks between heartbeats: 0 is not in 1..2147483647");
     refused(
-        () -> turned(10, 121, 9, of2), "fewest ticks before an election: 121 is not in 11..120");
+        () -> turned(10, 121, 9, of2), "minimum ticks before an election: 121 is not in 11..120");
     refused(() -> turned(10, 60, 0, of2), "slots of a window: 0 is not in 1..16777216");
     refused(
         () -> turned(10, 60, 9, Quorums.majority(3)),
-        "members whose votes quorums count: 3, and 2 have one");
+        "the quorums are for a group of 3, but the number of acceptors is 2");
     refused(() -> GOOD.group().withId(-1), "id of a Paxos group: -1 is not in 0..65535");
     refused(() -> new GroupLimits(0, 1, 1), "sessions remembered: 0 is not in 1..2147483647");
   }
@@ -53,10 +53,10 @@ final class FabricRecordsTest {
     refused(
         () -> new Link("l", "A", "B", none, 0, 9, 1.5, false),
         "loss of link l: 1.5 is not in 0..1");
-    refused(() -> new Latency.Uniform(5, 4), "least nanoseconds of latency: 5 is not in 0..4");
+    refused(() -> new Latency.Uniform(5, 4), "minimum latency in nanoseconds: 5 is not in 0..4");
     refused(
         () -> new Latency.Constant(-1),
-        "nanoseconds of latency: -1 is not in 0..9223372036854775807");
+        "latency in nanoseconds: -1 is not in 0..9223372036854775807");
   }
 
   @Test
@@ -70,8 +70,9 @@ final class FabricRecordsTest {
   void aFabricWhosePartsDoNotHangTogether() {
     Host stray = new Host("s", Host.Role.CLIENT, "X", 1, 1);
     refused(
-        () -> with(GOOD.switches(), List.of(stray)), "switch of host s: \"X\" is none of W, A, B");
-    refused(() -> with(GOOD.switches(), List.of()), "end of link c-W: \"c\" is none of W, A, B");
+        () -> with(GOOD.switches(), List.of(stray)),
+        "switch of host s: \"X\" is not one of W, A, B");
+    refused(() -> with(GOOD.switches(), List.of()), "end of link c-W: \"c\" is not one of W, A, B");
     refused(
         () -> with(List.of(GOOD.switches().getFirst(), GOOD.switches().getFirst()), GOOD.hosts()),
         "two switches or hosts are called \"W\"");

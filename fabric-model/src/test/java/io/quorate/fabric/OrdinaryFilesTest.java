@@ -226,7 +226,7 @@ class OrdinaryFilesTest {
   @Test
   void countedFlowsOfNobody() {
     assertThatThrownBy(() -> flows(FLOWS.replaceFirst("# S1\n", "")))
-        .hasMessageContaining("flows.txt:1:1: a flow of no switch");
+        .hasMessageContaining("flows.txt:1:1: this flow belongs to no switch");
     assertThatThrownBy(() -> flows("\n")).hasMessageContaining("names no switch");
   }
 }

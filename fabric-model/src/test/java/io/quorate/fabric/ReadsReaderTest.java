@@ -40,11 +40,11 @@ class ReadsReaderTest {
       delimiter = '|',
       value = {
         "reads: often | write log, index or lease",
-        "lease: 40 ticks | means nothing without leases",
-        "reads: index; drift: 5% | means nothing without leases",
+        "lease: 40 ticks | applies only to leases",
+        "reads: index; drift: 5% | applies only to leases",
         "reads: lease | lease: 40 ticks",
-        "reads: lease; lease: 12 ticks | no longer than a heartbeat",
-        "reads: lease; lease: 40 ticks; drift: 60% | off by more than a half",
+        "reads: lease; lease: 12 ticks | does not outlast the heartbeat interval",
+        "reads: lease; lease: 40 ticks; drift: 60% | the clock drift is too large",
       })
   void aMistakeIsTold(String keys, String told) {
     assertThatThrownBy(() -> with(keys)).isInstanceOf(BadFile.class).hasMessageContaining(told);
@@ -55,6 +55,6 @@ class ReadsReaderTest {
     assertThatThrownBy(
             () -> TestFabrics.changed("wan-three", "retransmit: 15 ticks", "reads: index"))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("reads without a slot");
+        .hasMessageContaining("index and lease reads need a state machine");
   }
 }

@@ -65,12 +65,12 @@ class RolesTest {
       value = {
         "standby: [E]| test.yaml:10:42: \"E\" is not a member of the group; name one of A, B, C, D, or add it to members",
         "standby: [X]| test.yaml:10:42: no switch is called \"X\"; the switches are W, A, B, C, D, E",
-        "standby: [D], learners: [D]| test.yaml:10:42: \"D\" stands in learners already; remove one of the two",
-        "standby: [D, D]| test.yaml:10:45: \"D\" stands in standby already; remove one of the two",
-        "standby: [A, B, C, D]| test.yaml:10:41: no member is left that votes; leave at least one out of learners and standby",
-        "learners: [A, B, C, D]| test.yaml:10:42: no member is left that votes; leave at least one out of learners and standby",
-        "standby: D, leader: D| test.yaml:10:52: leader \"D\" does not vote at first; name one of A, B, C",
-        "standby: D, backup: D| test.yaml:10:52: backup \"D\" is not another member than the leader; name one of the other members, or leave \"backup\" out",
+        "standby: [D], learners: [D]| test.yaml:10:42: \"D\" is already listed in learners; remove one of the two",
+        "standby: [D, D]| test.yaml:10:45: \"D\" is already listed in standby; remove one of the two",
+        "standby: [A, B, C, D]| test.yaml:10:41: no voting member is left; leave at least one out of learners and standby",
+        "learners: [A, B, C, D]| test.yaml:10:42: no voting member is left; leave at least one out of learners and standby",
+        "standby: D, leader: D| test.yaml:10:52: leader \"D\" is not an initial acceptor; name one of A, B, C",
+        "standby: D, backup: D| test.yaml:10:52: backup \"D\" must be a member other than the leader; name one of the other members, or leave \"backup\" out",
         "standby: D, phase1: 4| test.yaml:10:52: \"4\" is out of range; write a value from 1 to 3",
       })
   void aMistakeIsToldInOneLine(String keys, String message) {

@@ -46,7 +46,7 @@ final class SamplingFileTest {
       delimiter = '|',
       value = {
         "one-in: 64 | one-in: 0 | from 1 to 65535",
-        "name: votes | name: service | is taken",
+        "name: votes | name: service | is already used",
         "on: [S1, S2] | on: [S9] | there is no switch",
         "udp,tp_dst | udp,tp_dts | test.yaml:10",
         "match: dropped | match: dropped, cookie: 1 | by cookie",
@@ -71,7 +71,8 @@ final class SamplingFileTest {
                         TestFabrics.text("campus").replace("table: 20", "table: 240"),
                         "sampling: {}")))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("\"L3\" has table 240, and sampling needs the tables from 238");
+        .hasMessageContaining(
+            "\"L3\" has table 240, but tables 238 and above are reserved for sampling");
     assertThatThrownBy(
             () -> TestFabrics.parse(TestFabrics.text("wan-three-sampled"), "pipeline: {}"))
         .isInstanceOf(BadFile.class)
@@ -81,6 +82,6 @@ final class SamplingFileTest {
                 new FlowBook(
                     TestFabrics.withFlows(
                         "wan-three-sampled", "add-flow S1 table=240,actions=drop")))
-        .hasMessageContaining("tables from 238");
+        .hasMessageContaining("tables 238 and above");
   }
 }

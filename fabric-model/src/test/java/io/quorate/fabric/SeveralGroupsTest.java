@@ -53,12 +53,12 @@ final class SeveralGroupsTest {
   @Test
   void whatDoesNotFitIsTold() {
     assertThatThrownBy(() -> parse("paxos: [{members: [A]}, {members: [B]}]"))
-        .hasMessageContaining("there is a group 1 already");
+        .hasMessageContaining("group 1 is already defined");
     assertThatThrownBy(
             () -> parse("service: {port: 7}\npaxos: [{members: [A]}, {group: 2, members: [B]}]"))
         .hasMessageContaining("several groups cannot share one service");
     assertThatThrownBy(() -> parse("paxos: {members: [A, B], service: {port: 7}}"))
-        .hasMessageContaining("stands by itself");
+        .hasMessageContaining("the service does not belong inside it");
     assertThatThrownBy(() -> parse("paxos: []")).hasMessageContaining("0 groups");
     assertThatThrownBy(() -> parse("paxos: [{members: [A, B]}, {group: 2, members: [A, B]}]"))
         .as("nobody runs the second")

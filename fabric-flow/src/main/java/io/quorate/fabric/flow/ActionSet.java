@@ -65,7 +65,7 @@ final class ActionSet {
         };
     if (!allowed) {
       throw new FlowSyntaxException(
-          "'" + ActionText.of(action, "tp", Names.NONE) + "' may not stand " + where);
+          "'" + ActionText.of(action, "tp", Names.NONE) + "' is not allowed " + where);
     }
   }
 

@@ -38,7 +38,7 @@ record ActionSyntax(Names names, WriteSyntax writes) {
     for (KeyValue item : items) {
       if (item.key().equalsIgnoreCase("drop") && !item.hasValue()) {
         if (items.size() > 1) {
-          throw new FlowSyntaxException("'drop' must stand alone; other actions do not drop");
+          throw new FlowSyntaxException("'drop' cannot be combined with other actions");
         }
         return List.of();
       }
@@ -97,7 +97,7 @@ record ActionSyntax(Names names, WriteSyntax writes) {
   private static String unknown(KeyValue item) {
     String reason = UnsupportedWords.action(item.key());
     return reason != null
-        ? "'" + item.text() + "' cannot stand here: " + reason
+        ? "'" + item.text() + "' is not supported here: " + reason
         : "unknown action '"
             + item.text()
             + "'; write one like output:2, mod_dl_dst:…, resubmit(,1), group:1 or run_code:1";
@@ -132,13 +132,15 @@ record ActionSyntax(Names names, WriteSyntax writes) {
   private static Action conjunction(KeyValue item) {
     Matcher parts = CONJUNCTION.matcher(item.value());
     if (!parts.matches()) {
-      throw new FlowSyntaxException("'" + item.text() + "' must read conjunction(ID,1/2)");
+      throw new FlowSyntaxException("'" + item.text() + "' must have the form conjunction(ID,1/2)");
     }
-    int clauses = FieldValue.numberTo("the clauses", parts.group(3), CLAUSES_MAX);
+    int clauses = FieldValue.numberTo("the number of clauses", parts.group(3), CLAUSES_MAX);
     int clause = FieldValue.numberTo("a clause", parts.group(2), clauses);
     if (clauses < 2 || clause < 1) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "': of 2 to 64 clauses, the first is 1, as in conjunction(ID,1/2)");
+          "'"
+              + item.text()
+              + "': a conjunction has 2 to 64 clauses, numbered from 1, as in conjunction(ID,1/2)");
     }
     return new Action.Conjunction(
         FieldValue.number("a conjunction", parts.group(1), 32), clause, clauses);
@@ -148,13 +150,13 @@ record ActionSyntax(Names names, WriteSyntax writes) {
     List<String> parts = KeyValue.split(item.value()).stream().map(KeyValue::text).toList();
     if (parts.size() != 6) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "' must read multipath(eth_src,0,hrw,LINKS,0,reg0[0..15])");
+          "'" + item.text() + "' must have the form multipath(eth_src,0,hrw,LINKS,0,reg0[0..15])");
     }
-    int links = FieldValue.numberTo("the links", parts.get(3), 65536);
+    int links = FieldValue.numberTo("the number of links", parts.get(3), 65536);
     Subfield destination = writes.writableSubfield(parts.get(5));
     if (links < 1 || (destination.bits() < 16 && links > 1 << destination.bits())) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "': " + parts.get(5) + " cannot hold the numbers of " + links);
+          "'" + item.text() + "': " + parts.get(5) + " is too small for " + links + " links");
     }
     return new Action.Multipath(
         HashFields.named(parts.get(0)),
@@ -169,7 +171,7 @@ record ActionSyntax(Names names, WriteSyntax writes) {
     int arrow = item.value().indexOf("->");
     if (arrow < 1) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "' must read check_pkt_larger(BYTES)->reg0[0]");
+          "'" + item.text() + "' must have the form check_pkt_larger(BYTES)->reg0[0]");
     }
     Subfield destination = writes.writableSubfield(item.value().substring(arrow + 2));
     if (destination.bits() != 1) {
@@ -204,13 +206,17 @@ record ActionSyntax(Names names, WriteSyntax writes) {
       switch (part.key().toLowerCase(Locale.ROOT)) {
         case "port" -> port = FieldValue.port(part.value(), names);
         case "max_len" -> bytes = FieldValue.numberTo("max_len", part.value(), Integer.MAX_VALUE);
-        default -> throw new FlowSyntaxException("'" + part.text() + "' is not part of output");
+        default ->
+            throw new FlowSyntaxException("'" + part.text() + "' is not an argument of output");
       }
     }
     boolean one = Ports.isReal(port) || port == Ports.IN_PORT;
     if (!one || bytes < Ethernet.HEADER_BYTES) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "' must read output(port=2,max_len=100): one port, from 14 bytes");
+          "'"
+              + item.text()
+              + "' must have the form output(port=2,max_len=100), with one port and a max_len of"
+              + " at least 14");
     }
     return new Action.OutputTruncated(port, bytes);
   }
@@ -218,7 +224,7 @@ record ActionSyntax(Names names, WriteSyntax writes) {
   private Action outputTo(String text, KeyValue item) {
     int port = FieldValue.port(text, names);
     if (port == Ports.NONE) {
-      throw new FlowSyntaxException("'" + item.text() + "': frames cannot leave by no port");
+      throw new FlowSyntaxException("'" + item.text() + "': cannot output to the port NONE");
     }
     return new Action.Output(port);
   }
@@ -226,7 +232,8 @@ record ActionSyntax(Names names, WriteSyntax writes) {
   private static Action pushVlan(String text) {
     int type = (int) FieldValue.number("push_vlan", text, 16);
     if (type != 0x8100 && type != 0x88a8) {
-      throw new FlowSyntaxException("'push_vlan:" + text + "': a tag's type is 0x8100 or 0x88a8");
+      throw new FlowSyntaxException(
+          "'push_vlan:" + text + "': the tag's type must be 0x8100 or 0x88a8");
     }
     return new Action.PushVlan(type);
   }
@@ -240,12 +247,14 @@ record ActionSyntax(Names names, WriteSyntax writes) {
       throw new FlowSyntaxException(
           "'"
               + item.text()
-              + "': our tables are not searched by a connection's first addresses (ct); match"
-              + " ct_nw_src, ct_nw_dst and their kin there");
+              + "': a lookup by a connection's original addresses (ct) is not supported; match"
+              + " ct_nw_src, ct_nw_dst and related fields in that table");
     }
     if ((port.isEmpty() && table.isEmpty()) || table.indexOf(',') >= 0) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "' says neither port nor table; write resubmit(,1) or resubmit:2");
+          "'"
+              + item.text()
+              + "' names neither a port nor a table; write resubmit(,1) or resubmit:2");
     }
     int portNumber = port.isEmpty() ? Ports.IN_PORT : FieldValue.port(port, names);
     return new Action.Resubmit(
@@ -264,7 +273,7 @@ record ActionSyntax(Names names, WriteSyntax writes) {
   private static long group(String text) {
     long group = FieldValue.number("a group", text, 32);
     if (group > FlowSyntax.GROUP_MAX) {
-      throw new FlowSyntaxException("'group:" + text + "': groups are 0..0xffffff00");
+      throw new FlowSyntaxException("'group:" + text + "': a group id must be in 0..0xffffff00");
     }
     return group;
   }

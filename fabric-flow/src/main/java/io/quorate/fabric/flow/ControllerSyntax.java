@@ -47,7 +47,7 @@ record ControllerSyntax(Names names) {
     int reason = REASONS.indexOf(part.value().toLowerCase(Locale.ROOT));
     if (reason < 0) {
       throw new FlowSyntaxException(
-          "'" + part.text() + "': a reason is " + String.join(", ", REASONS));
+          "'" + part.text() + "': the reason must be one of " + String.join(", ", REASONS));
     }
     return reason;
   }

@@ -17,7 +17,7 @@ final class FieldSyntax {
               ? "'" + name + "' cannot be read or written: " + reason
               : "'"
                   + name
-                  + "' is not a field we know; write one like eth_dst, ip_dst, tcp_dst or reg0");
+                  + "' is not a known field; write one like eth_dst, ip_dst, tcp_dst or reg0");
     }
     if (field == Field.DL_VLAN) {
       throw new FlowSyntaxException(

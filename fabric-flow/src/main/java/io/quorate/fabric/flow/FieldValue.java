@@ -174,7 +174,7 @@ record FieldValue(Bits128 bits, Bits128 maskBits) {
   /** Says which names there are, for the end of a message. */
   static String known(Collection<String> names) {
     return names.isEmpty()
-        ? "write a number (no names are known here)"
+        ? "write a number (no names are defined here)"
         : "write a number or one of " + String.join(", ", names);
   }
 

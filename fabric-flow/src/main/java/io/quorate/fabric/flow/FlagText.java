@@ -58,7 +58,7 @@ record FlagText(String field, int bits, List<String> names) {
     for (String one : text.split("(?=[+-])", -1)) {
       long bit = bit(one.substring(1), text);
       if ((mask & bit) != 0) {
-        throw new FlowSyntaxException("'" + text + "' says '" + one.substring(1) + "' twice");
+        throw new FlowSyntaxException("'" + text + "' has '" + one.substring(1) + "' twice");
       }
       mask |= bit;
       value |= one.charAt(0) == '+' ? bit : 0;

@@ -51,8 +51,8 @@ final class FlowCheck {
             .allMatch(
                 action -> action instanceof Action.Conjunction || action instanceof Action.Note)) {
       throw new FlowSyntaxException(
-          "'conjunction' makes the flow a part of a match; what is to be done stands in the flow"
-              + " that matches its conj_id");
+          "'conjunction' cannot be combined with other actions; put them in the flow that matches"
+              + " its conj_id");
     }
   }
 
@@ -70,12 +70,12 @@ final class FlowCheck {
       throw new FlowSyntaxException(
           "'"
               + ActionText.of(action, "tp", Names.NONE)
-              + "' stands too late; the order is: meter, actions, clear_actions, write_actions,"
+              + "' is out of order; the order is: meter, actions, clear_actions, write_actions,"
               + " write_metadata, goto_table");
     }
     if (place == step && place != APPLY && begun) {
       throw new FlowSyntaxException(
-          "'" + ActionText.of(action, "tp", Names.NONE) + "' stands twice; once is allowed");
+          "'" + ActionText.of(action, "tp", Names.NONE) + "' may appear only once");
     }
     step = place;
     begun = true;
@@ -145,7 +145,7 @@ final class FlowCheck {
     }
     if (track.commit() && (match.value(Field.CT_STATE) & ConnectionState.INVALID) != 0) {
       throw new FlowSyntaxException(
-          "'" + text(track) + "' would commit what ct_state=+inv says is no connection");
+          "'" + text(track) + "' cannot commit an invalid connection (ct_state=+inv)");
     }
     if (track.zoneSource() != null) {
       needs(track.zoneSource().field(), track);
@@ -156,7 +156,7 @@ final class FlowCheck {
   private void push(Action action) {
     if (tags == TAGS_MAX) {
       throw new FlowSyntaxException(
-          "'" + text(action) + "' would be the third VLAN tag that this flow knows of; two can be");
+          "'" + text(action) + "' would push a third VLAN tag; at most two are supported");
     }
     tags++;
   }
@@ -164,7 +164,11 @@ final class FlowCheck {
   private void forward(Action.GotoTable jump) {
     if (jump.table() <= table) {
       throw new FlowSyntaxException(
-          "'" + text(jump) + "' in table " + table + " goes back; use resubmit(,N)");
+          "'"
+              + text(jump)
+              + "' in table "
+              + table
+              + " does not go to a later table; use resubmit(,N)");
     }
   }
 

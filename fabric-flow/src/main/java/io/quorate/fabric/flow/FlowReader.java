@@ -62,7 +62,7 @@ final class FlowReader {
           flag(item);
       case "out_port", "out_group" ->
           throw new FlowSyntaxException(
-              "'" + item.text() + "' says which flows to delete; leave it out");
+              "'" + item.text() + "' applies only when deleting flows; remove it");
       case "dl_type", "eth_type" -> etherType(item);
       default -> condition(item);
     }
@@ -88,7 +88,7 @@ final class FlowReader {
       throw new FlowSyntaxException(
           "'"
               + item.text()
-              + "' is not a condition on a frame; write one like in_port=1, dl_dst=…, dl_type=…,"
+              + "' is not a match field; write one like in_port=1, dl_dst=…, dl_type=…,"
               + " nw_dst=…, tp_dst=… or reg0=…");
     }
   }
@@ -99,7 +99,7 @@ final class FlowReader {
       return List.of(whole);
     }
     if (whole.has(Field.ETH_TYPE)) {
-      throw new FlowSyntaxException("'" + wanted.text() + "' stands beside another dl_type");
+      throw new FlowSyntaxException("'" + wanted.text() + "' conflicts with another dl_type");
     }
     String digits = wanted.value().toLowerCase(Locale.ROOT);
     if (!digits.matches("0x[0-9a-f?]{4}")) {
@@ -115,7 +115,7 @@ final class FlowReader {
     }
     if (matches.isEmpty()) {
       throw new FlowSyntaxException(
-          "'" + wanted.text() + "' fits none of the known EtherTypes; name one, like 0x7a01");
+          "'" + wanted.text() + "' matches none of the known EtherTypes; name one, like 0x7a01");
     }
     return matches;
   }

@@ -52,7 +52,7 @@ public record FlowStatement(Kind kind, List<String> switches, String text) {
               throw new FlowSyntaxException(
                   "'"
                       + parts.group(1)
-                      + "' cannot stand here; write add-flow, add-group or add-meter");
+                      + "' is not supported here; write add-flow, add-group or add-meter");
         };
     List<String> switches = List.of(parts.group(2).split("/", -1));
     if (switches.contains("") || parts.group(2).contains("=")) {

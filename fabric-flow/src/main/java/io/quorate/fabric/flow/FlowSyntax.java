@@ -28,7 +28,7 @@ public final class FlowSyntax {
   public static Flow flow(String text, Names names) {
     List<Flow> flows = flows(text, names);
     if (flows.size() != 1) {
-      throw new FlowSyntaxException("a pattern of EtherTypes cannot stand here; name one type");
+      throw new FlowSyntaxException("an EtherType pattern is not allowed here; name one type");
     }
     return flows.getFirst();
   }
@@ -70,7 +70,7 @@ public final class FlowSyntax {
     MatchSyntax syntax = new MatchSyntax(names);
     for (KeyValue item : KeyValue.split(text)) {
       if (!syntax.accept(item)) {
-        throw new FlowSyntaxException("'" + item.text() + "' is not a condition on a frame");
+        throw new FlowSyntaxException("'" + item.text() + "' is not a match field");
       }
     }
     return syntax.finish();

@@ -47,19 +47,19 @@ final class GroupSyntax {
         // The first is the default.
         if (!value.equals("dp_hash") && !value.equals("hash")) {
           throw new FlowSyntaxException(
-              "'" + item.text() + "': a selection_method is hash or dp_hash");
+              "'" + item.text() + "': selection_method must be hash or dp_hash");
         }
       }
       case "selection_method_param" -> FieldValue.number("selection_method_param", value, 64);
       case "fields" -> fields(value);
-      default -> throw new FlowSyntaxException("'" + item.text() + "' is not part of a group");
+      default -> throw new FlowSyntaxException("'" + item.text() + "' is not a group setting");
     }
   }
 
   private static long groupId(String text) {
     long group = FieldValue.number("group_id", text, 32);
     if (group > FlowSyntax.GROUP_MAX) {
-      throw new FlowSyntaxException("'group_id=" + text + "': groups are 0..0xffffff00");
+      throw new FlowSyntaxException("'group_id=" + text + "': a group id must be in 0..0xffffff00");
     }
     return group;
   }
@@ -74,7 +74,7 @@ final class GroupSyntax {
           case "ff", "fast_failover" -> Group.Type.FAST_FAILOVER;
           default ->
               throw new FlowSyntaxException(
-                  "'type=" + text + "': a group's type is all, select, indirect or ff");
+                  "'type=" + text + "': a group's type must be all, select, indirect or ff");
         };
   }
 

@@ -33,7 +33,10 @@ public enum HashFields {
       }
     }
     throw new FlowSyntaxException(
-        "'" + text + "' is nothing that multipath hashes; write eth_src, nw_src or symmetric_l4");
+        "'"
+            + text
+            + "' is not a set of fields that multipath can hash; write eth_src, nw_src or"
+            + " symmetric_l4");
   }
 
   /** A hash of 32 bits; equal for frames that these fields do not tell apart. */

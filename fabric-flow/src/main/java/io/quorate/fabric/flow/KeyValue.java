@@ -47,7 +47,8 @@ record KeyValue(String key, String value, boolean hasValue, String text) {
           key, item.substring(keyEnd + 1, arrow) + item.substring(arrow + 1), true, item);
     }
     if (!item.endsWith(")")) {
-      throw new FlowSyntaxException("'" + item + "': something stands behind the parenthesis");
+      throw new FlowSyntaxException(
+          "'" + item + "': unexpected text after the closing parenthesis");
     }
     return new KeyValue(key, item.substring(keyEnd + 1, item.length() - 1), true, item);
   }
@@ -85,7 +86,7 @@ record KeyValue(String key, String value, boolean hasValue, String text) {
     }
     if (depth != 0 || quoted) {
       throw new FlowSyntaxException(
-          "'" + list.substring(from).strip() + "': parentheses or quotes do not pair up");
+          "'" + list.substring(from).strip() + "': unbalanced parentheses or quotes");
     }
     return list.length();
   }

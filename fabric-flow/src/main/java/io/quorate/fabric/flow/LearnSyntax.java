@@ -49,7 +49,7 @@ final class LearnSyntax {
   private void condition(KeyValue item) {
     String reason = UnsupportedWords.learned(item.key());
     if (reason != null) {
-      throw new FlowSyntaxException("'" + item.text() + "' cannot stand in learn: " + reason);
+      throw new FlowSyntaxException("'" + item.text() + "' is not supported in learn: " + reason);
     }
     Subfield to = FieldSyntax.subfield(item.key());
     if (!item.hasValue()) {
@@ -92,7 +92,8 @@ final class LearnSyntax {
   private void load(KeyValue item) {
     int arrow = item.value().indexOf("->");
     if (arrow < 1) {
-      throw new FlowSyntaxException("'" + item.text() + "' must read load:SOURCE->FIELD[]");
+      throw new FlowSyntaxException(
+          "'" + item.text() + "' must have the form load:SOURCE->FIELD[]");
     }
     String source = item.value().substring(0, arrow);
     Subfield to = FieldSyntax.subfield(item.value().substring(arrow + 2));
@@ -115,7 +116,13 @@ final class LearnSyntax {
   private static void checkWidth(KeyValue item, Subfield from, Subfield to) {
     if (from.bits() != to.bits()) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "' copies " + from.bits() + " bits into " + to.bits());
+          "'"
+              + item.text()
+              + "': source and destination differ in width ("
+              + from.bits()
+              + " and "
+              + to.bits()
+              + " bits)");
     }
   }
 }

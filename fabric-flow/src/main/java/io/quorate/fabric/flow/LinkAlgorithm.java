@@ -22,7 +22,9 @@ public enum LinkAlgorithm {
       }
     }
     throw new FlowSyntaxException(
-        "'" + text + "' is no algorithm; write modulo_n, hash_threshold, hrw or iter_hash");
+        "'"
+            + text
+            + "' is not a multipath algorithm; write modulo_n, hash_threshold, hrw or iter_hash");
   }
 
   /** The link, 0..{@code links}-1, for a hash of 32 bits. */

@@ -32,7 +32,7 @@ final class MeterSyntax {
         case "stats" -> {
           // Accepted so that dumps can be read; these meters keep no statistics.
         }
-        default -> throw new FlowSyntaxException("'" + item.text() + "' is not part of a meter");
+        default -> throw new FlowSyntaxException("'" + item.text() + "' is not a meter setting");
       }
     }
     if (id == 0 || unit == null) {
@@ -45,7 +45,7 @@ final class MeterSyntax {
   static long id(String text) {
     long id = FieldValue.number("a meter", text, 32);
     if (id == 0 || id > Meter.ID_MAX) {
-      throw new FlowSyntaxException("'" + text + "': meters are 1..0xffff0000");
+      throw new FlowSyntaxException("'" + text + "': a meter id must be in 1..0xffff0000");
     }
     return id;
   }
@@ -57,13 +57,15 @@ final class MeterSyntax {
       if (key.equals("type")) {
         if (!item.value().equalsIgnoreCase("drop")) {
           throw new FlowSyntaxException(
-              "'" + item.text() + "': no switch without a kernel module does more than drop");
+              "'"
+                  + item.text()
+                  + "': only bands of type drop are supported, as in the userspace datapath");
         }
         bands.add(new Meter.Band(0, 0));
         continue;
       }
       if (bands.isEmpty()) {
-        throw new FlowSyntaxException("'" + item.text() + "': a band begins with type=drop");
+        throw new FlowSyntaxException("'" + item.text() + "': a band must begin with type=drop");
       }
       Meter.Band last = bands.removeLast();
       long number = FieldValue.number(key, item.value(), 32);
@@ -71,16 +73,17 @@ final class MeterSyntax {
           switch (key) {
             case "rate" -> new Meter.Band(number, last.burst());
             case "burst_size" -> new Meter.Band(last.rate(), number);
-            default -> throw new FlowSyntaxException("'" + item.text() + "' is not part of a band");
+            default -> throw new FlowSyntaxException("'" + item.text() + "' is not a band setting");
           });
     }
     if (bands.isEmpty() || bands.size() > BANDS_MAX) {
-      throw new FlowSyntaxException("a meter has 1 to " + BANDS_MAX + " bands");
+      throw new FlowSyntaxException("a meter must have 1 to " + BANDS_MAX + " bands");
     }
     for (Meter.Band band : bands) {
       if (band.rate() == 0 || (band.burst() != 0) != burst) {
         throw new FlowSyntaxException(
-            "each band needs a rate, and burst_size beside the word 'burst' only");
+            "each band needs a rate, and a burst_size if and only if the meter has the flag"
+                + " 'burst'");
       }
     }
     return bands;

@@ -76,7 +76,8 @@ public final class PacketText {
     }
     List<Field> unmet = Lookup.differing(match, key(frame.bytes()));
     if (!unmet.isEmpty()) {
-      throw new IllegalArgumentException(unmet.getFirst().matchName() + " cannot be chosen");
+      throw new IllegalArgumentException(
+          unmet.getFirst().matchName() + " cannot be set in this packet");
     }
     return frame.bytes().clone();
   }

@@ -349,7 +349,7 @@ public final class Pipeline {
 
   private void begin() {
     if (running) {
-      throw new IllegalStateException("the pipeline is in the middle of a frame");
+      throw new IllegalStateException("the pipeline is already processing a frame");
     }
   }
 

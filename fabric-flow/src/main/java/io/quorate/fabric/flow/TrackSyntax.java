@@ -46,15 +46,15 @@ record TrackSyntax(ActionSyntax actions) {
         case "exec" -> writes = writes(value);
         case "alg" ->
             throw new FlowSyntaxException(
-                "'" + part.text() + "': our tracker does not look into ftp or tftp");
-        default -> throw new FlowSyntaxException("'" + part.text() + "' is not part of ct");
+                "'" + part.text() + "': connection tracking helpers (ftp, tftp) are not supported");
+        default -> throw new FlowSyntaxException("'" + part.text() + "' is not an argument of ct");
       }
     }
     boolean changes = !writes.isEmpty() || force;
     boolean chooses = translation != null && translation.kind() != Translation.Kind.AS_COMMITTED;
     if (!commit && (changes || chooses)) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "': force, exec and a range of nat need commit");
+          "'" + item.text() + "': force, exec and a nat range require commit");
     }
     return new Action.Track(commit, force, zone, zoneSource, table, translation, writes);
   }
@@ -92,7 +92,7 @@ record TrackSyntax(ActionSyntax actions) {
       switch (part.key().toLowerCase(Locale.ROOT)) {
         case "src", "dst" -> {
           if (kind != Translation.Kind.AS_COMMITTED) {
-            throw new FlowSyntaxException("'" + item.text() + "' may have one of src and dst");
+            throw new FlowSyntaxException("'" + item.text() + "' may have only one of src and dst");
           }
           kind =
               part.key().equalsIgnoreCase("src")
@@ -103,13 +103,15 @@ record TrackSyntax(ActionSyntax actions) {
         case "persistent" -> flags |= Translation.PERSISTENT;
         case "hash" -> flags |= Translation.HASH;
         case "random" -> flags |= Translation.RANDOM;
-        default -> throw new FlowSyntaxException("'" + part.text() + "' is not part of nat");
+        default -> throw new FlowSyntaxException("'" + part.text() + "' is not an argument of nat");
       }
     }
     boolean both = (flags & Translation.HASH) != 0 && (flags & Translation.RANDOM) != 0;
     if (both || (flags != 0 && kind == Translation.Kind.AS_COMMITTED)) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "': one of hash and random may stand beside src or dst");
+          "'"
+              + item.text()
+              + "': hash and random exclude each other, and flags require src or dst");
     }
     return kind == Translation.Kind.AS_COMMITTED
         ? Translation.AS_COMMITTED
@@ -124,7 +126,7 @@ record TrackSyntax(ActionSyntax actions) {
     Matcher parts = (v4 ? V4_RANGE : V6_RANGE).matcher(text);
     if (!parts.matches()) {
       throw new FlowSyntaxException(
-          "'" + text + "' is no range; write 10.0.0.1-10.0.0.9:1000-2000 or [fd00::1]:1000");
+          "'" + text + "' is not a range; write 10.0.0.1-10.0.0.9:1000-2000 or [fd00::1]:1000");
     }
     try {
       Bits128 from = address(v4, parts.group(1));
@@ -133,7 +135,7 @@ record TrackSyntax(ActionSyntax actions) {
       int portTo = port(parts.group(4), portFrom);
       boolean falls = to.high() != from.high() || Long.compareUnsigned(to.low(), from.low()) < 0;
       if (falls || portTo < portFrom) {
-        throw new FlowSyntaxException("'" + text + "': the second end lies before the first");
+        throw new FlowSyntaxException("'" + text + "': the range ends before it starts");
       }
       return new Translation(kind, from, to, portFrom, portTo, flags);
     } catch (IllegalArgumentException e) {

@@ -62,7 +62,8 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
   private Action old(Field field, String text) {
     FieldValue value = FieldValue.read(field, text, names);
     if (!value.maskBits().equals(field.allOnes())) {
-      throw new FlowSyntaxException("'" + text + "': only set_field and load write some bits");
+      throw new FlowSyntaxException(
+          "'" + text + "': only set_field and load can write part of a field");
     }
     Action action = whole(field, value.value());
     anywhere.add(action);
@@ -73,7 +74,7 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
     int tos = FieldValue.numberTo("nw_tos", text, 255);
     if ((tos & 3) != 0) {
       throw new FlowSyntaxException(
-          "'mod_nw_tos:" + text + "': the two low bits are ECN's; write a multiple of 4");
+          "'mod_nw_tos:" + text + "': the two low bits belong to ECN; write a multiple of 4");
     }
     Action action = whole(Field.IP_DSCP, tos >> 2);
     anywhere.add(action);
@@ -122,7 +123,7 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
         long vid = FieldValue.number("vlan_vid", text, 13);
         if ((vid & Prerequisite.VLAN_PRESENT) == 0) {
           throw new FlowSyntaxException(
-              "'set_field:%s->vlan_vid' lacks the bit that says that there is a tag; write %d or"
+              "'set_field:%s->vlan_vid' lacks the bit that marks a tag as present; write %d or"
                       .formatted(text, vid | Prerequisite.VLAN_PRESENT)
                   + " mod_vlan_vid:"
                   + vid);
@@ -146,7 +147,13 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
     writable(parts[1]);
     if (from.bits() != to.bits()) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "' moves " + from.bits() + " bits into " + to.bits());
+          "'"
+              + item.text()
+              + "': source and destination differ in width ("
+              + from.bits()
+              + " and "
+              + to.bits()
+              + " bits)");
     }
     return new Action.Move(from, to);
   }
@@ -171,7 +178,7 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
     Field field = FieldSyntax.field(bracket < 0 ? name : name.substring(0, bracket));
     checkName(name);
     if (!field.isWritable()) {
-      throw new FlowSyntaxException("'" + name + "' cannot be written; it is what the frame is");
+      throw new FlowSyntaxException("'" + name + "' cannot be written; the field is read-only");
     }
     return inGroup ? field : field.general();
   }
@@ -187,7 +194,7 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
     int arrow = item.value().indexOf("->");
     if (arrow < 1 || arrow + 2 == item.value().length()) {
       throw new FlowSyntaxException(
-          "'" + item.text() + "' must read " + item.key() + ":SOURCE->FIELD");
+          "'" + item.text() + "' must have the form " + item.key() + ":SOURCE->FIELD");
     }
     return new String[] {item.value().substring(0, arrow), item.value().substring(arrow + 2)};
   }

@@ -162,7 +162,8 @@ public final class Ipv4 {
       byte[] frame, int at, int protocol, int source, int destination, int payloadBytes) {
     int total = HEADER_BYTES + payloadBytes;
     if (total > 0xffff) {
-      throw new IllegalArgumentException("IPv4 packet of " + total + " bytes; at most 65535");
+      throw new IllegalArgumentException(
+          "IPv4 packet of " + total + " bytes; the maximum is 65535");
     }
     BigEndian.put16(frame, at, 0x4500);
     BigEndian.put16(frame, at + TOTAL, total);

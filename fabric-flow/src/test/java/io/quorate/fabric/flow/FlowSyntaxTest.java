@@ -134,11 +134,12 @@ class FlowSyntaxTest {
     Map<String, String> wrong =
         Map.of(
             "meter=1,pktps", "has no bands",
-            "meter=0,pktps,bands=type=drop,rate=1", "meters are 1..0xffff0000",
+            "meter=0,pktps,bands=type=drop,rate=1", "a meter id must be in 1..0xffff0000",
             "meter=1,bands=type=drop,rate=1", "is not a meter",
-            "meter=1,kbps,bands=type=dscp_remark,rate=1", "does more than drop",
+            "meter=1,kbps,bands=type=dscp_remark,rate=1", "only bands of type drop are supported",
             "meter=1,kbps,bands=type=drop", "each band needs a rate",
-            "meter=1,kbps,bands=type=drop,rate=1,burst_size=3", "beside the word 'burst' only");
+            "meter=1,kbps,bands=type=drop,rate=1,burst_size=3",
+                "only if the meter has the flag 'burst'");
     wrong.forEach(
         (text, reason) ->
             assertThatExceptionOfType(FlowSyntaxException.class)
@@ -172,14 +173,14 @@ class FlowSyntaxTest {
       delimiter = '|',
       value = {
         "dl_type=0x7a01 | has no actions; end it with actions=…",
-        "frobnicate=1 actions=drop | 'frobnicate=1' is not a condition on a frame",
+        "frobnicate=1 actions=drop | 'frobnicate=1' is not a match field",
         "nw_dst=10.0.0.1 actions=drop | 'nw_dst=10.0.0.1' matches nothing by itself",
         "nw_dst=10.0.0.1 actions=drop | add ip to the match",
         "ip,tp_dst=5 actions=drop | add tcp or udp",
         "udp,tcp_dst=5 actions=drop | 'tcp_dst' needs tcp in the match",
         "ip,arp actions=drop | 'arp' contradicts an earlier condition on dl_type",
-        "dl_type=0x7a0?,ip actions=drop | stands beside another dl_type",
-        "dl_type=0x6??? actions=drop | fits none of the known EtherTypes",
+        "dl_type=0x7a0?,ip actions=drop | conflicts with another dl_type",
+        "dl_type=0x6??? actions=drop | matches none of the known EtherTypes",
         "dl_type=0x7a0g actions=drop | '0x7a0g' is not a value of dl_type",
         "dl_type=0x7a00/0xff00 actions=drop | dl_type takes no mask",
         "dl_type=PREPARED actions=drop | 'PREPARED' is not an EtherType; write a number or one of ACCEPT",
@@ -191,20 +192,20 @@ class FlowSyntaxTest {
         "table=254 actions=drop | '254' is too big for a table: at most 253",
         "priority=65536 actions=drop | '65536' is too big for priority",
         "send_flow_rem=1 actions=drop | send_flow_rem takes no value",
-        "out_port=3 actions=drop | 'out_port=3' says which flows to delete",
+        "out_port=3 actions=drop | 'out_port=3' applies only when deleting flows",
         "actions=frobnicate:1 | unknown action 'frobnicate:1'; write one like output:2",
-        "actions=enqueue:1:2 | 'enqueue:1:2' cannot stand here: our ports have no queues",
+        "actions=enqueue:1:2 | 'enqueue:1:2' is not supported here: port queues are not supported",
         "actions=sample(collector_set_id=1) | needs a probability",
         "actions=sample(probability=5,egress) | is not supported",
-        "actions=push_mpls:0x8847 | our switches have no MPLS labels",
-        "actions=output(port=2) | must read output(port=2,max_len=100)",
+        "actions=push_mpls:0x8847 | MPLS labels cannot be pushed",
+        "actions=output(port=2) | must have the form output(port=2,max_len=100)",
         "actions=controller(pause) | controller takes max_len, reason and id",
         "actions=conjunction(1,3/2) | '3' is too big for a clause",
-        "actions=conjunction(1,1/2),output:2 | stands in the flow that matches its conj_id",
-        "actions=output:2,meter:1 | stands too late; the order is: meter, actions",
-        "actions=multipath(eth_src,0,hrw,5,0,reg0[0..1]) | cannot hold the numbers of 5",
-        "actions=output:2,dl_type:0x7a01 | it is a condition; write it before 'actions='",
-        "actions=drop,output:2 | 'drop' must stand alone",
+        "actions=conjunction(1,1/2),output:2 | put them in the flow that matches its conj_id",
+        "actions=output:2,meter:1 | is out of order; the order is: meter, actions",
+        "actions=multipath(eth_src,0,hrw,5,0,reg0[0..1]) | is too small for 5 links",
+        "actions=output:2,dl_type:0x7a01 | it is a match field; write it before 'actions='",
+        "actions=drop,output:2 | 'drop' cannot be combined with other actions",
         "actions=run_code:1,output=FLOOD ? | unknown action '?'",
         "actions=output | 'output' names no port",
         "actions=set_field:10.0.0.1->ip_dst | 'mod_nw_dst:10.0.0.1' needs ip in the match",
@@ -215,30 +216,30 @@ class FlowSyntaxTest {
         "ip actions=set_field:5->nw_tos | is not a value of nw_tos that can be written",
         "actions=set_field:00:00:00:00:00:09/0xff->eth_dst | is neither a MAC address nor a host",
         "ipv6,ipv6_src=fd00::1::2 actions=drop | is not an IPv6 address",
-        "tun_dst=1.2.3.4 actions=drop | our switches have no tunnels",
-        "actions=load:1->NXM_NX_TUN_GBP_ID[] | our switches have no tunnels",
+        "tun_dst=1.2.3.4 actions=drop | tunnels are not supported",
+        "actions=load:1->NXM_NX_TUN_GBP_ID[] | tunnels are not supported",
         "tcp,tcp_flags=+sin actions=drop | is not a value of tcp_flags; write + or - before each",
-        "actions=push_vlan:0x8100,push_vlan:0x8100,push_vlan:0x8100 | would be the third VLAN tag",
+        "actions=push_vlan:0x8100,push_vlan:0x8100,push_vlan:0x8100 | would push a third VLAN tag",
         "actions=set_field:4101->vlan_vid | needs a VLAN tag",
         "dl_vlan=5 actions=set_field:4->vlan_vid | write 4100 or mod_vlan_vid:4",
-        "actions=set_field:5->reg77 | 'reg77' is not a field we know",
+        "actions=set_field:5->reg77 | 'reg77' is not a known field",
         "actions=set_field:5->dl_type | cannot be written",
-        "actions=set_field:5 | must read set_field:SOURCE->FIELD",
+        "actions=set_field:5 | must have the form set_field:SOURCE->FIELD",
         "actions=load:0x100->reg0[0..7] | '0x100' is too big for 'reg0[0..7]'",
-        "actions=move:reg0[]->reg1[0..3] | moves 32 bits into 4",
+        "actions=move:reg0[]->reg1[0..3] | differ in width (32 and 4 bits)",
         "actions=load:1->reg0[4..1] | the first bit must be the lower one",
         "actions=load:1->reg0[40] | the field has bits 0..31 only",
-        "table=3 actions=goto_table:3 | in table 3 goes back; use resubmit(,N)",
-        "actions=goto_table:3,output:1 | 'output:1' stands too late; the order is",
-        "actions=goto_table:3,goto_table:4 | stands twice",
-        "actions=write_actions(run_code:1) | 'run_code:1' may not stand in write_actions",
-        "actions=clone(output:1 | parentheses or quotes do not pair up",
-        "actions=push_vlan:0x9100 | a tag's type is 0x8100 or 0x88a8",
-        "actions=resubmit(,) | says neither port nor table",
+        "table=3 actions=goto_table:3 | in table 3 does not go to a later table; use resubmit(,N)",
+        "actions=goto_table:3,output:1 | 'output:1' is out of order; the order is",
+        "actions=goto_table:3,goto_table:4 | may appear only once",
+        "actions=write_actions(run_code:1) | 'run_code:1' is not allowed in write_actions",
+        "actions=clone(output:1 | unbalanced parentheses or quotes",
+        "actions=push_vlan:0x9100 | the tag's type must be 0x8100 or 0x88a8",
+        "actions=resubmit(,) | names neither a port nor a table",
         "actions=note:1 | a note is bytes in hexadecimal",
         "actions=learn(table=1,nw_src=nw_dst) | needs ip in the match",
         "actions=run_code:256 | '256' is too big for run_code",
-        "actions=group:0xffffffff | groups are 0..0xffffff00",
+        "actions=group:0xffffffff | a group id must be in 0..0xffffff00",
       })
   void saysWhatIsWrongAndHowToMendIt(String text, String reason) {
     assertThatExceptionOfType(FlowSyntaxException.class)
@@ -252,10 +253,10 @@ class FlowSyntaxTest {
       delimiter = '|',
       value = {
         "type=all,bucket=output:1 | is not a group",
-        "group_id=1,type=any | a group's type is all, select, indirect or ff",
+        "group_id=1,type=any | a group's type must be all, select, indirect or ff",
         "group_id=1,type=indirect,bucket=output:1,bucket=output:2 | an indirect group has one",
         "group_id=1,type=ff,bucket=output:1 | needs watch_port:N",
-        "group_id=1,type=all,bucket=run_code:1 | may not stand in a bucket",
+        "group_id=1,type=all,bucket=run_code:1 | is not allowed in a bucket",
         "group_id=1,type=all,bucket=watch_group:1,output:1 | use watch_port",
       })
   void saysWhatIsWrongWithAGroup(String text, String reason) {
@@ -268,7 +269,7 @@ class FlowSyntaxTest {
   void saysWhatIsWrongWithAStatement() {
     assertThatExceptionOfType(FlowSyntaxException.class)
         .isThrownBy(() -> FlowStatement.read("del-flows S1 dl_type=0x7a01"))
-        .withMessageContaining("'del-flows' cannot stand here");
+        .withMessageContaining("'del-flows' is not supported here");
     assertThatExceptionOfType(FlowSyntaxException.class)
         .isThrownBy(() -> FlowStatement.read("add-flow S1//S2 actions=drop"))
         .withMessageContaining("'S1//S2' is not a list of switches");

@@ -15,7 +15,7 @@ final class UnsupportedWordsTest {
 
   /** Messages for words that nobody has ever heard of. */
   private static final List<String> GENERAL =
-      List.of("unknown action", "is not a condition", "is not a field we know", "says neither");
+      List.of("unknown action", "is not a match field", "is not a known field", "names neither");
 
   @ParameterizedTest
   @ValueSource(

@@ -126,7 +126,7 @@ public record Workload(
     require(deletes, 0, 1_000, "deletes");
     if (readPercent < 100 && puts + appends + compares + deletes == 0) {
       throw new IllegalArgumentException(
-          "puts, appends, cas and deletes are all 0, and reads are not 100");
+          "puts, appends, cas and deletes are all 0, but reads is not 100");
     }
     requireTime(thinkNs, 0, "think");
     requireTime(timeoutNs, 1, "timeout");
@@ -201,14 +201,15 @@ public record Workload(
 
   private static void require(long value, long min, long max, String setting) {
     if (value < min || value > max) {
-      throw new IllegalArgumentException(setting + " out of range, which is " + min + " to " + max);
+      throw new IllegalArgumentException(
+          setting + " is out of range, which is " + min + " to " + max);
     }
   }
 
   private static void requireTime(long ns, long minNs, String setting) {
     if (ns < minNs || ns > TIME_NS_MAX) {
       throw new IllegalArgumentException(
-          setting + " out of range, which is " + Units.times(minNs, TIME_NS_MAX));
+          setting + " is out of range, which is " + Units.times(minNs, TIME_NS_MAX));
     }
   }
 
@@ -228,7 +229,7 @@ public record Workload(
     for (String part : colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
       int equals = part.indexOf('=');
       if (equals < 0) {
-        throw bad(text, "\"" + part + "\" is no setting=value", EXAMPLE);
+        throw bad(text, "\"" + part + "\" is not of the form setting=value", EXAMPLE);
       }
       String name = part.substring(0, equals).strip();
       if (!settings.containsKey(name)) {
@@ -238,7 +239,7 @@ public record Workload(
             Nearest.advice(name, settings.keySet(), "settings"));
       }
       if (!given.add(name)) {
-        throw bad(text, "setting " + name + " is here twice", "leave one of them");
+        throw bad(text, "setting " + name + " is given twice", "remove one of them");
       }
       settings.put(name, value(text, name, part.substring(equals + 1).strip()));
     }
@@ -248,8 +249,7 @@ public record Workload(
     try {
       return of(protocol, settings);
     } catch (IllegalArgumentException e) {
-      throw bad(
-          text, String.valueOf(e.getMessage()), "docs/workload.md tells what each setting means");
+      throw bad(text, String.valueOf(e.getMessage()), "docs/workload.md explains the settings");
     }
   }
 

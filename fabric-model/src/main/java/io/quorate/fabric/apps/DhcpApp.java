@@ -98,7 +98,7 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
           throw new IllegalArgumentException(
               "the pool of "
                   + pool.server()
-                  + " shares a VLAN or a subnet with another; give each its own");
+                  + " shares a VLAN or a subnet with another; give each pool its own");
         }
       }
       if (dns.size() > DNS_MAX) {

@@ -39,7 +39,7 @@ public class L3App implements SwitchApp<L3App.Config> {
     public Gateway {
       if (!address.hasHost(address.ip())) {
         throw new IllegalArgumentException(
-            address + " is not a host's address; write the gateway's own, like 10.0.1.1/24");
+            address + " is not a host's address; write the gateway's address, like 10.0.1.1/24");
       }
     }
   }

@@ -147,7 +147,7 @@ public final class SwitchApps {
 
   private static BadFile unknown(App app, List<SwitchApp<?>> candidates) {
     List<String> names = candidates.stream().flatMap(each -> each.names().stream()).toList();
-    String advice = Nearest.advice(app.kind(), names, "there are");
+    String advice = Nearest.advice(app.kind(), names, "the available apps are");
     if (app.jar() == null && app.kind().equals(app.name())) {
       advice += (advice.endsWith("?") ? " Or" : "; or") + " add its \"kind:\" or \"jar:\"";
     }

@@ -31,9 +31,7 @@ final class Vlans {
       String wrong =
           vlan == 0 ? " has no \"vlan\"" : " is in VLAN " + vlan + ", which no port carries";
       String fix =
-          vlans.contains(0)
-              ? "take \"vlan\" out, or configure a VLAN app"
-              : "write one of " + vlans;
+          vlans.contains(0) ? "remove \"vlan\", or configure a VLAN app" : "write one of " + vlans;
       throw new IllegalArgumentException(what + wrong + "; " + fix);
     }
   }

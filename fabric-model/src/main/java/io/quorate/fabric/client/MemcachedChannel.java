@@ -45,7 +45,7 @@ final class MemcachedChannel implements RequestChannel, DatagramHandler {
     latestCommand = command.split(" ", -1);
     byte[] datagram = new MemcachedFrame(requestId & ID_MASK, text(latestCommand)).bytes();
     boolean fits = host.send(port, service.ipv4(), service.port(), datagram);
-    assert fits : "a request fits a datagram";
+    assert fits : "a request must fit in a datagram";
   }
 
   private String text(String[] words) {
@@ -56,7 +56,7 @@ final class MemcachedChannel implements RequestChannel, DatagramHandler {
       case "append" -> store("append", key, words[2], "");
       case "cas" -> store("cas", key, words[3], " " + version(key, words[2]));
       case "del" -> "delete " + key + "\r\n";
-      default -> throw new IllegalArgumentException("no command " + words[0]);
+      default -> throw new IllegalArgumentException("unknown command " + words[0]);
     };
   }
 

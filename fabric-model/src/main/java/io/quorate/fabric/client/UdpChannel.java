@@ -45,7 +45,7 @@ final class UdpChannel implements RequestChannel, DatagramHandler {
     byte[] datagram = (prefix + requestId + " " + command).getBytes(StandardCharsets.UTF_8);
     if (!host.send(port, service.ipv4(), service.port(), datagram)) {
       throw new IllegalArgumentException(
-          "a request of %,d bytes is longer than a packet can be".formatted(datagram.length));
+          "a request of %,d bytes does not fit in a packet".formatted(datagram.length));
     }
   }
 

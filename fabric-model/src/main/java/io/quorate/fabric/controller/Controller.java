@@ -305,7 +305,7 @@ public final class Controller {
         || !state.timersOf(app.name()).hasRoomFor(reaction.timers())) {
       throw app.place()
           .bad(
-              "app " + Entry.quoted(app.name()) + " keeps too much",
+              "app " + Entry.quoted(app.name()) + " stores too much",
               "the limit is "
                   + ExpiringMap.KEYS_MAX
                   + " values of "

@@ -43,7 +43,7 @@ record DiskStore(Path directory) implements Store {
   static List<Item> parse(String file, String text) {
     List<String> lines = text.lines().toList();
     if (!text.endsWith("\n") || !lines.getFirst().equals(HEADER)) {
-      throw BadFile.whole(file, "is cut off, or does not begin with \"" + HEADER + "\"", FIX);
+      throw BadFile.whole(file, "is truncated, or does not begin with \"" + HEADER + "\"", FIX);
     }
     List<Item> items = new ArrayList<>();
     for (int i = 1; i < lines.size(); i++) {

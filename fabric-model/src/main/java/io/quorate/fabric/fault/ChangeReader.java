@@ -35,11 +35,11 @@ final class ChangeReader {
     Entry steps = first(fields, STEPS);
     if (whole != null && steps != null) {
       throw steps.bad(
-          "a step beside all that is to be",
+          "a change cannot mix single steps with a full configuration",
           "write either remove, add and learn, or acceptors, learners, phase1 and phase2");
     }
     if (whole == null && steps == null) {
-      throw entry.bad("nothing is to change", "write some of remove, add and learn, or acceptors");
+      throw entry.bad("the change is empty", "write some of remove, add and learn, or acceptors");
     }
     Change change = steps != null ? steps(fields, group) : whole(fields, group);
     return new Fault.Reconfigure(group.id(), change);
@@ -70,7 +70,7 @@ final class ChangeReader {
     List<String> learn = members(fields.get("learn"), group, all);
     if (remove.isEmpty() && add.isEmpty() && learn.isEmpty()) {
       throw Objects.requireNonNull(first(fields, STEPS))
-          .bad("nothing is to change", "name at least one member");
+          .bad("the change is empty", "name at least one member");
     }
     return new Change.Steps(remove, add, learn);
   }
@@ -79,7 +79,7 @@ final class ChangeReader {
     Entry acceptors = fields.need("acceptors", "acceptors: [S1, S2, S3]");
     List<String> votes = members(acceptors, group, new LinkedHashMap<>());
     if (votes.isEmpty()) {
-      throw acceptors.bad("nobody is left that votes", "name at least one member");
+      throw acceptors.bad("no voting member is left", "name at least one member");
     }
     Entry learners = fields.get("learners");
     List<String> learns =
@@ -91,16 +91,17 @@ final class ChangeReader {
     if (given2 != null && phase1 != Change.DEFAULT && phase1 + phase2 <= votes.size()) {
       throw given2.bad(
           "quorums of " + phase1 + " and " + phase2 + " of " + votes.size() + " need not intersect",
-          "together they must be more than " + votes.size());
+          "their sum must be more than " + votes.size());
     }
     Change.Whole whole = new Change.Whole(votes, learns, phase1, phase2);
     if (group.durability() == Durability.VOLATILE
         && whole.quorums().recovery() >= whole.quorums().members()) {
       throw acceptors.bad(
-          "an acceptor without memory would have to ask "
+          "a recovering acceptor needs answers from "
               + whole.quorums().recovery()
-              + " others, and there are "
-              + (votes.size() - 1),
+              + " of the others, but the group has only "
+              + (votes.size() - 1)
+              + " besides it",
           "name more acceptors, or choose other quorums");
     }
     return whole;
@@ -124,7 +125,7 @@ final class ChangeReader {
             Nearest.advice(name, group.members(), "its members are"));
       }
       if (taken.putIfAbsent(name, entry) != null) {
-        throw entry.bad(Entry.quoted(name) + " is here twice", "remove one");
+        throw entry.bad(Entry.quoted(name) + " is listed twice", "remove one");
       }
     }
     return entries.stream().map(entry -> entry.text("the name of a member")).toList();

@@ -369,7 +369,7 @@ public sealed interface Fault {
     static Fault read(FaultNames names, Entry entry) {
       if (!entry.word("the word " + ALL).equals(ALL)) {
         throw entry.bad(
-            "one program is the data plane of all switches", "write data-plane-down: " + ALL);
+            "all switches share one data plane process", "write data-plane-down: " + ALL);
       }
       return new DataPlaneDown();
     }
@@ -396,7 +396,8 @@ public sealed interface Fault {
     static Fault read(FaultNames names, Entry entry) {
       if (names.fabric().pipeline() == null) {
         throw entry.bad(
-            "this fabric has no \"pipeline\", so no channel to delay", "write controller-cut");
+            "this fabric has no \"pipeline\", so it has no controller channel to delay",
+            "write controller-cut");
       }
       Fields fields = entry.fields("a controller delay", List.of("on", "extra"));
       long extraNs = FaultNames.timeNs(fields.need("extra", "extra: 50ms"));

@@ -88,7 +88,7 @@ public final class FaultKinds {
     return ALL.stream()
         .filter(each -> each.type().isInstance(fault))
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("no kind of fault: " + fault.getClass()))
+        .orElseThrow(() -> new IllegalStateException("unknown kind of fault: " + fault.getClass()))
         .word();
   }
 }

@@ -65,7 +65,7 @@ final class FaultNames {
     if (!has) {
       throw entry.bad(
           Entry.quoted(name) + " is not a member of a durable group, and has no disk",
-          "name a member of one");
+          "name a member of a durable group");
     }
     return name;
   }

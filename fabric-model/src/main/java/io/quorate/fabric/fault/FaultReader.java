@@ -45,7 +45,8 @@ final class FaultReader {
           .whole()
           .bad(
               kind + " needs a Paxos group, and " + names.fabric().name() + " is a plain network",
-              "its faults are " + String.join(", ", FaultKinds.OF_PLAIN_NETWORKS));
+              "the faults of a plain network are "
+                  + String.join(", ", FaultKinds.OF_PLAIN_NETWORKS));
     }
     Entry at = fields.need("at", "at: 1s");
     MomentReader.@Nullable Read begin = MomentReader.isOne(at) ? moments.read(at) : null;
@@ -60,7 +61,7 @@ final class FaultReader {
       return new TimedFault(atNs, 0, fault, after, null);
     } else if (end != null) {
       if (duration != null) {
-        throw end.bad("a fault with \"for\" and \"until\"", "write one of them");
+        throw end.bad("a fault cannot have both \"for\" and \"until\"", "write one of them");
       }
       MomentReader.Read until = moments.read(end);
       return new TimedFault(atNs, until.laterNs(), fault, after, until.moment());
@@ -73,7 +74,7 @@ final class FaultReader {
     Entry key = fields.key(word);
     if (key != null) {
       throw key.bad(
-          "a " + kind.replace('-', ' ') + " happens at once and has no duration",
+          "a " + kind.replace('-', ' ') + " is instantaneous and has no duration",
           "remove \"" + word + "\"");
     }
   }
@@ -83,8 +84,8 @@ final class FaultReader {
       @Nullable Moment moment, @Nullable Entry entry, List<TimedFault> faults) {
     if (entry != null && moment != null && !FaultSchedule.isPossible(moment, faults)) {
       throw entry.bad(
-          "no fault in this file makes it " + Entry.quoted(moment.describe()),
-          "name one as a timeline does: crash S1, loss S1-S2");
+          "no fault in this file triggers " + Entry.quoted(moment.describe()),
+          "name the fault as the timeline does, like crash S1, loss S1-S2");
     }
   }
 

@@ -29,7 +29,7 @@ public record FaultSchedule(List<TimedFault> faults) {
     for (int i = 1; i < faults.size(); i++) {
       if (BY_TIME.compare(faults.get(i - 1), faults.get(i)) > 0) {
         throw new IllegalArgumentException(
-            faults.get(i).describe() + " stands after " + faults.get(i - 1).describe());
+            faults.get(i).describe() + " is listed after " + faults.get(i - 1).describe());
       }
     }
   }

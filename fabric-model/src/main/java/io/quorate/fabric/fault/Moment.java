@@ -39,7 +39,7 @@ public sealed interface Moment {
   record Decided(int group, long slot) implements Moment {
     public Decided {
       if (slot < 0) {
-        throw new IllegalArgumentException("no slot: " + slot);
+        throw new IllegalArgumentException("not a slot number: " + slot);
       }
     }
 

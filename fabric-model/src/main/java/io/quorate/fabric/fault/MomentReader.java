@@ -127,7 +127,7 @@ final class MomentReader {
     int index = IN_WORDS.indexOf(word.toLowerCase(Locale.ROOT));
     if (!numbered.matches() && index < 0) {
       throw entry.bad(
-          Entry.quoted(word) + " is not a count of times", "write 1st, 2nd, 3rd, 4th …");
+          Entry.quoted(word) + " is not an ordinal number", "write 1st, 2nd, 3rd, 4th …");
     }
     return numbered.matches() ? Integer.parseInt(numbered.group(1)) : index + 1;
   }

@@ -41,14 +41,14 @@ public final class PartitionReader {
     for (Entry entry : list.oneOrMore("a list of nodes, like [S2, S3]")) {
       String node = names.nodeName(entry);
       if (otherSide.contains(node)) {
-        throw entry.bad(Entry.quoted(node) + " is on both sides", "keep it on one");
+        throw entry.bad(Entry.quoted(node) + " is on both sides", "remove it from one side");
       }
       if (!side.add(node)) {
-        throw entry.bad(Entry.quoted(node) + " is here twice", "remove one");
+        throw entry.bad(Entry.quoted(node) + " is listed twice", "remove one");
       }
     }
     if (side.isEmpty()) {
-      throw list.bad("a side without nodes", "name at least one, like [S2, S3]");
+      throw list.bad("one side of the partition is empty", "name at least one, like [S2, S3]");
     }
     return side;
   }

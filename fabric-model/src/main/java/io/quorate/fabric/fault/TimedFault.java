@@ -25,7 +25,8 @@ public record TimedFault(
       throw new IllegalArgumentException("negative time: " + atNs + ", " + durationNs);
     }
     if (until != null && (fault.isInstant() || durationNs == UNTIL_HEALED)) {
-      throw new IllegalArgumentException("no moment ends it: " + fault.describe());
+      throw new IllegalArgumentException(
+          "this fault cannot be ended by a moment: " + fault.describe());
     }
   }
 

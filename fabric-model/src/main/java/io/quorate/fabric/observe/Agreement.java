@@ -135,7 +135,7 @@ public final class Agreement implements Observer {
     if (last >= bySlot.size()) {
       report.violation(
           "equal state",
-          "node " + node + " installed a snapshot of slot " + last + ", which nobody delivered");
+          "node " + node + " installed a snapshot of slot " + last + ", which no node delivered");
     } else if (digestAfter(last) != installed.stateDigest()) {
       report.violation(
           "equal state",

@@ -49,7 +49,7 @@ public final class DeliveryOrder implements Observer {
               + " delivered slot "
               + delivery.slot()
               + (delivery.index() == 0 ? "" : ", value " + delivery.index())
-              + ", its next was "
+              + ", but its next slot was "
               + expected
               + (expectedIndex == 0 ? "" : ", value " + expectedIndex));
     }
@@ -67,7 +67,12 @@ public final class DeliveryOrder implements Observer {
     if (installed.fromSlot() != expected || installed.slot() <= expected) {
       report.violation(
           "delivery order",
-          "node " + node + " went on at slot " + installed.slot() + ", its next was " + expected);
+          "node "
+              + node
+              + " resumed at slot "
+              + installed.slot()
+              + ", but its next slot was "
+              + expected);
     }
     next(node).moveTo(installed.slot(), 0);
   }
@@ -97,7 +102,7 @@ public final class DeliveryOrder implements Observer {
               + node
               + " executed in slot "
               + slot
-              + " what belongs to slot "
+              + " a request that belongs to slot "
               + before.slot()
               + ": "
               + ValueText.of(value));

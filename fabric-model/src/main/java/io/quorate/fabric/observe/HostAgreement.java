@@ -56,16 +56,16 @@ public final class HostAgreement implements Observer {
     if (index >= log.size()) {
       report.violation(
           "hosts follow the log",
-          hosts.get(host) + " was handed '" + text(payload) + "', which no slot holds");
+          hosts.get(host) + " received '" + text(payload) + "', which no slot holds");
     } else if (!Arrays.equals(log.get(index), payload)) {
       report.violation(
           "same packets in the same order",
           hosts.get(host)
-              + " was handed as packet "
+              + " received as packet "
               + index
               + " '"
               + text(payload)
-              + "', the log has '"
+              + "', but the log has '"
               + text(log.get(index))
               + "'");
     }

@@ -66,7 +66,8 @@ final class AppGraph {
     }
     if (edge.to().equals(from.name())) {
       throw edge.where()
-          .bad(Entry.quoted(from.name()) + " leads to itself, a circle", "take that out");
+          .bad(
+              Entry.quoted(from.name()) + " leads to itself, which is a cycle", "remove that edge");
     }
   }
 
@@ -78,7 +79,8 @@ final class AppGraph {
             each ->
                 edge.where()
                     .bad(
-                        Entry.quoted(edge.to()) + " is a table number, but an edge names an app",
+                        Entry.quoted(edge.to())
+                            + " is a table number, but an edge must name an app",
                         "write " + each.name()))
         .orElseGet(
             () ->
@@ -86,7 +88,7 @@ final class AppGraph {
                     .bad(
                         "%s leads to %s, but no app has that name"
                             .formatted(Entry.quoted(from.name()), Entry.quoted(edge.to())),
-                        Nearest.advice(edge.to(), apps.sequencedKeySet(), "there are")));
+                        Nearest.advice(edge.to(), apps.sequencedKeySet(), "the apps are")));
   }
 
   /** A topological order; ties keep the order of the file. */
@@ -160,19 +162,19 @@ final class AppGraph {
           .bad(
               "%s looks up in %s, which comes after it: %s"
                   .formatted(Entry.quoted(closing.higher()), Entry.quoted(closing.lower()), chain),
-              "look up in lower tables alone, or write it under \"goto\"");
+              "look up only in lower tables, or write it under \"goto\"");
     }
     return closing
         .edge()
         .where()
         .bad(
-            "%s goes back to %s, which is a circle: %s → %s"
+            "%s goes back to %s, which is a cycle: %s → %s"
                 .formatted(
                     Entry.quoted(closing.lower()),
                     Entry.quoted(closing.higher()),
                     chain,
                     closing.higher()),
-            "take one of these gotos out");
+            "remove one of these gotos");
   }
 
   /** The error for a cycle names a lookup, or else the goto that leads furthest back. */
@@ -235,7 +237,7 @@ final class AppGraph {
                 each.where()
                     .bad(
                         "no app leads to " + Entry.quoted(each.name()),
-                        "add it to the goto of an app, or take it out")
+                        "add it to the goto of an app, or remove it")
                     .getMessage())
         .toList();
   }
@@ -261,10 +263,10 @@ final class AppGraph {
             : step.edge()
                 .where()
                 .bad(
-                    "%s (table %d) goes to %s (table %d), and gotos lead to higher tables only"
+                    "%s (table %d) goes to %s (table %d), but a goto must lead to a higher table"
                         .formatted(
                             Entry.quoted(step.lower()), lower, Entry.quoted(step.higher()), higher),
-                    "change the tables, or write it under \"lookup\", which comes back");
+                    "change the tables, or write it under \"lookup\", which returns");
       }
     }
   }

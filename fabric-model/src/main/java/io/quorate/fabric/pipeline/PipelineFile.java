@@ -33,7 +33,7 @@ public record PipelineFile(Entry apps) implements PipelineSource {
             .noneMatch(key -> key.strip().equalsIgnoreCase(KEY))) {
       return new PipelineFile(root);
     }
-    Fields fields = root.fields("a file of apps alone", List.of(KEY));
+    Fields fields = root.fields("a file that has only apps", List.of(KEY));
     return new PipelineFile(fields.need(KEY, "pipeline:"));
   }
 

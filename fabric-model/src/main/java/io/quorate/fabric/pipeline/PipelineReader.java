@@ -36,15 +36,15 @@ final class PipelineReader {
             .bad(
                 "the app on "
                     + each.key().lineOf(earlier)
-                    + " is called "
-                    + Entry.quoted(earlier.text("a name"))
-                    + ", too",
-                "give this one a name that differs by more than capitals");
+                    + " is also called "
+                    + Entry.quoted(earlier.text("a name")),
+                "give this one a name that differs in more than case");
       }
       drafts.add(draft(name, each));
     }
     if (drafts.isEmpty()) {
-      throw apps.bad("no app is here", "add, for example, \"classifier: {table: 0, goto: L2}\"");
+      throw apps.bad(
+          "the pipeline has no apps", "add, for example, \"classifier: {table: 0, goto: L2}\"");
     }
     if (drafts.size() > TableNumbers.LAST + 1) {
       throw apps.bad(
@@ -57,7 +57,7 @@ final class PipelineReader {
     String name = key.text("the name of an app").strip();
     if (KEYS.contains(name.toLowerCase(Locale.ROOT)) && !value.isTable()) {
       throw key.bad(
-          Entry.quoted(name) + " is a key of an app, and stands where apps do",
+          Entry.quoted(name) + " is a key of an app, but is indented like an app",
           "indent it below the app that it belongs to");
     }
     if (!NAME.matcher(name).matches()) {
@@ -65,7 +65,7 @@ final class PipelineReader {
           Entry.quoted(name) + " is not a valid app name",
           value.isMissing()
               ? "write # before a title"
-              : "begin with a letter; go on with letters, digits, _ . -, 32 in all");
+              : "begin with a letter, and use at most 32 letters, digits and _ . -");
     }
     return name;
   }
@@ -75,7 +75,8 @@ final class PipelineReader {
     Fields fields = body.fields("app " + Entry.quoted(name), KEYS);
     Entry kind = fields.get("kind");
     if (kind != null && !KIND.matcher(kind.text("a kind of app").strip()).matches()) {
-      throw kind.bad(Entry.quoted(kind.text("a kind")) + " is not a kind of app", "write L2, say");
+      throw kind.bad(
+          Entry.quoted(kind.text("a kind")) + " is not a kind of app", "write one like L2");
     }
     Entry table = fields.get("table");
     List<AppDraft.Edge> gotos = edges(fields, "goto");
@@ -119,10 +120,10 @@ final class PipelineReader {
     for (Entry each : value.oneOrMore("the names of apps, like [L2, L3]")) {
       String to = each.text("the name of an app").strip();
       if (to.matches(".*[,\\s].*")) {
-        throw each.bad(Entry.quoted(to) + " is one text", "write several apps as [L2, L3]");
+        throw each.bad(Entry.quoted(to) + " is read as one name", "write several apps as [L2, L3]");
       }
       if (!names.add(to)) {
-        throw each.bad(Entry.quoted(to) + " is here twice", "remove one of them");
+        throw each.bad(Entry.quoted(to) + " is listed twice", "remove one of them");
       }
       edges.add(new AppDraft.Edge(to, each));
     }
@@ -139,7 +140,7 @@ final class PipelineReader {
       if (key.equalsIgnoreCase("goto") || key.equalsIgnoreCase("lookup")) {
         throw each.key()
             .bad(
-                Entry.quoted(key) + " is a key of the app, and stands in its config",
+                Entry.quoted(key) + " is a key of the app, but is inside its config",
                 "indent it like \"config\"");
       }
     }

@@ -77,9 +77,9 @@ final class TableNumbers {
             ? draft
                 .tableAt()
                 .bad(
-                    "a second root: %s has table 0, where all packets begin, as %s on %s"
+                    "a second root: %s has table 0, where all packets begin, and so does %s on %s"
                         .formatted(Entry.quoted(draft.name()), Entry.quoted(other), place),
-                    "give one of them a higher table, and lead to it by goto")
+                    "give one of them a higher table, and add a goto to it")
             : draft
                 .tableAt()
                 .bad(
@@ -89,7 +89,7 @@ final class TableNumbers {
                         + Entry.quoted(other)
                         + " on "
                         + place,
-                    "give each app a table of its own");
+                    "give each app its own table");
       }
     }
     tables.put(draft.name(), table);
@@ -104,7 +104,7 @@ final class TableNumbers {
       throw root.tableAt()
           .bad(
               "no app has table 0, where all packets begin",
-              "give it to " + Entry.quoted(root.name()) + ", say");
+              "give it to one, such as " + Entry.quoted(root.name()));
     }
     tables.put(root.name(), 0);
     kept.remove(root.name());
@@ -135,7 +135,7 @@ final class TableNumbers {
           .where()
           .bad(
               "no table is free for %s after table %d".formatted(Entry.quoted(app), above),
-              "write \"table:\" for the apps around it, with more room");
+              "write \"table:\" for the apps around it, leaving a larger gap");
     }
     return table.getAsInt();
   }

@@ -49,7 +49,8 @@ public record TablesFile(Path path) {
     for (Entry.Keyed each : YamlFile.parse(file).table("lines like \"L2: 40\"").values()) {
       int table = TableNumbers.read(each.value());
       if (kept.containsValue(table)) {
-        throw each.value().bad("table " + table + " is here twice", "give each app its own");
+        throw each.value()
+            .bad("table " + table + " is listed twice", "give each app its own table");
       }
       kept.put(each.key().text("the name of an app"), table);
     }

@@ -21,7 +21,7 @@ abstract sealed class PaxosApp implements SwitchApp<SwitchApp.NoConfig>
   public final void entries(Table own, SwitchView now, NoConfig config) {
     if (!now.fabric().hasPaxos()) {
       throw new IllegalArgumentException(
-          "the fabric has no Paxos group; add \"paxos:\", or take the app out");
+          "the fabric has no Paxos group; add \"paxos:\", or remove the app");
     }
     Switch at =
         now.fabric().switches().stream()

@@ -109,7 +109,7 @@ public final class ReachabilityCheck {
     int left = group.acceptors().size() - troubles.size();
     return left >= group.quorums().phase2()
         ? Optional.empty()
-        : Optional.of("no quorum can vote, for " + troubles.getFirst());
+        : Optional.of("no quorum can vote, because " + troubles.getFirst());
   }
 
   /** Ordered packets go to service hosts, whose answers go to the client. */
@@ -130,14 +130,14 @@ public final class ReachabilityCheck {
             .toList();
     return servers.size() - troubles.size() >= serviceFabric.service().agree()
         ? Optional.empty()
-        : Optional.of("too few service hosts can, for " + troubles.getFirst());
+        : Optional.of("too few service hosts can reply, because " + troubles.getFirst());
   }
 
   /** Why two switches cannot communicate over their path plus the given links. */
   private Optional<String> trouble(String from, String to, List<Link> more) {
     Optional<List<Link>> way = ways.between(from, to);
     if (way.isEmpty()) {
-      return Optional.of("there is no way from " + from + " to " + to);
+      return Optional.of("there is no path from " + from + " to " + to);
     }
     List<Link> links = new ArrayList<>(more);
     links.addAll(way.get());
@@ -161,7 +161,7 @@ public final class ReachabilityCheck {
         .filter(link -> sendingNs(link) * clients > retryNs)
         .map(
             link ->
-                "link %s carries %d kbit/s, less than clients ask"
+                "link %s carries %d kbit/s, less than the clients send"
                     .formatted(link.name(), link.bitsPerSecond() / BITS_PER_KBIT))
         .findFirst();
   }

@@ -47,8 +47,8 @@ public final class RoundTrips {
   }
 
   private String warning(PaxosGroup group) {
-    return ("%s: group %d holds elections after %d to %d ticks, and its members are %d ticks apart,"
-            + " there and back: say \"election: %d..%d ticks\" or more")
+    return ("%s: group %d starts an election after %d to %d ticks, but a round trip between its members"
+            + " takes %d ticks; write \"election: %d..%d ticks\" or more")
         .formatted(
             fabric.name(),
             group.id(),

@@ -142,7 +142,7 @@ final class UserEntries {
         List<Meter> there = meters.computeIfAbsent(to.name(), key -> new ArrayList<>());
         if (there.stream().anyMatch(other -> other.id() == meter.id())) {
           throw new FlowSyntaxException(
-              "there is a meter " + meter.id() + " on this switch already");
+              "meter " + meter.id() + " is already defined on this switch");
         }
         there.add(meter);
       }
@@ -153,17 +153,19 @@ final class UserEntries {
   private static void refuseOurCookie(Flow flow) {
     if (FlowPlan.isOurs(flow.cookie())) {
       throw new FlowSyntaxException(
-          "cookie 0x" + Long.toHexString(flow.cookie()) + " marks generated entries; give another");
+          "cookie 0x"
+              + Long.toHexString(flow.cookie())
+              + " is reserved for generated entries; choose another");
     }
   }
 
   private void refuseTakenId(Group group, List<Group> others) {
     if (group.id() >= 1 && group.id() <= generatedGroupIdMax) {
       throw new FlowSyntaxException(
-          "groups 1 to " + generatedGroupIdMax + " are generated; give a higher group_id");
+          "groups 1 to " + generatedGroupIdMax + " are generated; choose a higher group_id");
     }
     if (others.stream().anyMatch(other -> other.id() == group.id())) {
-      throw new FlowSyntaxException("there is a group " + group.id() + " on this switch already");
+      throw new FlowSyntaxException("group " + group.id() + " is already defined on this switch");
     }
   }
 
@@ -223,7 +225,7 @@ final class UserEntries {
           if (action instanceof Action.ToGroup(long id)
               && groups(at).stream().noneMatch(group -> group.id() == id)) {
             throw new FlowSyntaxException(
-                "%s has no group %d of yours; write add-group %s group_id=%d,…"
+                "%s has no user-defined group %d; write add-group %s group_id=%d,…"
                     .formatted(name, id, name, id));
           }
           if (action instanceof Action.Metered(long id)

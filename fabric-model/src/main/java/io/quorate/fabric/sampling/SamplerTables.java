@@ -81,7 +81,7 @@ public record SamplerTables(int switchNumber, List<Selection> selections) {
       if (flow.table() >= Sampling.FIRST_TABLE) {
         throw BadFile.whole(
             "flow \"" + flow + "\"",
-            "sampling needs the tables from " + Sampling.FIRST_TABLE + " on",
+            "tables " + Sampling.FIRST_TABLE + " and above are reserved for sampling",
             "use a lower table");
       }
     }
@@ -92,7 +92,7 @@ public record SamplerTables(int switchNumber, List<Selection> selections) {
     if (app.table() >= Sampling.FIRST_TABLE) {
       throw app.place()
           .bad(
-              "%s has table %d, and sampling needs the tables from %d on"
+              "%s has table %d, but tables %d and above are reserved for sampling"
                   .formatted(Entry.quoted(app.name()), app.table(), Sampling.FIRST_TABLE),
               "give it a lower table");
     }

@@ -60,7 +60,7 @@ public record ServiceSource(String service, @Nullable String model) {
   public OwnService load() {
     int colon = service.lastIndexOf(File.pathSeparatorChar);
     if (colon < 1 || colon == service.length() - 1) {
-      throw BadFile.whole("service \"" + service + "\"", "is no PATH:CLASS", EXAMPLE);
+      throw BadFile.whole("service \"" + service + "\"", "is not of the form PATH:CLASS", EXAMPLE);
     }
     List<Path> path = path(service.substring(0, colon));
     ClassLoader loader = loader(path);
@@ -82,7 +82,7 @@ public record ServiceSource(String service, @Nullable String model) {
     int colon = source.lastIndexOf(File.pathSeparatorChar);
     String subject = "model \"" + source + "\"";
     if (colon < 1 || colon == source.length() - 1) {
-      throw BadFile.whole(subject, "is no PATH:CLASS", EXAMPLE);
+      throw BadFile.whole(subject, "is not of the form PATH:CLASS", EXAMPLE);
     }
     List<Path> path = path(subject, source.substring(0, colon));
     ServiceModel<?> specification =
@@ -99,7 +99,8 @@ public record ServiceSource(String service, @Nullable String model) {
     for (String each : text.split(File.pathSeparator, -1)) {
       Path file = Path.of(each);
       if (each.isEmpty() || !Files.exists(file)) {
-        throw BadFile.whole(subject, "there is no " + (each.isEmpty() ? "\"\"" : each), EXAMPLE);
+        throw BadFile.whole(
+            subject, "there is no file or directory " + (each.isEmpty() ? "\"\"" : each), EXAMPLE);
       }
       path.add(file);
     }
@@ -146,7 +147,7 @@ public record ServiceSource(String service, @Nullable String model) {
               .map(near -> "did you mean " + near + "?")
               .orElse("name it with its package, like com.example.Tickets"));
     } catch (NoSuchMethodException e) {
-      throw bad(name, "has no constructor without parameters", "give it one");
+      throw bad(name, "has no constructor without parameters", "add one");
     } catch (UnsupportedClassVersionError e) {
       throw bad(
           name,
@@ -154,7 +155,7 @@ public record ServiceSource(String service, @Nullable String model) {
           "compile it with --release " + Runtime.version().feature());
     } catch (LinkageError e) {
       throw bad(
-          name, "cannot be loaded: " + e, "name the jars that it needs, too: a.jar:b.jar:" + name);
+          name, "cannot be loaded: " + e, "also name the jars that it needs: a.jar:b.jar:" + name);
     }
   }
 
@@ -163,9 +164,9 @@ public record ServiceSource(String service, @Nullable String model) {
     try {
       return constructor.newInstance();
     } catch (InvocationTargetException e) {
-      throw bad(name, "cannot be created: " + e.getCause(), "its constructor must not fail");
+      throw bad(name, "cannot be created: " + e.getCause(), "its constructor must not throw");
     } catch (ReflectiveOperationException e) {
-      throw bad(name, "cannot be created: " + e, "it must be an ordinary class");
+      throw bad(name, "cannot be created: " + e, "it must be a concrete class");
     }
   }
 

@@ -75,8 +75,8 @@ final class ConfigReader {
               ? Entry.quoted(text) + " is a placeholder"
               : "unknown key " + Entry.quoted(text),
           keys.isEmpty()
-              ? "take it out: " + kind + " has no settings"
-              : "write a setting of %s (%s), or take it out"
+              ? "remove it: " + kind + " has no settings"
+              : "write a setting of %s (%s), or remove it"
                   .formatted(kind, String.join(", ", keys)));
     }
   }
@@ -147,7 +147,7 @@ final class ConfigReader {
       for (Entry.Keyed each : entry.table(key(of) + " as \"key: value\"").values()) {
         Object key = value(arguments.getFirst(), each.key(), of);
         if (map.put(key, value(arguments.getLast(), each.value(), of)) != null) {
-          throw each.key().bad(key + " is here twice", "remove one of them");
+          throw each.key().bad(key + " is given twice", "remove one of them");
         }
       }
       return Collections.unmodifiableMap(map);
@@ -195,7 +195,7 @@ final class ConfigReader {
     if (!words.contains(word)) {
       throw entry.bad(
           "unknown " + key(of) + " " + Entry.quoted(word),
-          Nearest.advice(word, words, "there are"));
+          Nearest.advice(word, words, "the choices are"));
     }
     return type.getEnumConstants()[words.indexOf(word)];
   }

@@ -51,7 +51,7 @@ public record ParsedTable(
         require(flow.table() == number, "it names another table; an app writes only its own");
         require(
             flow.idleTimeoutS() == 0 && flow.hardTimeoutS() == 0,
-            "it has a time-out; store a value with a lifetime instead");
+            "it has a timeout; store a value with a lifetime instead");
         parsed.check(flow.actions(), targets);
         Flow same = byKey.putIfAbsent(flow.key(), flow);
         require(

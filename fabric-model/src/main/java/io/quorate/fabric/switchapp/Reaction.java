@@ -25,7 +25,7 @@ public final class Reaction {
     public Write {
       if (lifetime != null && !lifetime.isPositive()) {
         throw AppErrors.refusal(
-            "the time for " + Entry.quoted(key) + " is " + lifetime, "give a positive one");
+            "the lifetime of " + Entry.quoted(key) + " is " + lifetime, "give a positive one");
       }
     }
   }
@@ -74,7 +74,7 @@ public final class Reaction {
   public Reaction send(Port port, int vlan, byte[] frame) {
     if (!Ethernet.isWhole(frame)) {
       throw AppErrors.refusal(
-          "a frame of " + frame.length + " bytes", "begin with an Ethernet header");
+          "a frame of " + frame.length + " bytes", "it must begin with an Ethernet header");
     }
     boolean tagged = vlan != 0 && vlan != port.untagged();
     sends.add(

@@ -61,7 +61,7 @@ public final class Table {
   public void addWithCookie(long cookie, int priority, String match, String... actions) {
     if (lines.size() == Pipeline.FLOWS_MAX) {
       throw AppErrors.refusal(
-          "more than " + Pipeline.FLOWS_MAX + " entries", "a switch holds no more");
+          "more than " + Pipeline.FLOWS_MAX + " entries", "a switch cannot hold more");
     }
     String head =
         "cookie=0x" + Long.toHexString(cookie) + ",table=" + app.table() + ",priority=" + priority;
@@ -119,7 +119,8 @@ public final class Table {
             .orElseThrow(
                 () ->
                     AppErrors.refusal(
-                        "no app follows that takes all packets", "add one to its \"goto\"")));
+                        "none of the following apps accepts all packets",
+                        "add one to its \"goto\"")));
   }
 
   /** True if there is an app for {@link #next}. */
@@ -167,7 +168,7 @@ public final class Table {
     List<String> rest = wantingAll();
     if (rest.size() > 1) {
       throw AppErrors.refusal(
-          "%s would get no packet, because %s takes all"
+          "%s would get no packets, because %s takes them all"
               .formatted(Entry.quoted(rest.get(1)), Entry.quoted(rest.getFirst())),
           "put one after the other");
     }

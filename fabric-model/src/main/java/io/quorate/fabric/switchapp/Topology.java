@@ -106,7 +106,7 @@ final class Topology {
     if (found == null) {
       throw AppErrors.refusal(
           "there is no " + what + " " + Entry.quoted(name),
-          Nearest.advice(name, known.keySet(), "there are"));
+          Nearest.advice(name, known.keySet(), "the choices are"));
     }
     return found;
   }

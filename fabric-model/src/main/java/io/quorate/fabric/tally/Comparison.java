@@ -64,7 +64,9 @@ public record Comparison(
     Fabric fabric = fabric(run);
     if (!isSame(fabric, fabric(other))) {
       throw BadFile.whole(
-          other.toString(), "is a run of another fabric than " + run, "give two runs of one");
+          other.toString(),
+          "is a run of a different fabric from " + run,
+          "give two runs of the same fabric");
     }
     return new Comparing().compare(run, other, switchNames(fabric));
   }
@@ -84,7 +86,9 @@ public record Comparison(
     Path file = run.resolve(FABRIC);
     if (!Files.exists(file)) {
       throw BadFile.whole(
-          run.toString(), "is not a run's directory (no fabric.yaml)", "give one that a run left");
+          run.toString(),
+          "is not a run directory (no fabric.yaml)",
+          "give a directory that a run wrote");
     }
     Fabric fabric = FabricFile.read(file);
     if (!fabric.hasPaxos()) {
@@ -124,7 +128,7 @@ public record Comparison(
             };
         if (demanded && !pair.isEqual()) {
           differ(
-              "%s %s: %d packets and %d"
+              "%s %s: packet counts %d and %d"
                   .formatted(
                       pair.switchName(),
                       pair.one().flow(),
@@ -162,7 +166,8 @@ public record Comparison(
         if (same != null && same.flow().equals(flow.flow())) {
           pairs.add(new Pair(one.switchName(), flow, same, Counting.of(flow.flow())));
         } else if (same != null) {
-          differ(one.switchName() + " " + flow.flow() + ": is " + same.flow() + " in the other");
+          differ(
+              one.switchName() + " " + flow.flow() + ": is " + same.flow() + " in the other run");
         } else {
           only(one.switchName(), flow, "first");
         }
@@ -185,7 +190,7 @@ public record Comparison(
 
     private void slots(String group, List<String> one, List<String> other) {
       if (one.size() != other.size()) {
-        differ("group %s: %d values in slots and %d".formatted(group, one.size(), other.size()));
+        differ("group %s: value counts %d and %d".formatted(group, one.size(), other.size()));
       }
       for (int at = 0; at < Math.min(one.size(), other.size()); at++) {
         if (one.get(at).equals(other.get(at))) {

@@ -50,7 +50,7 @@ public final class FlowsFile {
     Path file = run.resolve(NAME);
     Map<String, List<CountedFlow>> switches = new LinkedHashMap<>();
     @Nullable List<CountedFlow> flows = null;
-    for (RunLine line : RunLine.read(file, "give the directory of a run that was finished")) {
+    for (RunLine line : RunLine.read(file, "give the directory of a finished run")) {
       Matcher comment = COMMENT.matcher(line.text());
       if (comment.matches()) {
         if (switchNames.contains(comment.group(1))) {
@@ -59,14 +59,14 @@ public final class FlowsFile {
       } else if (!REPLY.matcher(line.text()).matches()) {
         CountedFlow entry = entry(line);
         if (flows == null) {
-          throw line.bad("a flow of no switch", "write # SWITCH above its flows");
+          throw line.bad("this flow belongs to no switch", "write # SWITCH above its flows");
         }
         flows.add(entry);
       }
     }
     if (switches.isEmpty()) {
       throw BadFile.whole(
-          file.toString(), "names no switch of its fabric", "give a directory as the run left it");
+          file.toString(), "names no switch of its fabric", "give an unmodified run directory");
     }
     List<SwitchTally> tallies = new ArrayList<>();
     switches.forEach((name, entries) -> tallies.add(new SwitchTally(name, entries)));
@@ -86,7 +86,7 @@ public final class FlowsFile {
     try {
       return CountedFlow.parse(line.text());
     } catch (FlowSyntaxException e) {
-      throw line.bad(String.valueOf(e.getMessage()), "give a directory as the run left it");
+      throw line.bad(String.valueOf(e.getMessage()), "give an unmodified run directory");
     }
   }
 }

@@ -101,14 +101,14 @@ public final class SlotsFile implements SlotLog, AutoCloseable {
    * @throws BadFile if it is missing or malformed
    */
   static List<Line> read(Path run) {
-    String mend = "give the directory of a run that was finished; a live one not with --no-record";
+    String mend = "give the directory of a finished run that was not made with --no-record";
     List<Line> lines = new ArrayList<>();
     for (RunLine each : RunLine.read(run.resolve(NAME), mend)) {
       Matcher parts = LINE.matcher(each.text());
       if (parts.matches()) {
         lines.add(new Line(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3)));
       } else if (!each.text().startsWith("#")) {
-        throw each.bad("no GROUP SLOT VALUE", "give a directory as the run left it");
+        throw each.bad("expected GROUP SLOT VALUE", "give an unmodified run directory");
       }
     }
     return lines;

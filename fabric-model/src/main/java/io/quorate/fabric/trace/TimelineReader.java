@@ -44,10 +44,10 @@ public final class TimelineReader {
         }
       }
     } catch (NoSuchFileException e) {
-      throw BadFile.whole(file.toString(), FileErrors.of(file, e), "name a run's directory");
+      throw BadFile.whole(file.toString(), FileErrors.of(file, e), "name a run directory");
     } catch (IOException e) {
       throw BadFile.whole(
-          file.toString(), "cannot be read: " + FileErrors.of(file, e), "name a run's directory");
+          file.toString(), "cannot be read: " + FileErrors.of(file, e), "name a run directory");
     }
   }
 
@@ -57,7 +57,7 @@ public final class TimelineReader {
     }
     try (JsonParser parser = JSON.createParser(line)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
-        throw bad(1, "no JSON object");
+        throw bad(1, "not a JSON object");
       }
       return fields(parser);
     } catch (JsonParseException e) {
@@ -88,7 +88,7 @@ public final class TimelineReader {
       }
     }
     if (timeNs < 0 || kind == null) {
-      throw bad(1, timeNs < 0 ? "no time" : "no kind that is known");
+      throw bad(1, timeNs < 0 ? "the event has no time" : "the event's kind is missing or unknown");
     }
     return new TraceEvent(timeNs, node, kind, peer, slot, ballot, text);
   }
@@ -97,14 +97,14 @@ public final class TimelineReader {
     if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT
         || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
         || parser.getLongValue() < 0) {
-      throw bad(parser.currentTokenLocation().getColumnNr(), field + " is no whole number");
+      throw bad(parser.currentTokenLocation().getColumnNr(), field + " is not a whole number");
     }
     return parser.getLongValue();
   }
 
   private String string(JsonParser parser, String field) throws IOException {
     if (parser.currentToken() != JsonToken.VALUE_STRING) {
-      throw bad(parser.currentTokenLocation().getColumnNr(), field + " is no text");
+      throw bad(parser.currentTokenLocation().getColumnNr(), field + " is not a string");
     }
     return parser.getText();
   }

@@ -236,7 +236,7 @@ final class ControllerTest {
       ip | clone(resubmit(,0)) | outside the app's goto and lookup
       ip | learn(table=16,eth_dst) | use Table.learn
       ip | group:5 | use Table.addGroup
-      idle_timeout=5 | drop | it has a time-out
+      idle_timeout=5 | drop | it has a timeout
       '' | drop | the same match and priority
       """)
   void anEntryThatBreaksTheContractIsRefused(String match, String actions, String message) {

@@ -113,15 +113,15 @@ class ChangesInFaultFilesTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{}| x.yaml:1:32: nothing is to change; write some of remove, add and learn, or acceptors",
-        "{remove: []}| x.yaml:1:41: nothing is to change; name at least one member",
+        "{}| x.yaml:1:32: the change is empty; write some of remove, add and learn, or acceptors",
+        "{remove: []}| x.yaml:1:41: the change is empty; name at least one member",
         "{remove: S6}| x.yaml:1:41: \"S6\" is not a member of Paxos group 1; its members are S1, S2, S3, S4, S5",
         "{remove: WAN0}| x.yaml:1:41: \"WAN0\" is not a member of Paxos group 1; its members are S1, S2, S3, S4, S5",
-        "{remove: S2, add: S2}| x.yaml:1:50: \"S2\" is here twice; remove one",
-        "{add: S4, acceptors: [S1]}| x.yaml:1:38: a step beside all that is to be; write either remove, add and learn, or acceptors, learners, phase1 and phase2",
+        "{remove: S2, add: S2}| x.yaml:1:50: \"S2\" is listed twice; remove one",
+        "{add: S4, acceptors: [S1]}| x.yaml:1:38: a change cannot mix single steps with a full configuration; write either remove, add and learn, or acceptors, learners, phase1 and phase2",
         "{learners: [S1]}| x.yaml:1:32: a change of the group lacks \"acceptors\"; add, for example, \"acceptors: [S1, S2, S3]\"",
-        "{acceptors: []}| x.yaml:1:44: nobody is left that votes; name at least one member",
-        "{acceptors: [S1, S2, S3], phase1: 1, phase2: 2}| x.yaml:1:77: quorums of 1 and 2 of 3 need not intersect; together they must be more than 3",
+        "{acceptors: []}| x.yaml:1:44: no voting member is left; name at least one member",
+        "{acceptors: [S1, S2, S3], phase1: 1, phase2: 2}| x.yaml:1:77: quorums of 1 and 2 of 3 need not intersect; their sum must be more than 3",
         "{acceptors: [S1], phase1: 2}| x.yaml:1:58: \"2\" is out of range; write a value from 1 to 1",
         "{group: 2, add: S4}| x.yaml:1:40: there is no group 2; the groups are [1]",
         "{replace: S2}| x.yaml:1:33: unknown key \"replace\" in a change of the group; its keys are group, remove, add, learn, acceptors, learners, phase1, phase2",
@@ -139,7 +139,8 @@ class ChangesInFaultFilesTest {
 
     assertThat(thrown)
         .hasMessage(
-            "x.yaml:1:44: an acceptor without memory would have to ask 2 others, and there are 1; "
+            "x.yaml:1:44: a recovering acceptor needs answers from 2 of the others, but the group"
+                + " has only 1 besides it; "
                 + "name more acceptors, or choose other quorums");
   }
 }

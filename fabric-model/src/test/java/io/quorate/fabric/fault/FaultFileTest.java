@@ -208,7 +208,8 @@ class FaultFileTest {
 
     assertThat(thrown)
         .hasMessage(
-            "x.yaml:1:30: \"S1\" is not a member of a durable group, and has no disk; name a member of one");
+            "x.yaml:1:30: \"S1\" is not a member of a durable group, and has no disk; name a"
+                + " member of a durable group");
   }
 
   @ParameterizedTest(name = "[{index}] {0}")
@@ -260,7 +261,7 @@ class FaultFileTest {
             "x.yaml:2:30: \"ever\" is not a time; write a number and ns, us, ms, s, min or h, like 200us"),
         Arguments.of(
             "{at: 1s, flow-wipe: S1, for: 1s}",
-            "x.yaml:2:29: a flow wipe happens at once and has no duration; remove \"for\""),
+            "x.yaml:2:29: a flow wipe is instantaneous and has no duration; remove \"for\""),
         Arguments.of(
             "{at: 1s, link-down: S1-S9}",
             "x.yaml:2:25: fabric wan-three has no link \"S1-S9\"; its links are WAN0-S1, S1-S2, S2-S3, S1-S3, c1-WAN0, c2-WAN0, c3-WAN0, h1-S1, h2-S1, h3-S1, h4-S2, h5-S2, …"),
@@ -292,13 +293,13 @@ class FaultFileTest {
             "x.yaml:2:25: a partition lacks \"from\"; add, for example, \"from: [S1]\""),
         Arguments.of(
             "{at: 1s, partition: {from: [S1], to: [S1, S2]}}",
-            "x.yaml:2:43: \"S1\" is on both sides; keep it on one"),
+            "x.yaml:2:43: \"S1\" is on both sides; remove it from one side"),
         Arguments.of(
             "{at: 1s, partition: {from: [S1, S1], to: [S2]}}",
-            "x.yaml:2:37: \"S1\" is here twice; remove one"),
+            "x.yaml:2:37: \"S1\" is listed twice; remove one"),
         Arguments.of(
             "{at: 1s, partition: {from: [], to: [S2]}}",
-            "x.yaml:2:32: a side without nodes; name at least one, like [S2, S3]"),
+            "x.yaml:2:32: one side of the partition is empty; name at least one, like [S2, S3]"),
         Arguments.of(
             "{at: 1s, partition: {from: [WAN0], to: [S3]}}",
             "x.yaml:2:25: no link joins [WAN0] to [S3], so nothing is cut; put the switches between them on one of the sides"),
@@ -313,7 +314,8 @@ class FaultFileTest {
             "x.yaml:2:22: \"WAN0\" is not a member of the Paxos group; name one of S1, S2, S3"),
         Arguments.of(
             "{at: 1s, disk-full: WAN0}",
-            "x.yaml:2:25: \"WAN0\" is not a member of a durable group, and has no disk; name a member of one"),
+            "x.yaml:2:25: \"WAN0\" is not a member of a durable group, and has no disk; name a"
+                + " member of a durable group"),
         Arguments.of(
             "{at: 1s, slow-disk: S1}",
             "x.yaml:2:25: found \"S1\"; write a slow disk as \"key: value\""),

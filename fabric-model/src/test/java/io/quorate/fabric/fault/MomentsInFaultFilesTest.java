@@ -85,12 +85,12 @@ class MomentsInFaultFilesTest {
         "at: when S2 wins, crash: S1; 'S2 wins' is not a moment of a run",
         "at: when S9 leads, crash: S1; 'S9' is not a member of Paxos group 1",
         "at: when S2 leads in group 7, crash: S1; there is no group 7",
-        "at: when S2 leads for the last time, crash: S1; 'last' is not a count of times",
+        "at: when S2 leads for the last time, crash: S1; 'last' is not an ordinal number",
         "at: when S2 leads + soon, crash: S1; 'soon'",
-        "at: when crash S2 ends, crash: S1; no fault in this file makes it 'crash S2 ends'",
+        "at: when crash S2 ends, crash: S1; no fault in this file triggers 'crash S2 ends'",
         "at: when crash S1 ends for the 2nd time, crash: S1; no fault in this file",
-        "at: 1s, crash: S1, for: 1s, until: S2 leads; a fault with 'for' and 'until'",
-        "at: 1s, reboot: S1, until: S2 leads; a reboot happens at once and has no duration",
+        "at: 1s, crash: S1, for: 1s, until: S2 leads; a fault cannot have both 'for' and 'until'",
+        "at: 1s, reboot: S1, until: S2 leads; a reboot is instantaneous and has no duration",
         "at: 1s, crash: S1, until: 2s; '2s' is not a moment of a run",
       })
   void whatIsNoMomentIsRefusedInOneLine(String fault, String complaint) {

@@ -134,7 +134,7 @@ final class PipelineDesignTest {
         "x.yaml:35:9: \"DNAT\" leads to \"l3\", but no app has that name; did you mean \"L3\"?");
     assertRefused(
         indented.replace("- l3", "- L3"),
-        "x.yaml:5:8: \"key1\" is a placeholder; take it out: classifier has no settings");
+        "x.yaml:5:8: \"key1\" is a placeholder; remove it: classifier has no settings");
   }
 
   @ParameterizedTest
@@ -179,7 +179,7 @@ final class PipelineDesignTest {
         "x.yaml:1:1: \"Our pipeline\" is not \"key: value\"; write # before a title");
     assertRefused(
         CLEAN.replace("goto:\n      - L3", "goto: L2, L3"),
-        "x.yaml:28:11: \"L2, L3\" is one text; write several apps as [L2, L3]");
+        "x.yaml:28:11: \"L2, L3\" is read as one name; write several apps as [L2, L3]");
   }
 
   @ParameterizedTest
@@ -191,37 +191,37 @@ final class PipelineDesignTest {
         L2: {table: 10, goto: L3}
         L3: {table: 20, goto: ARP}
         ARP: {table: 30, goto: L2}
-        = x.yaml:4:24: "ARP" goes back to "L2", which is a circle: L2 → L3 → ARP → L2; take one of these gotos out
+        = x.yaml:4:24: "ARP" goes back to "L2", which is a cycle: L2 → L3 → ARP → L2; remove one of these gotos
         """,
         """
         classifier: {goto: L2}
         L2: {goto: [ARP, L2]}
         ARP:
-        = x.yaml:2:18: "L2" leads to itself, a circle; take that out
+        = x.yaml:2:18: "L2" leads to itself, which is a cycle; remove that edge
         """,
         // A goto downwards.
         """
         classifier: {table: 0, goto: L3}
         L3: {table: 20, goto: L2}
         L2: {table: 10}
-        = x.yaml:2:23: "L3" (table 20) goes to "L2" (table 10), and gotos lead to higher tables only; change the tables, or write it under "lookup", which comes back
+        = x.yaml:2:23: "L3" (table 20) goes to "L2" (table 10), but a goto must lead to a higher table; change the tables, or write it under "lookup", which returns
         """,
         // Second roots.
         """
         classifier: {table: 0, goto: L2}
         L2: {table: 0}
-        = x.yaml:2:13: a second root: "L2" has table 0, where all packets begin, as "classifier" on line 1; give one of them a higher table, and lead to it by goto
+        = x.yaml:2:13: a second root: "L2" has table 0, where all packets begin, and so does "classifier" on line 1; give one of them a higher table, and add a goto to it
         """,
         """
         classifier: {table: 1, goto: L2}
         L2: {table: 2}
-        = x.yaml:1:21: no app has table 0, where all packets begin; give it to "classifier", say
+        = x.yaml:1:21: no app has table 0, where all packets begin; give it to one, such as "classifier"
         """,
         """
         classifier: {table: 0, goto: [L2, ARP]}
         L2: {table: 2}
         ARP: {table: 2}
-        = x.yaml:3:14: table 2 already belongs to "L2" on line 2; give each app a table of its own
+        = x.yaml:3:14: table 2 already belongs to "L2" on line 2; give each app its own table
         """,
         // An unknown app.
         """
@@ -253,14 +253,14 @@ final class PipelineDesignTest {
         """
         classifier: {goto: 13}
         L2: {table: 13}
-        = x.yaml:1:20: "13" is a table number, but an edge names an app; write L2
+        = x.yaml:1:20: "13" is a table number, but an edge must name an app; write L2
         """,
         // Look-ups that do not lead down.
         """
         classifier: {goto: L2}
         L2: {goto: L3, lookup: L3}
         L3:
-        = x.yaml:2:24: "L2" looks up in "L3", which comes after it: L2 → L3; look up in lower tables alone, or write it under "goto"
+        = x.yaml:2:24: "L2" looks up in "L3", which comes after it: L2 → L3; look up only in lower tables, or write it under "goto"
         """,
         """
         classifier: {table: 0, goto: [L2, L3]}
@@ -274,14 +274,14 @@ final class PipelineDesignTest {
           table: 0
         goto: L2
         L2:
-        = x.yaml:3:1: "goto" is a key of an app, and stands where apps do; indent it below the app that it belongs to
+        = x.yaml:3:1: "goto" is a key of an app, but is indented like an app; indent it below the app that it belongs to
         """,
         """
         classifier:
           config:
             goto: L2
         L2:
-        = x.yaml:3:5: "goto" is a key of the app, and stands in its config; indent it like "config"
+        = x.yaml:3:5: "goto" is a key of the app, but is inside its config; indent it like "config"
         """,
         """
         classifier: {goto: L2}
@@ -292,7 +292,7 @@ final class PipelineDesignTest {
         classifier: {goto: L2}
         L2:
         l2:
-        = x.yaml:3:1: the app on line 2 is called "L2", too; give this one a name that differs by more than capitals
+        = x.yaml:3:1: the app on line 2 is also called "L2"; give this one a name that differs in more than case
         """,
         """
         classifier: {table: 254}
@@ -331,7 +331,7 @@ final class PipelineDesignTest {
         """,
         """
         {}
-        = x.yaml:1:1: no app is here; add, for example, "classifier: {table: 0, goto: L2}"
+        = x.yaml:1:1: the pipeline has no apps; add, for example, "classifier: {table: 0, goto: L2}"
         """,
       })
   void aWrongOne(String example) {
@@ -346,7 +346,7 @@ final class PipelineDesignTest {
 
     assertThat(design.warnings())
         .containsExactly(
-            "x.yaml:3:1: no app leads to \"L3\"; add it to the goto of an app, or take it out");
+            "x.yaml:3:1: no app leads to \"L3\"; add it to the goto of an app, or remove it");
   }
 
   private static final String OPEN =
@@ -414,8 +414,8 @@ final class PipelineDesignTest {
         .isEqualTo("classifier 0, a 1, b 2, c 3, L3 4");
     assertRefused(
         "classifier: {goto: L2}\nL2: {goto: L3}\nL3: {table: 1}\n",
-        "x.yaml:2:1: no table is free for \"L2\" after table 0; write \"table:\" for the apps around"
-            + " it, with more room");
+        "x.yaml:2:1: no table is free for \"L2\" after table 0; write \"table:\" for the apps"
+            + " around it, leaving a larger gap");
   }
 
   @Test

@@ -69,8 +69,8 @@ final class ReachabilityCheckTest {
                              | loss: 100%         |            |            | link W-S1 loses 100% of all frames
                              | loss: 99%          |            |            | link W-S1 loses 99% of all frames
                              | latency: 10s       |            |            | a frame takes 10.0 s over link W-S1
-                             | bandwidth: 1kbit/s |            |            | link W-S1 carries 1 kbit/s, less than clients ask
-                             |                    | loss: 100% |            | no quorum can vote, for link S1-S2 loses 100% of all frames
+                             | bandwidth: 1kbit/s |            |            | link W-S1 carries 1 kbit/s, less than the clients send
+                             |                    | loss: 100% |            | no quorum can vote, because link S1-S2 loses 100% of all frames
                              |                    |            | loss: 100% |
           loss: 60%          | loss: 60%          |            |            |
           """)

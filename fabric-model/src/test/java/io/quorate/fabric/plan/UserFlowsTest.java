@@ -99,7 +99,7 @@ class UserFlowsTest {
         "add-flow S1/S2 dl_dst=S2,actions=output:S2 | on S2: 'S2' is not a port of this switch",
         "add-flow S1 actions=clone(output:99) | on S1: there is no port 99",
         "add-group S1 group_id=2,type=all,bucket=actions=output:1 | groups 1 to 4",
-        "add-flow S1 priority=3,icmp,actions=group:99 | no group 99",
+        "add-flow S1 priority=3,icmp,actions=group:99 | no user-defined group 99",
         "add-flow S1 priority=3,icmp,actions=meter:9,output:1 | S1 has no meter 9",
         "add-flow S1 priority=3,actions=output(port=99,max_len=64) | there is no port 99",
         "add-meter S1 meter=1,pktps,bands=type=drop | each band needs a rate"

@@ -146,7 +146,7 @@ final class SwitchAppsPageTest {
       , dns-port: 53 | '' | lacks "dns-port"
       [h1], | [dsn], | there is no host "dsn"
       dns-port: 53 | dns-port: 70000 | entry 'priority=200,udp,
-      goto: Quarantine | goto: [L2, Quarantine] | "Quarantine" would get no packet
+      goto: Quarantine | goto: [L2, Quarantine] | "Quarantine" would get no packets
       """)
   void aMistakeIsNamedWithItsLine(String right, String wrong, String message) {
     assertThatThrownBy(() -> start(blocks("yaml").getFirst().replace(right, wrong)))

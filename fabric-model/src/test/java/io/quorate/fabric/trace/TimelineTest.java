@@ -157,17 +157,17 @@ class TimelineTest {
     Files.writeString(file, "{\"time\":1,\"kind\":\"note\"}\nhello\n");
     assertRefused(file, ":2:1: bad JSON");
     Files.writeString(file, "[1]");
-    assertRefused(file, ":1:1: no JSON object");
+    assertRefused(file, ":1:1: not a JSON object");
     Files.writeString(file, "{\"kind\":\"note\"}");
     assertRefused(file, "no time");
     Files.writeString(file, "{\"time\":1,\"kind\":\"dance\"}");
-    assertRefused(file, "no kind");
+    assertRefused(file, "kind is missing or unknown");
     Files.writeString(file, "{\"time\":1.5,\"kind\":\"note\"}");
-    assertRefused(file, "time is no whole number");
+    assertRefused(file, "time is not a whole number");
     Files.writeString(file, "{\"time\":99999999999999999999,\"kind\":\"note\"}");
-    assertRefused(file, "time is no whole number");
+    assertRefused(file, "time is not a whole number");
     Files.writeString(file, "{\"time\":1,\"kind\":\"note\",\"node\":7}");
-    assertRefused(file, "node is no text");
+    assertRefused(file, "node is not a string");
     Files.write(file, new byte[] {(byte) 0xe9, 'h'});
     assertRefused(file, ":1:1: bad JSON");
   }

@@ -66,15 +66,20 @@ public final class Activation implements Observer {
         || term.fromSlot() != told.fromSlot()) {
       report.violation(
           "activation rule",
-          "node " + node + " knows " + told + ", chosen was " + (term == null ? "nothing" : term));
+          "node "
+              + node
+              + " knows "
+              + told
+              + ", but the chosen configuration is "
+              + (term == null ? "nothing" : term));
     } else if (told.inForce() && next.of(node) < told.fromSlot()) {
       report.violation(
           "activation rule",
           "node "
               + node
-              + " takes "
+              + " treats "
               + told
-              + " to be in force, and its next slot is "
+              + " as in force, but its next slot is "
               + next.of(node));
     }
   }
@@ -101,7 +106,12 @@ public final class Activation implements Observer {
     if (changes.isKnown(slot) && !changes.at(slot).isAcceptor(node)) {
       report.violation(
           "only acceptors vote",
-          "node " + node + " votes in slot " + slot + ", where there is " + changes.at(slot));
+          "node "
+              + node
+              + " votes in slot "
+              + slot
+              + ", whose configuration is "
+              + changes.at(slot));
     }
   }
 
@@ -122,7 +132,7 @@ public final class Activation implements Observer {
     if (enough < there.quorums().phase1()) {
       report.violation(
           "phase 1 before phase 2",
-          "%s proposes in slot %d, where there is %s; promised have %s"
+          "%s proposes in slot %d, whose configuration is %s, with promises only from %s"
               .formatted(ballot, slot, there, promisers));
     } else {
       prepared.put(ballot, there.version());

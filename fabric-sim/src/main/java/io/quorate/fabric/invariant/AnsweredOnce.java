@@ -71,11 +71,11 @@ public final class AnsweredOnce implements Observer {
           "answered once",
           "request "
               + request
-              + " got "
+              + " was answered more often than it was sent ("
               + count.answered
-              + " answers to "
+              + " against "
               + count.asked
-              + " packets");
+              + ")");
     }
   }
 

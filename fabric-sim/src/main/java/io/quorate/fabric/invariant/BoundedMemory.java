@@ -89,7 +89,8 @@ public final class BoundedMemory implements Observer {
       if (!isOver && !haveReached(below, term.configuration())) {
         report.violation(
             "watermark",
-            "node %d says that slots below %d may be forgotten; too few have delivered them in %s"
+            ("node %d says that slots below %d may be forgotten, but too few members have delivered"
+                    + " them in %s")
                 .formatted(node, below, term.configuration()));
       }
       following = term.fromSlot();

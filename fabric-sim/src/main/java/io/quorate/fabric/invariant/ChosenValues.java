@@ -259,9 +259,9 @@ public final class ChosenValues implements Observer {
           "agreement",
           "slot "
               + delivery.slot()
-              + ": chosen is "
+              + ": "
               + expected.value()
-              + ", node "
+              + " was chosen, but node "
               + node
               + " delivered "
               + delivery.value());

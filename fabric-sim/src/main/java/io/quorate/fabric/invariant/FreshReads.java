@@ -88,7 +88,7 @@ public final class FreshReads implements Observer {
               + node
               + " answers a read from the state before slot "
               + shows
-              + "; when it was asked, a client had been told of slot "
+              + ", but before the read a client had seen slot "
               + (floor - 1)
               + ": "
               + result);

@@ -89,7 +89,8 @@ public final class HandOvers implements Observer {
     if (deliveredBelow[heir] < term.proposedBelow) {
       report.violation(
           "drained before handed over",
-          "node %d hands over to %d, which has delivered below %d; proposed below %d"
+          ("node %d hands over to %d, which has delivered only the slots below %d of those proposed"
+                  + " below %d")
               .formatted(node, heir, deliveredBelow[heir], term.proposedBelow));
     }
   }

@@ -69,7 +69,7 @@ public final class LeaseRules implements Observer {
       case Message.Ack ack when ack.round() != 0 -> answers(node, ack);
       case Message.Promise promise -> isFreeFor(node, promise.ballot(), "promises");
       case Message.Support support -> isFreeFor(node, support.ballot(), "supports");
-      case Message.Prepare prepare -> isFreeFor(node, prepare.ballot(), "stands in");
+      case Message.Prepare prepare -> isFreeFor(node, prepare.ballot(), "becomes a candidate in");
       case Message.HandOver turn -> handedOver[node] = turn.ballot();
       default -> {}
     }
@@ -79,7 +79,7 @@ public final class LeaseRules implements Observer {
     Follower follower = followers[node];
     Long since = follower.heard.remove(new Heartbeat(ack.ballot(), ack.round()));
     if (since != null && ack.pledged()) {
-      isFreeFor(node, ack.ballot(), "pledges itself to");
+      isFreeFor(node, ack.ballot(), "grants a lease to");
       follower.pledged = ack.ballot();
       follower.boundBelow = since + leaseTicks;
     }
@@ -100,7 +100,7 @@ public final class LeaseRules implements Observer {
         && !isHandedOver(pledged)) {
       report.violation(
           "pledge",
-          "node %d %s %s, %d ticks before its pledge to %s ends"
+          "node %d %s %s, %d ticks before the lease that it granted to %s ends"
               .formatted(node, does, ballot, follower.boundBelow - follower.ticks, pledged));
     }
   }

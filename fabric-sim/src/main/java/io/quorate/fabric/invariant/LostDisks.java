@@ -123,8 +123,7 @@ public final class LostDisks implements Observer {
     if (asker != null && asker.isRemembered && isOfOneThatVotes(message)) {
       report.violation(
           "no vote after a lost disk",
-          "node %d has lost what it had promised, was told so, and says %s"
-              .formatted(node, message));
+          "node %d knows that it has lost its promises, but sends %s".formatted(node, message));
     }
   }
 

@@ -76,14 +76,14 @@ public final class RecoverySilence implements Observer {
     long from = next.of(node);
     if (!areEnough(state.informants, changes.governing(from, from))) {
       report.violation(
-          "no word of an amnesiac",
+          "silent until recovered",
           "node "
               + node
-              + ", started for the "
+              + ", in incarnation "
               + state.incarnation
-              + ". time, has heard "
+              + ", has heard only from "
               + state.informants
-              + " and says "
+              + " but sends "
               + message);
     }
     recovering.remove(node);

@@ -53,7 +53,7 @@ public final class SessionsKept implements Observer {
     if (ahead > 0 && ahead <= leapMax && !executed) {
       report.violation(
           "sessions kept",
-          "node %d takes the next request of a session for %s: %s"
+          "node %d treats the next request of a session as %s: %s"
               .formatted(node, delivery.outcome(), value));
     }
     if (highest != null || executed) {

@@ -111,16 +111,16 @@ public final class StaleIncarnationRules implements Observer {
           && owner != node
           && Incarnations.isLater(speaks, learn.known().of(owner))) {
         report.violation(
-            "no vote for an earlier self",
+            "no vote for an earlier incarnation",
             "node "
                 + node
                 + " votes for slot "
                 + learn.slot()
                 + " in "
                 + learn.ballot()
-                + ", proposed in life "
+                + ", proposed in incarnation "
                 + speaks
-                + ", and knows of lives "
+                + ", but knows of incarnations "
                 + learn.known());
       }
     }
@@ -159,7 +159,13 @@ public final class StaleIncarnationRules implements Observer {
     if (from.stream().filter(there::isAcceptor).count() < there.quorums().recovery()) {
       report.violation(
           "recovery from a consistent set",
-          "node " + node + " has recovered from " + from + ", where lives " + known + " are known");
+          "node "
+              + node
+              + " has recovered from "
+              + from
+              + ", where incarnations "
+              + known
+              + " are known");
     }
   }
 
@@ -172,9 +178,9 @@ public final class StaleIncarnationRules implements Observer {
               + node
               + " has promised "
               + memory.promised()
-              + ", node "
+              + ", but node "
               + told.from
-              + " told it of "
+              + " reported "
               + page.promised());
     }
     if (memory.nextSlot() < page.deliveredBelow()) {
@@ -182,11 +188,11 @@ public final class StaleIncarnationRules implements Observer {
           "recovered what was told",
           "node "
               + node
-              + " goes on at slot "
+              + " resumes at slot "
               + memory.nextSlot()
-              + ", node "
+              + ", but node "
               + told.from
-              + " told it of "
+              + " reported "
               + page.deliveredBelow());
     }
     for (Message.Vote vote : page.votes()) {
@@ -198,9 +204,9 @@ public final class StaleIncarnationRules implements Observer {
                 + node
                 + " has no vote for slot "
                 + vote.slot()
-                + ", node "
+                + ", but node "
                 + told.from
-                + " told it of one in "
+                + " reported one in "
                 + vote.ballot());
       }
     }

@@ -128,7 +128,8 @@ public final class StoredFirst implements Observer {
 
   private void check(boolean holds, int node, Object what) {
     if (!holds) {
-      report.violation("stored first", "node " + node + " had not stored what it says: " + what);
+      report.violation(
+          "stored first", "node " + node + " acted before storing the state for: " + what);
     }
   }
 }

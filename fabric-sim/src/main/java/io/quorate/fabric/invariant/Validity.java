@@ -58,7 +58,7 @@ public final class Validity implements Observer {
               + node
               + " delivered in slot "
               + delivery.slot()
-              + " what nobody submitted: "
+              + " a value that was never submitted: "
               + ValueText.of(value));
     }
   }

@@ -83,7 +83,7 @@ final class RecoverySilenceTest {
 
     amnesia.sent(2, 0, new Join(1));
 
-    reports.assertReported("no word of an amnesiac");
+    reports.assertReported("silent until recovered");
   }
 
   @Test

@@ -112,6 +112,6 @@ final class StaleIncarnationRulesTest {
     reports.assertSilent();
 
     selves.sent(3, 0, new Message.Learn(FIRST, 4, THREE.with(1, 2)));
-    reports.assertReported("no vote for an earlier self");
+    reports.assertReported("no vote for an earlier incarnation");
   }
 }

@@ -45,7 +45,7 @@ final class RoundTripsTest {
     assertThat(new RoundTrips(sites("199..400 ticks", "30ms")).warnings())
         .singleElement()
         .asString()
-        .contains("199 to 400 ticks", "100 ticks apart", "\"election: 200..400 ticks\"");
+        .contains("199 to 400 ticks", "takes 100 ticks", "\"election: 200..400 ticks\"");
   }
 
   @Test

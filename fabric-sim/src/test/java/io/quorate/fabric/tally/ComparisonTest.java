@@ -95,7 +95,7 @@ final class ComparisonTest {
 
     Files.writeString(slots, "slot 3 holds 5\n");
     assertThatThrownBy(() -> Comparison.of(one, other))
-        .hasMessageContaining("slots.txt:1:1: no GROUP SLOT VALUE");
+        .hasMessageContaining("slots.txt:1:1: expected GROUP SLOT VALUE");
   }
 
   @Test
@@ -121,7 +121,7 @@ final class ComparisonTest {
 
     List<String> differences = Comparison.of(one, other).differences();
 
-    assertThat(differences).anyMatch(each -> each.endsWith("run_code:2: 40 packets and 41"));
+    assertThat(differences).anyMatch(each -> each.endsWith("run_code:2: packet counts 40 and 41"));
     assertThat(differences).anyMatch(each -> each.contains("actions=run_code:1: is "));
     assertThat(differences).anyMatch(each -> each.startsWith("group 1: slot +6 holds "));
   }
@@ -142,7 +142,7 @@ final class ComparisonTest {
 
     assertThatThrownBy(() -> Comparison.of(one, other))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("of another fabric");
+        .hasMessageContaining("of a different fabric");
     assertThatThrownBy(() -> Comparison.of(one, temp))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining("is not a run's directory");

@@ -40,7 +40,7 @@ record ActionReader(OpenFlowVersion version, boolean inGroup) {
       int type = in.readUnsignedShort();
       int length = in.readUnsignedShort();
       if (length < 8 || length % 8 != 0) {
-        throw new MalformedMessageException("an action claims a length of " + length);
+        throw new MalformedMessageException("an action has an invalid length of " + length);
       }
       ByteBuf body = ByteBufs.slice(in, length - 4, "an action");
       SwitchAction action = type == VENDOR ? vendor(body, depth) : plain(standard(type, body));

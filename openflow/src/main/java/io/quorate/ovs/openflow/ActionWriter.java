@@ -37,7 +37,8 @@ record ActionWriter(OpenFlowVersion version, int protocol) {
       case SwitchAction.Sample sample -> sample(out, sample);
       case SwitchAction.RawAction(String hex) -> ByteBufs.writeHex(out, hex);
       case SwitchAction.Meter _, SwitchAction.RawInstruction _ ->
-          throw new InexpressibleException(version + " has no instruction in a list of actions");
+          throw new InexpressibleException(
+              version + " does not allow an instruction in an action list");
     }
   }
 
@@ -74,7 +75,7 @@ record ActionWriter(OpenFlowVersion version, int protocol) {
       case Action.CheckLength check -> shaped().checkLength(out, check);
       case Action.RunCode(int program) ->
           throw new InexpressibleException(
-              "run_code:" + program + " is no action of a real switch; compile the flow first");
+              "run_code:" + program + " is not supported by real switches; compile the flow first");
       case Action.GotoTable _, Action.WriteMetadata _, Action.WriteActions _ -> instruction(action);
       case Action.ClearActions _, Action.Metered _ -> instruction(action);
     }
@@ -95,7 +96,7 @@ record ActionWriter(OpenFlowVersion version, int protocol) {
 
   private void instruction(Action action) {
     throw new InexpressibleException(
-        "%s is an instruction and cannot stand among actions in %s"
+        "%s is an instruction and is not allowed in an action list in %s"
             .formatted(action.getClass().getSimpleName(), version));
   }
 
@@ -131,7 +132,7 @@ record ActionWriter(OpenFlowVersion version, int protocol) {
   private void pushVlan(ByteBuf out, int type) {
     if (version == V10) {
       throw new InexpressibleException(
-          "OpenFlow 1.0 cannot push a VLAN tag; write mod_vlan_vid, or speak 1.3");
+          "OpenFlow 1.0 cannot push a VLAN tag; write mod_vlan_vid, or use OpenFlow 1.3");
     }
     out.writeShort(17).writeShort(8).writeShort(type).writeZero(2);
   }
@@ -215,7 +216,7 @@ record ActionWriter(OpenFlowVersion version, int protocol) {
     ByteBufs.padTo8(out, start);
     int length = out.writerIndex() - start;
     if (length > 0xffff) {
-      throw new InexpressibleException("an action of " + length + " bytes; 65535 is the most");
+      throw new InexpressibleException("an action of " + length + " bytes; the maximum is 65535");
     }
     out.setShort(start + 2, length);
   }

@@ -14,7 +14,8 @@ final class ByteBufs {
   static ByteBuf slice(ByteBuf in, int length, String what) {
     if (length < 0 || length > in.readableBytes()) {
       throw new MalformedMessageException(
-          "%s claims %d bytes where %d are left".formatted(what, length, in.readableBytes()));
+          "%s has a length of %d, but the remaining length is %d"
+              .formatted(what, length, in.readableBytes()));
     }
     return in.readSlice(length);
   }
@@ -31,7 +32,7 @@ final class ByteBufs {
 
   /** Text in a field of fixed length, filled with zeros. */
   static String text(ByteBuf in, int length) {
-    ByteBuf field = slice(in, length, "a text");
+    ByteBuf field = slice(in, length, "a string");
     int end = field.bytesBefore((byte) 0);
     return field.toString(field.readerIndex(), end < 0 ? length : end, StandardCharsets.ISO_8859_1);
   }

@@ -140,7 +140,7 @@ final class Connector {
                 () -> {
                   if (!made.greeted().isDone() && channel.isOpen()) {
                     made.close(
-                        "the switch has taken the connection and not said hello within "
+                        "the switch accepted the connection but sent no hello within "
                             + settings.timeout().toMillis()
                             + " ms");
                   }
@@ -196,16 +196,16 @@ final class Connector {
             refusals -> {
               if (!refusals.isEmpty()) {
                 String error = ErrorNames.text(with.version(), refusals.getFirst().error());
-                throw new OpenFlowException("the switch refused how it is spoken to: " + error);
+                throw new OpenFlowException("the switch refused the connection settings: " + error);
               }
-              return with.ask("its features", new OpenFlowMessage.FeaturesRequest());
+              return with.ask("the features request", new OpenFlowMessage.FeaturesRequest());
             })
         .thenApply(
             answer -> {
               if (answer instanceof OpenFlowMessage.FeaturesReply reply) {
                 return reply.features();
               }
-              throw new OpenFlowException("no answer to the question for features");
+              throw new OpenFlowException("no reply to the features request");
             });
   }
 
@@ -217,7 +217,7 @@ final class Connector {
                   if (failure == null) {
                     begin(with, features);
                   } else {
-                    with.close("the introduction failed: " + failure.getMessage());
+                    with.close("the handshake failed: " + failure.getMessage());
                   }
                 });
   }
@@ -242,7 +242,7 @@ final class Connector {
     }
     backOff.reset();
     if (before != null) {
-      before.close("the switch has connected anew");
+      before.close("the switch has reconnected");
     }
     var _ = with.ended().thenAccept(why -> over(with, why));
     events.tell(listener -> listener.connected(features));

@@ -131,7 +131,7 @@ public final class Detours {
     if (tag > MOST) {
       throw BadFile.whole(
           "flows",
-          "more than " + (MOST - FIRST + 1) + " different ends of flows after run_code",
+          "more than " + (MOST - FIRST + 1) + " different action lists after run_code",
           "use fewer");
     }
     detours.add(detour);
@@ -149,7 +149,7 @@ public final class Detours {
       } else if (action instanceof Action.RunCode) {
         throw BadFile.whole(
             "flow \"" + flow + "\"",
-            "runs a second program, which a real switch cannot",
+            "runs a second program, which is not supported on real switches",
             "put the second into a later table");
       } else {
         resolved.add(action);
@@ -164,8 +164,8 @@ public final class Detours {
     }
     throw BadFile.whole(
         "flow \"" + flow + "\"",
-        "sends back by IN_PORT after run_code, and does not say by which port the frame came",
-        "match in_port=N");
+        "outputs to IN_PORT after run_code, but does not match on the input port",
+        "add in_port=N to the match");
   }
 
   /** The text of what the switch cannot do, padded to a length that OpenFlow carries. */

@@ -56,7 +56,8 @@ public final class FlowSync {
         };
     if (!there) {
       throw new InexpressibleException(
-          "OpenFlow 1.3 writes %s only where the match promises it: add ip, tcp or udp to %s"
+          ("OpenFlow 1.3 can write %s only if the match has its prerequisite: add ip, tcp or udp to"
+                  + " %s")
               .formatted(field.matchName(), of));
     }
   }

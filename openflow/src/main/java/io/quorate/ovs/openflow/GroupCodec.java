@@ -50,7 +50,7 @@ final class GroupCodec {
     while (in.isReadable()) {
       int length = in.readUnsignedShort();
       if (length < BUCKET_BYTES) {
-        throw new MalformedMessageException("a bucket claims a length of " + length);
+        throw new MalformedMessageException("a bucket has an invalid length of " + length);
       }
       ByteBuf body = ByteBufs.slice(in, length - 2, "a bucket");
       int weight = body.readUnsignedShort();
@@ -75,7 +75,7 @@ final class GroupCodec {
       int type = in.readUnsignedShort();
       int length = in.readUnsignedShort();
       if (length != 16) {
-        throw new MalformedMessageException("a meter's band claims a length of " + length);
+        throw new MalformedMessageException("a meter's band has an invalid length of " + length);
       }
       long rate = in.readUnsignedInt();
       long burst = in.readUnsignedInt();

@@ -59,7 +59,7 @@ final class InstructionCodec {
   }
 
   private static InexpressibleException refused(String what) {
-    return new InexpressibleException("OpenFlow 1.0 has no " + what + "; speak 1.3");
+    return new InexpressibleException("OpenFlow 1.0 has no " + what + "; use OpenFlow 1.3");
   }
 
   private static void write13(ByteBuf out, List<SwitchAction> actions, ActionWriter writer) {
@@ -110,7 +110,7 @@ final class InstructionCodec {
         ActionWriter.finish(out, start);
       }
       case SwitchAction.RawInstruction(String hex) -> ByteBufs.writeHex(out, hex);
-      default -> throw new IllegalArgumentException("no instruction: " + action);
+      default -> throw new IllegalArgumentException("not an instruction: " + action);
     }
   }
 
@@ -126,7 +126,7 @@ final class InstructionCodec {
       int type = in.readUnsignedShort();
       int length = in.readUnsignedShort();
       if (length < 8 || length % 8 != 0) {
-        throw new MalformedMessageException("an instruction claims a length of " + length);
+        throw new MalformedMessageException("an instruction has an invalid length of " + length);
       }
       ByteBuf body = ByteBufs.slice(in, length - 4, "an instruction");
       List<SwitchAction> read = instruction(type, body);
@@ -134,7 +134,7 @@ final class InstructionCodec {
         read = List.of(new SwitchAction.RawInstruction(ByteBufs.hex(in.slice(start, length))));
       }
       if (byPlace.put(place(type), read) != null) {
-        throw new MalformedMessageException("instruction " + type + " stands twice");
+        throw new MalformedMessageException("instruction " + type + " appears twice");
       }
     }
     return byPlace.values().stream().flatMap(List::stream).toList();

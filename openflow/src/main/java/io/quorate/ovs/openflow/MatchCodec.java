@@ -138,7 +138,8 @@ final class MatchCodec {
     boolean tagged = (match.value(Field.VLAN_TCI) & match.mask(Field.VLAN_TCI) & 0x1000) != 0;
     if (priority != 0 && !(priority == PRIORITY && tagged)) {
       throw new InexpressibleException(
-          "OpenFlow 1.3 matches a VLAN priority whole and beside a tag: vlan_tci=0x%04x/0x%04x"
+          ("OpenFlow 1.3 can match a VLAN priority only without a mask and together with a tag:"
+                  + " vlan_tci=0x%04x/0x%04x")
               .formatted(match.value(Field.VLAN_TCI), mask));
     }
     if ((mask & VLAN_ID_AND_PRESENT) != 0) {

@@ -46,7 +46,7 @@ final class MessageCodec {
     int length = out.writerIndex() - start;
     if (length > 0xffff) {
       throw new InexpressibleException(
-          "a message of %d bytes; OpenFlow has at most 65535".formatted(length));
+          "a message of %d bytes; OpenFlow allows at most 65535".formatted(length));
     }
     out.setByte(start + 1, type).setShort(start + 2, length);
   }
@@ -108,7 +108,7 @@ final class MessageCodec {
         yield type;
       }
       case OpenFlowMessage answer ->
-          throw new IllegalArgumentException("only a switch says " + answer);
+          throw new IllegalArgumentException("only a switch can send " + answer);
     };
   }
 
@@ -130,7 +130,7 @@ final class MessageCodec {
 
   private void requireNew(String what) {
     if (version == V10) {
-      throw new InexpressibleException("OpenFlow 1.0 has no " + what + "; speak 1.3");
+      throw new InexpressibleException("OpenFlow 1.0 has no " + what + "; use OpenFlow 1.3");
     }
   }
 
@@ -199,12 +199,12 @@ final class MessageCodec {
       int length = in.readUnsignedShort();
       int xid = in.readInt();
       if (length < HEADER_BYTES) {
-        throw new MalformedMessageException("a message claims a length of " + length);
+        throw new MalformedMessageException("a message has an invalid length of " + length);
       }
       ByteBuf body = ByteBufs.slice(in, length - HEADER_BYTES, "a message");
       return new NumberedMessage(wireVersion, xid, body(type, body));
     } catch (IndexOutOfBoundsException e) {
-      throw new MalformedMessageException("a message of " + version + " ends too early");
+      throw new MalformedMessageException("an " + version + " message is truncated");
     }
   }
 
@@ -239,9 +239,9 @@ final class MessageCodec {
       int type = in.readUnsignedShort();
       int length = in.readUnsignedShort();
       if (length < 4) {
-        throw new MalformedMessageException("an element of a hello claims a length of " + length);
+        throw new MalformedMessageException("a hello element has an invalid length of " + length);
       }
-      ByteBuf element = ByteBufs.slice(in, length - 4, "an element of a hello");
+      ByteBuf element = ByteBufs.slice(in, length - 4, "a hello element");
       in.skipBytes(Math.min(in.readableBytes(), (8 - length % 8) % 8));
       if (type == BITMAP && length >= 8 && bitmap == -1) {
         bitmap = element.readInt();
@@ -284,7 +284,9 @@ final class MessageCodec {
           case 0 -> SwitchListener.PortChange.ADDED;
           case 1 -> SwitchListener.PortChange.DELETED;
           case 2 -> SwitchListener.PortChange.MODIFIED;
-          default -> throw new MalformedMessageException("a port's status of kind " + reason);
+          default ->
+              throw new MalformedMessageException(
+                  "a port status with the unknown reason " + reason);
         };
     return new OpenFlowMessage.PortStatus(change, ports.read(in.skipBytes(7)));
   }
@@ -335,7 +337,7 @@ final class MessageCodec {
   private static ByteBuf entry(ByteBuf in, String what) {
     int length = in.readUnsignedShort();
     if (length < ENTRY_BYTES_MIN) {
-      throw new MalformedMessageException(what + " claims a length of " + length);
+      throw new MalformedMessageException(what + " has an invalid length of " + length);
     }
     return ByteBufs.slice(in, length - 2, what);
   }

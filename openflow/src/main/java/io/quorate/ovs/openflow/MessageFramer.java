@@ -16,7 +16,7 @@ final class MessageFramer extends ByteToMessageDecoder {
     int length = in.getUnsignedShort(in.readerIndex() + 2);
     if (length < MessageCodec.HEADER_BYTES) {
       in.skipBytes(in.readableBytes());
-      throw new MalformedMessageException("a message claims a length of " + length);
+      throw new MalformedMessageException("a message has an invalid length of " + length);
     }
     if (in.readableBytes() >= length) {
       out.add(in.readRetainedSlice(length));

@@ -23,7 +23,7 @@ record NormalForm(OpenFlowVersion version) {
   private SwitchGroup of(SwitchGroup group) {
     if (version == OpenFlowVersion.V10) {
       throw new InexpressibleException(
-          "OpenFlow 1.0 has no groups; speak 1.3 for group " + group.id());
+          "OpenFlow 1.0 has no groups; use OpenFlow 1.3 for group " + group.id());
     }
     ByteBuf out = ByteBufs.buffer();
     GroupCodec.writeBuckets(out, group.buckets());

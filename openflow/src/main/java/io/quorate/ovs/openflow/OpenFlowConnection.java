@@ -178,7 +178,8 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
   /** Checked before sending, because only a barrier clears pending requests. */
   private void demandRoom(int more) {
     if (pending.size() + more > PENDING_MAX) {
-      throw new OpenFlowException("more than " + PENDING_MAX + " questions wait for the switch");
+      throw new OpenFlowException(
+          "more than " + PENDING_MAX + " requests are waiting for the switch");
     }
   }
 
@@ -246,8 +247,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     boolean mine = envelope.version() == version().wire();
     if (!mine && !(envelope.message() instanceof OpenFlowMessage.Hello)) {
       throw new MalformedMessageException(
-          "a message of version %d in a conversation of %s"
-              .formatted(envelope.version(), version()));
+          "a message of version %d on an %s connection".formatted(envelope.version(), version()));
     }
     hear(envelope);
   }
@@ -286,19 +286,19 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
               envelope.version(),
               new OpenFlowMessage.ErrorReply(ERROR_HELLO, 0, Bytes.NONE));
           throw new OpenFlowException(
-              "the switch speaks no version of OpenFlow that was asked for (%s); name one in the"
+              "the switch supports none of the requested OpenFlow versions (%s); add one to the"
                       .formatted(versions)
-                  + " bridge's column protocols");
+                  + " bridge's protocols column");
         }
         codec = new MessageCodec(common);
         greeted.complete(common);
       }
       case OpenFlowMessage.ErrorReply(int type, int code, Bytes _) ->
           throw new OpenFlowException(
-              "the switch refused the versions %s (type %d, code %d); name one in the bridge's"
+              "the switch refused the versions %s (type %d, code %d); add one to the bridge's"
                       .formatted(versions, type, code)
-                  + " column protocols");
-      default -> throw new MalformedMessageException("no hello at the beginning");
+                  + " protocols column");
+      default -> throw new MalformedMessageException("the first message is not a hello");
     }
   }
 
@@ -323,7 +323,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof IdleStateEvent idle && idle.state() == IdleState.READER_IDLE) {
       if (probing || codec == null) {
-        end(context.channel(), new OpenFlowException("the switch has fallen silent"));
+        end(context.channel(), new OpenFlowException("the switch stopped responding"));
       } else {
         probing = true;
         write(new OpenFlowMessage.EchoRequest(Bytes.NONE), 0);
@@ -343,8 +343,8 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     OpenFlowException why =
         switch (real) {
           case OpenFlowException told -> told;
-          case IOException io -> new OpenFlowException("the connection broke: " + io.getMessage());
-          default -> new OpenFlowException("the connection was ended: " + real, real);
+          case IOException io -> new OpenFlowException("the connection failed: " + io.getMessage());
+          default -> new OpenFlowException("the connection was closed: " + real, real);
         };
     end(context.channel(), why);
   }

@@ -63,8 +63,8 @@ public final class OpenFlowListener implements AutoCloseable {
     if (!local) {
       throw new OpenFlowException(
           address
-              + " can be reached from outside; listen on a loopback address, or say so with"
-              + " listenAnywhere");
+              + " is reachable from other machines; listen on a loopback address, or allow it"
+              + " with listenAnywhere");
     }
     return listenAnywhere(address, settings, arrivals);
   }
@@ -129,7 +129,7 @@ public final class OpenFlowListener implements AutoCloseable {
             .whenComplete(
                 (features, failure) -> {
                   if (failure != null) {
-                    with.close("the introduction failed: " + failure.getMessage());
+                    with.close("the handshake failed: " + failure.getMessage());
                     return;
                   }
                   Known known = known(features.datapathId());

@@ -107,24 +107,26 @@ public final class OpenFlowSwitch implements AutoCloseable {
   private OpenFlowMessage.FeaturesReply featuresReply() {
     OpenFlowMessage answer =
         await(
-            connector.connection().ask("its features", new OpenFlowMessage.FeaturesRequest()),
-            "its features");
+            connector
+                .connection()
+                .ask("the features request", new OpenFlowMessage.FeaturesRequest()),
+            "the features request");
     if (answer instanceof OpenFlowMessage.FeaturesReply reply) {
       return reply;
     }
-    throw new OpenFlowException("the switch answered the question for its features with " + answer);
+    throw new OpenFlowException("the switch answered the features request with " + answer);
   }
 
   /** The switch's ports, its own (65534) among them. */
   public List<SwitchPort> ports() {
     return version() == OpenFlowVersion.V10
         ? featuresReply().ports()
-        : entries("its ports", Statistics.PORTS, SwitchPort.class);
+        : entries("the request for ports", Statistics.PORTS, SwitchPort.class);
   }
 
   /** All flows with their counters. */
   public List<FlowStatistics> flowStatistics() {
-    return entries("its flows", Statistics.FLOWS, FlowStatistics.class);
+    return entries("the request for flows", Statistics.FLOWS, FlowStatistics.class);
   }
 
   public List<SwitchFlow> readFlows() {
@@ -135,14 +137,14 @@ public final class OpenFlowSwitch implements AutoCloseable {
   public List<SwitchGroup> readGroups() {
     return version() == OpenFlowVersion.V10
         ? List.of()
-        : entries("its groups", Statistics.GROUPS, SwitchGroup.class);
+        : entries("the request for groups", Statistics.GROUPS, SwitchGroup.class);
   }
 
   /** All meters; none in 1.0. */
   public List<SwitchMeter> readMeters() {
     return version() == OpenFlowVersion.V10
         ? List.of()
-        : entries("its meters", Statistics.METERS, SwitchMeter.class);
+        : entries("the request for meters", Statistics.METERS, SwitchMeter.class);
   }
 
   public SwitchTables readTables() {

@@ -47,7 +47,8 @@ sealed interface PendingRequest {
       if (message instanceof StatisticsReply(boolean more, List<?> entries)) {
         soFar.addAll(entries);
         if (soFar.size() > ENTRIES_MAX) {
-          throw new MalformedMessageException(what + " are more than " + ENTRIES_MAX);
+          throw new MalformedMessageException(
+              "the answer to " + what + " has more than " + ENTRIES_MAX + " entries");
         }
         if (!more) {
           answer.complete(List.copyOf(soFar));
@@ -57,7 +58,7 @@ sealed interface PendingRequest {
       OpenFlowException reason =
           message instanceof ErrorReply error
               ? refused(what, error, version)
-              : new MalformedMessageException("the answer to " + what + " is something else");
+              : new MalformedMessageException("the answer to " + what + " has an unexpected type");
       answer.completeExceptionally(reason);
       return true;
     }

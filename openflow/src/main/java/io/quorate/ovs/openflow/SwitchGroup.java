@@ -44,7 +44,7 @@ public record SwitchGroup(long id, Group.Type type, List<Bucket> buckets) {
   public static SwitchGroup of(Group group) {
     if (!group.hashFields().isEmpty()) {
       throw new InexpressibleException(
-          "group %d: OpenFlow 1.3 has no selection_method=hash,fields(…); leave it out"
+          "group %d: OpenFlow 1.3 has no selection_method=hash,fields(…); remove it"
               .formatted(group.id()));
     }
     List<Bucket> buckets = new ArrayList<>();

@@ -130,7 +130,7 @@ record WireField(int vendorClass, int number, int bytes, Field field) {
   static WireField of(Field field, OpenFlowVersion version) {
     WireField found = (version == OpenFlowVersion.V10 ? OLD : NEW).get(field);
     if (found == null) {
-      throw new InexpressibleException(field.matchName() + " cannot be named in " + version);
+      throw new InexpressibleException(field.matchName() + " is not supported in " + version);
     }
     return found;
   }

@@ -72,7 +72,8 @@ final class DatabaseCopy {
     }
     Row row = rows.get(uuid);
     if (row == null || !(change.get("modify") instanceof Map<?, ?> columns)) {
-      throw new OvsdbException("the server changed a row of " + table.title + " that is not there");
+      throw new OvsdbException(
+          "the server changed a row of " + table.title + " that does not exist");
     }
     rows.put(uuid, row.changed(columns, true));
   }

@@ -117,7 +117,7 @@ final class Follower {
 
   private void monitoredSince(RpcConnection with, @Nullable Object answer) {
     if (!(answer instanceof List<?> parts) || parts.size() != 3) {
-      throw new OvsdbException("the database answered a monitor with '" + answer + "'");
+      throw new OvsdbException("the database answered a monitor request with '" + answer + "'");
     }
     boolean goesOn = Boolean.TRUE.equals(parts.get(0));
     begin(with, goesOn, parts.get(2), String.valueOf(parts.get(1)));

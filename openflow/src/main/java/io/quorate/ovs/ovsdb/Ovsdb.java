@@ -183,12 +183,13 @@ public final class Ovsdb implements AutoCloseable {
             timeout);
     OvsdbInterface made = view().networkInterface(name).orElse(null);
     if (!looked || made == null) {
-      throw new OvsdbException(what + ": ovs-vswitchd has given it no number; is it running?");
+      throw new OvsdbException(
+          what + ": ovs-vswitchd has not assigned it a port number; is it running?");
     }
     if (!made.error().isEmpty() || made.ofport().orElse(-1) < 0) {
       undo.run();
-      String error = made.error().isEmpty() ? "it got no number" : made.error();
-      throw new OvsdbException(what + " does not work and was taken out again: " + error);
+      String error = made.error().isEmpty() ? "it was assigned no port number" : made.error();
+      throw new OvsdbException(what + " does not work and was removed again: " + error);
     }
     return made;
   }
@@ -256,7 +257,7 @@ public final class Ovsdb implements AutoCloseable {
     boolean done = follower.await(view -> view.carriedOut() >= number, timeout);
     if (!done) {
       throw new OvsdbException(
-          "%s is in the database, but ovs-vswitchd has not done it within %d ms; is it running?"
+          "%s is in the database, but ovs-vswitchd has not applied it within %d ms; is it running?"
               .formatted(what, timeout.toMillis()));
     }
   }

@@ -94,7 +94,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
     OvsdbException over = ended.getNow(null);
     if (over != null || calls.size() >= CALLS_MAX) {
       answer.completeExceptionally(
-          over != null ? over : new OvsdbException("too many calls wait for the database"));
+          over != null ? over : new OvsdbException("too many calls are waiting for the database"));
       return;
     }
     long id = ++lastCall;
@@ -134,7 +134,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
       throw new OvsdbException("the database sent " + e.getMessage(), e);
     }
     if (!(document instanceof Map<?, ?> map)) {
-      throw new OvsdbException("the database sent something that is no JSON-RPC");
+      throw new OvsdbException("the database sent a message that is not JSON-RPC");
     }
     if (map.get("method") instanceof String method) {
       List<?> parameters = map.get("params") instanceof List<?> list ? list : List.of();
@@ -158,7 +158,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   private void answer(Map<?, ?> map) {
     if (!(map.get("id") instanceof Long id)) {
-      throw new OvsdbException("the database sent an answer without a number");
+      throw new OvsdbException("the database sent a response without an id");
     }
     CompletableFuture<@Nullable Object> call = calls.remove(id);
     if (call == null) {
@@ -186,7 +186,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof IdleStateEvent idle && idle.state() == IdleState.READER_IDLE) {
       if (probing) {
-        end(context.channel(), new OvsdbException("the database has fallen silent"));
+        end(context.channel(), new OvsdbException("the database stopped responding"));
       } else {
         probing = true;
         var _ = call("echo", List.of()).thenAccept(any -> probing = false);
@@ -206,8 +206,9 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
     OvsdbException why =
         switch (real) {
           case OvsdbException told -> told;
-          case IOException io -> new OvsdbException("the connection broke: " + io.getMessage());
-          default -> new OvsdbException("the database sent no JSON: " + real.getMessage(), real);
+          case IOException io -> new OvsdbException("the connection failed: " + io.getMessage());
+          default ->
+              new OvsdbException("the database sent invalid JSON: " + real.getMessage(), real);
         };
     end(context.channel(), why);
   }

@@ -238,7 +238,7 @@ class CodecTest {
         new EmbeddedChannel(Connector.handlers(connection, SwitchSettings.usual()));
     channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {4, 0, 0, 7, 0, 0, 0, 0}));
     assertThat(connection.ended()).isCompleted();
-    assertThat(connection.ended().join()).hasMessageContaining("claims a length of 7");
+    assertThat(connection.ended().join()).hasMessageContaining("has an invalid length of 7");
     assertThat(channel.isOpen()).isFalse();
     channel.finishAndReleaseAll();
   }

@@ -171,7 +171,7 @@ class ReadBackTest {
       assertThat(old.synchronise(only(flow))).hasSize(1);
       assertThatThrownBy(() -> real.synchronise(only(flow)))
           .isInstanceOf(InexpressibleException.class)
-          .hasMessageContaining("writes nw_dst only where the match promises it");
+          .hasMessageContaining("can write nw_dst only if the match has its prerequisite");
     }
   }
 

@@ -64,7 +64,7 @@ final class SwitchConnectionTest extends OneBridge {
             () ->
                 OpenFlowListener.listen(
                     new InetSocketAddress("0.0.0.0", 0), SwitchSettings.usual(), any -> {}))
-        .hasMessageContaining("reached from outside");
+        .hasMessageContaining("reachable from other machines");
   }
 
   @Test
@@ -86,7 +86,7 @@ final class SwitchConnectionTest extends OneBridge {
             }
           });
       ovs.pauseVswitchd();
-      assertThat(told.poll(20, TimeUnit.SECONDS)).contains("fallen silent");
+      assertThat(told.poll(20, TimeUnit.SECONDS)).contains("stopped responding");
       ovs.resumeVswitchd();
       DummyOvs.await("the switch is not found again", () -> hasItsPorts(connected));
     }

@@ -87,7 +87,7 @@ class OvsdbTest {
     assertThatThrownBy(() -> database.addPort("br9", port("p1", 1)))
         .hasMessageContaining("there is no such bridge");
     assertThatThrownBy(() -> database.addPort("br0", port("p1", 1).ofType("nonsense")))
-        .hasMessageContaining("does not work and was taken out again")
+        .hasMessageContaining("does not work and was removed again")
         .hasMessageContaining("p1");
     assertThatThrownBy(() -> database.deletePort("br0", "p1")).hasMessageContaining("no port p1");
     assertThatThrownBy(() -> database.deleteBridge("br1"))
@@ -153,7 +153,8 @@ class OvsdbTest {
     AtomicInteger number = new AtomicInteger();
     DummyOvs.await(
         "no change is reported as undone",
-        () -> failureOfAdding(number.incrementAndGet()).contains("ovs-vswitchd has not done it"));
+        () ->
+            failureOfAdding(number.incrementAndGet()).contains("ovs-vswitchd has not applied it"));
   }
 
   private String failureOfAdding(int number) {

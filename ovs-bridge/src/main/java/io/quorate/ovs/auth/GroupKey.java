@@ -23,7 +23,7 @@ public final class GroupKey {
 
   private static final int TEXT_BYTES_MAX = 256;
   private static final String MEND =
-      "make one with: (umask 077; od -An -N16 -tx1 /dev/urandom | tr -d ' ' > FILE)";
+      "create one with: (umask 077; od -An -N16 -tx1 /dev/urandom | tr -d ' ' > FILE)";
 
   private final long k0;
   private final long k1;
@@ -61,7 +61,7 @@ public final class GroupKey {
     boolean whole = text.length <= TEXT_BYTES_MAX;
     String digits = whole ? BETWEEN.matcher(TextFile.of(name, text).text()).replaceAll("") : "";
     if (!DIGITS.matcher(digits).matches()) {
-      throw BadFile.whole(name, "a group key has 32 hexadecimal digits, and nothing else", MEND);
+      throw BadFile.whole(name, "a group key must be exactly 32 hexadecimal digits", MEND);
     }
     return new GroupKey(HexFormat.of().parseHex(digits));
   }
@@ -73,8 +73,8 @@ public final class GroupKey {
         || granted.contains(PosixFilePermission.GROUP_WRITE)) {
       throw BadFile.whole(
           file.toString(),
-          "others may read or write the group key",
-          "take that from them (chmod 600), and make a new key if anybody may have read it");
+          "other users can read or write the group key",
+          "run chmod 600 on it, and create a new key if anyone may have read it");
     }
   }
 

@@ -221,7 +221,11 @@ final class ManagedSwitch implements SwitchListener {
                 OpenFlowVersion.V13));
     repairs.removeIf(change -> synced && isExpired(change));
     if (apply(repairs, List.of()) > 0 || !synced) {
-      owner.log(of.name() + " is synchronised: " + repairs.size() + " changes");
+      owner.log(
+          of.name()
+              + " is synchronised: "
+              + repairs.size()
+              + (repairs.size() == 1 ? " change" : " changes"));
     }
     ownDeletions.set(0);
     lastFailure = "";

@@ -96,7 +96,10 @@ public final class OpenFlowController implements AutoCloseable {
           try {
             each.readPorts((port, up) -> report(apps.portStatus(name, port, up, nowNs())));
           } catch (OpenFlowException unreachable) {
-            log(name + ": its ports count as up until it connects: " + unreachable.getMessage());
+            log(
+                name
+                    + ": its ports are assumed to be up until it connects: "
+                    + unreachable.getMessage());
           }
         });
   }

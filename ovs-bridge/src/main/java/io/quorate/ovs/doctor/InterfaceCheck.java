@@ -81,8 +81,8 @@ record InterfaceCheck(Checkup checkup) {
         checkup.error(
             "checksum-offload",
             each.place() + " " + each.name(),
-            "checksums are left to a network card that is not there: ping works, UDP and TCP"
-                + " do not",
+            "checksum offload is on, but no network card computes the checksums: ping works, UDP"
+                + " and TCP do not",
             "nsenter --net=" + namespace + " ethtool -K " + each.name() + " tx off");
       }
     }
@@ -101,7 +101,7 @@ record InterfaceCheck(Checkup checkup) {
         checkup.error(
             "mtu-unequal",
             one.place() + " " + one.name(),
-            "its MTU is %d, and %d at the other end, %s %s: longer frames are lost"
+            "its MTU is %d, but %d at the other end, %s %s: longer frames are lost"
                 .formatted(one.of().mtuBytes(), other.of().mtuBytes(), other.place(), other.name()),
             "nsenter --net=%s ip link set %s mtu %d"
                 .formatted(smaller.namespace(), smaller.name(), larger));

@@ -65,7 +65,7 @@ record MachineCheck(Checkup checkup) {
       checkup.error(
           "tun-missing",
           TUN.toString(),
-          "it is not there, and the userspace datapath needs it for each bridge",
+          "it does not exist, and the userspace datapath needs it for each bridge",
           "modprobe tun; in a container, add the device (--device /dev/net/tun)");
       return;
     }
@@ -117,7 +117,7 @@ record MachineCheck(Checkup checkup) {
       checkup.warning(
           "native-access",
           "Java",
-          "it was started without access to native functions, which raw ports use",
+          "it was started without native access, which raw ports need",
           "start with ./quorate, or java --enable-native-access=ALL-UNNAMED");
     }
   }
@@ -127,9 +127,9 @@ record MachineCheck(Checkup checkup) {
       checkup.warning(
           "socket-buffers",
           "net.core.rmem_default",
-          "this is not the machine's own network namespace, so it cannot be raised and the"
-              + " switches' buffers hold some 250 small frames",
-          "run outside of the namespace, or set it to 4194304 on the machine");
+          "it cannot be raised outside the initial network namespace, so the switches' buffers"
+              + " hold only about 250 small frames",
+          "run outside this namespace, or set it to 4194304 on the machine");
     }
   }
 
@@ -156,8 +156,8 @@ record MachineCheck(Checkup checkup) {
       checkup.note(
           "netem",
           "tc",
-          "the kernel has no netem; live fabrics have links of their own, but Mininet's TCLink"
-              + " runs on without its delay and loss");
+          "the kernel has no netem; live fabrics emulate their own links, but Mininet's TCLink"
+              + " will run without delay or loss");
     }
   }
 
@@ -172,7 +172,7 @@ record MachineCheck(Checkup checkup) {
       checkup.warning(
           "mininet-python",
           "python3",
-          "there is none, and Mininet needs it",
+          "it is not installed, and Mininet needs it",
           "apt-get install mininet");
     } else if (!imports(first.get().toString())) {
       boolean debian = imports(DEBIAN_PYTHON);
@@ -181,7 +181,7 @@ record MachineCheck(Checkup checkup) {
           first.get().toString(),
           "this python3, the first in PATH, cannot import mininet",
           debian
-              ? "put /usr/bin first: PATH=/usr/bin:$PATH mn …, and python3 scripts likewise"
+              ? "put /usr/bin first: PATH=/usr/bin:$PATH mn …, and likewise for python3 scripts"
               : "apt-get install mininet");
     }
   }

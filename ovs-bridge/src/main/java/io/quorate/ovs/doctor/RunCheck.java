@@ -20,7 +20,7 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
       checkup.warning(
           "leftover",
           name,
-          "whoever attached this was killed, and its replicas may go on",
+          "its quorate attach process was killed, and its replicas may still be running",
           "quorate attach --clean --name " + name);
     }
     for (RunningFabric.Orphan each : RunningFabric.orphans(checkup.shell())) {
@@ -31,7 +31,7 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
       checkup.warning(
           "leftover",
           "network namespace " + each.namespace(),
-          known ? "it was left by " + each.owner() : "nobody is known to use it",
+          known ? "it was left by " + each.owner() : "no known run uses it",
           known ? down(Path.of(each.owner())) : "ip netns del " + each.namespace());
     }
   }
@@ -46,7 +46,7 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
       checkup.warning(
           "leftover",
           where,
-          "whoever built this fabric was killed before it was finished",
+          "the process that was building this fabric was killed before it finished",
           down(run.directory()));
       return;
     }
@@ -54,7 +54,7 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
       checkup.error(
           "process-ended",
           where,
-          "its " + each.name() + " (process " + each.pid() + ") has ended",
+          "its " + each.name() + " (process " + each.pid() + ") has exited",
           "see its log in " + RunFile.LOGS.in(run.directory()) + "; " + down(run.directory()));
     }
   }

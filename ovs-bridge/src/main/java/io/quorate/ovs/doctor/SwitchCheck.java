@@ -49,8 +49,10 @@ record SwitchCheck(Checkup checkup) {
     }
     String what =
         database
-            ? "its database server runs, and ovs-vswitchd does not"
-            : daemon ? "ovs-vswitchd runs, and its database server does not" : "it is not running";
+            ? "its database server is running, but ovs-vswitchd is not"
+            : daemon
+                ? "ovs-vswitchd is running, but its database server is not"
+                : "it is not running";
     String where = "Open vSwitch in " + directory;
     String why = what + "; live fabrics start their own, but Mininet and attach need this one";
     String mend = "service openvswitch-switch start";
@@ -115,10 +117,10 @@ record SwitchCheck(Checkup checkup) {
       checkup.warning(
           "shadowed-flow",
           "switch " + bridge,
-          "no frame reaches \"%s\": \"%s\" takes them all"
+          "no frame reaches \"%s\": \"%s\" matches them all first"
               .formatted(each.hidden().text(), each.by().text()),
           byDefault
-              ? "give that one a priority below %d; without one it has 32768"
+              ? "give the second flow a priority below %d; the default is 32768"
                   .formatted(each.hidden().priority())
               : "delete one of them, or change their priorities");
     }
@@ -166,8 +168,8 @@ record SwitchCheck(Checkup checkup) {
         checkup.warning(
             "socket-buffers",
             run.directory().toString(),
-            small + " ports of its switches hold bursts of some 250 small frames, no more",
-            "build it anew where net.core.rmem_default may be raised");
+            "the buffers of " + small + " of its switch ports hold only about 250 small frames",
+            "rebuild it where net.core.rmem_default can be raised");
       }
     }
   }

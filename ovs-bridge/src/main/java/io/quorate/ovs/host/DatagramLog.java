@@ -29,7 +29,7 @@ final class DatagramLog implements AutoCloseable {
       return;
     }
     if (bytes > BYTES_MAX) {
-      end("is as long as it may be");
+      end("has reached its size limit");
       return;
     }
     try {
@@ -46,7 +46,7 @@ final class DatagramLog implements AutoCloseable {
 
   private void end(String why) {
     over = true;
-    System.err.println(file + " " + why + "; what is received from now on is not written down");
+    System.err.println(file + " " + why + "; further datagrams are not logged");
   }
 
   @Override

@@ -60,7 +60,7 @@ public final class DhcpClients {
         Files.writeString(scripts.resolve(each.getKey()), each.getValue());
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot write into " + scripts + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot write to " + scripts + ": " + e.getMessage(), e);
     }
     // udhcpc runs "SCRIPT EVENT". With sh as the script, that also works where /run is noexec.
     List<String> command = new ArrayList<>(List.of("setsid", "env", "-C", scripts.toString()));

@@ -84,7 +84,7 @@ public final class PortRecorder implements AutoCloseable {
       List<byte[]> frames = tap.receive(last ? 0 : LOOK_NS);
       if (tap.hasLost()) {
         lost = true;
-        end("packets came faster than they could be recorded");
+        end("packets arrived faster than they could be recorded");
       } else {
         frames.forEach(this::record);
       }
@@ -166,7 +166,7 @@ public final class PortRecorder implements AutoCloseable {
   /** Records what is still queued, and stops. */
   public Recorded stop() {
     stopping = true;
-    Wait.until("the recorder does not stop", () -> !thread.isAlive());
+    Wait.until("the recorder did not stop", () -> !thread.isAlive());
     return new Recorded(datagrams, cut, lost);
   }
 

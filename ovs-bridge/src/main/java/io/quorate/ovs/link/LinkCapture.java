@@ -116,7 +116,7 @@ public final class LinkCapture implements LinkTap, AutoCloseable {
       try (writer) {
         writeUntilEnd();
       } catch (UncheckedIOException e) {
-        System.err.println("the capture ends: " + e.getCause());
+        System.err.println("the capture stopped: " + e.getCause());
         forgetUntilEnd();
       }
     } catch (InterruptedException e) {

@@ -39,7 +39,7 @@ final class LinkFaults {
 
   synchronized long begin(Fault fault) {
     if (active.size() == FAULTS_MAX) {
-      throw new LinkException(FAULTS_MAX + " faults act already; end some");
+      throw new LinkException(FAULTS_MAX + " faults are already active; end some first");
     }
     apply(fault, true);
     active.put(++begun, fault);
@@ -49,7 +49,7 @@ final class LinkFaults {
   synchronized void end(long number) {
     Fault fault = active.get(number);
     if (fault == null) {
-      throw new LinkException("no fault has the number " + number + "; ask for those that act");
+      throw new LinkException("no fault has the number " + number + "; list the active faults");
     }
     apply(fault, false);
     active.remove(number);
@@ -80,7 +80,7 @@ final class LinkFaults {
           impair(link, new Impairment.Corruption(p), on);
       default ->
           throw new LinkException(
-              "%s strikes no link; the process that runs the switches can do it"
+              "%s is not a link fault; only the process that runs the switches can inject it"
                   .formatted(fault.describe()));
     }
   }
@@ -124,7 +124,7 @@ final class LinkFaults {
               })
           .get();
     } catch (ExecutionException e) {
-      throw new LinkException("the relay refuses: " + e.getCause(), e);
+      throw new LinkException("the relay failed: " + e.getCause(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LinkException("interrupted", e);

@@ -15,7 +15,7 @@ final class BlockRing implements FrameReceiver {
   private static final int PACKET_RX_RING = 5;
   private static final int PACKET_VERSION = 10;
   private static final VarHandle STATUS = INT.varHandle();
-  private static final String TOO_LARGE = "; ask for a smaller buffer";
+  private static final String TOO_LARGE = "; request a smaller buffer";
   private static final int BLOCK_BYTES = 1 << 16;
   private static final int BLOCKS_LEAST = 4;
 
@@ -63,9 +63,9 @@ final class BlockRing implements FrameReceiver {
           local.allocateFrom(
               INT, size, blocks, NOMINAL_FRAME_BYTES, frames, options.blockTimeoutMs(), 0, 0);
       socket.demandSet(
-          PacketSocket.SOL_PACKET, PACKET_VERSION, TPACKET_V3, "choosing a kind of ring", "");
+          PacketSocket.SOL_PACKET, PACKET_VERSION, TPACKET_V3, "setting the ring version", "");
       socket.demandSet(
-          PacketSocket.SOL_PACKET, PACKET_RX_RING, request, "making a receive ring", TOO_LARGE);
+          PacketSocket.SOL_PACKET, PACKET_RX_RING, request, "creating a receive ring", TOO_LARGE);
       memory = map(socket.descriptor(), end);
     } catch (PortException e) {
       arena.close();

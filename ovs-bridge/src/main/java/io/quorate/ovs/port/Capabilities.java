@@ -96,9 +96,10 @@ public final class Capabilities {
    * @throws PortException if a thread still holds something
    */
   public static void becomeUser(int user, int group) {
-    Native.demandLinux("giving up capabilities", "run as an ordinary user");
+    Native.demandLinux("dropping capabilities", "run as an ordinary user");
     if (user <= 0 || group <= 0) {
-      throw new PortException("user " + user + ":" + group + " is root's; name an ordinary user");
+      throw new PortException(
+          "user " + user + ":" + group + " is root or in root's group; name an ordinary user");
     }
     Held before = held();
     if (before.root()) {
@@ -109,7 +110,7 @@ public final class Capabilities {
     Held after = held();
     if (after.root() || after.capabilities() != 0 || !after.noNewPrivileges()) {
       throw new PortException(
-          "privileges are still held after giving them up: "
+          "privileges are still held after dropping them: "
               + after
               + "; start the process as root, or without them");
     }
@@ -123,7 +124,7 @@ public final class Capabilities {
    * @throws PortException if the thread is not root's
    */
   public static void withFilesOf(int user, int group, Runnable work) {
-    Native.demandLinux("using files as another user", "run as that user");
+    Native.demandLinux("accessing files as another user", "run as that user");
     Credentials.changeForFiles(user, group);
     try {
       work.run();
@@ -177,7 +178,9 @@ public final class Capabilities {
       return new Held(count, capabilities, root, noNewPrivileges);
     } catch (IOException e) {
       throw new PortException(
-          "cannot read /proc/self/task to see what is held: " + e.getMessage() + "; mount /proc");
+          "cannot read /proc/self/task to check the privileges: "
+              + e.getMessage()
+              + "; mount /proc");
     }
   }
 

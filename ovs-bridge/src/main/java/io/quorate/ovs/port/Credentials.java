@@ -59,7 +59,8 @@ final class Credentials {
       int _ = Native.call(changeGroup);
       int _ = Native.call(changeUser);
       if (Native.call(changeGroup) != group || Native.call(changeUser) != user) {
-        throw new PortException("cannot use files as user " + user + ":" + group + "; run as root");
+        throw new PortException(
+            "cannot access files as user " + user + ":" + group + "; run as root");
       }
     }
   }
@@ -98,7 +99,7 @@ final class Credentials {
                           state, seccomp(), SECCOMP_SET_MODE_FILTER, SECCOMP_ALL_THREADS, program));
       if (result != 0) {
         throw new PortException(
-            "cannot forbid new privileges to all threads: "
+            "cannot set no_new_privs on all threads: "
                 + (result < 0 ? Native.describe(Native.errno(state)) : "thread " + result)
                 + "; the kernel needs CONFIG_SECCOMP_FILTER");
       }
@@ -114,9 +115,9 @@ final class Credentials {
       case "s390x" -> 348;
       default ->
           throw new PortException(
-              "no seccomp(2) known for "
+              "seccomp(2) is not supported on "
                   + System.getProperty("os.arch")
-                  + "; start the process by setpriv instead");
+                  + "; start the process with setpriv instead");
     };
   }
 }

@@ -17,6 +17,6 @@ final class EtherTypeFilter {
       // Found: over the remaining comparisons and the refusal, to the last instruction.
       filter.compare(etherTypes.get(i), etherTypes.size() - i, 0);
     }
-    filter.reject().accept().attach(socket, "choosing EtherTypes", "");
+    filter.reject().accept().attach(socket, "attaching the EtherType filter", "");
   }
 }

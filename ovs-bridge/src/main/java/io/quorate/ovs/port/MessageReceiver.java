@@ -64,7 +64,7 @@ final class MessageReceiver implements FrameReceiver {
     if (!socket.set(PacketSocket.SOL_SOCKET, SO_RCVBUFFORCE, room)) {
       socket.demandSet(PacketSocket.SOL_SOCKET, SO_RCVBUF, room, "setting its buffer", "");
     }
-    socket.demandSet(PacketSocket.SOL_PACKET, PACKET_AUXDATA, 1, "asking for VLAN tags", "");
+    socket.demandSet(PacketSocket.SOL_PACKET, PACKET_AUXDATA, 1, "requesting VLAN tags", "");
     for (int i = 0; i < BATCH; i++) {
       prepare(i, options.frameBytesMax());
     }

@@ -47,7 +47,7 @@ final class Native {
   static void demandLinux(String what, String instead) {
     if (!isLinux()) {
       throw new PortException(
-          what + " needs Linux and this is " + System.getProperty("os.name") + "; " + instead);
+          what + " needs Linux, but this is " + System.getProperty("os.name") + "; " + instead);
     }
   }
 

@@ -69,13 +69,13 @@ public final class NetworkNamespace {
       if (setns(state, there) < 0) {
         int errno = Native.errno(state);
         throw new PortException(
-            "may not enter network namespace "
+            "cannot enter network namespace "
                 + namespace
                 + ": "
                 + Native.describe(errno)
                 + (errno == Native.EPERM
                     ? "; run as root or with CAP_SYS_ADMIN"
-                    : "; name one of ip netns list"));
+                    : "; name one that ip netns list shows"));
       }
     } finally {
       Libc.close(state, there);
@@ -86,7 +86,8 @@ public final class NetworkNamespace {
   private static void comeBack(MemorySegment state, int home) {
     if (setns(state, home) < 0) {
       throw new IllegalStateException(
-          "cannot return to the own network namespace: " + Native.describe(Native.errno(state)));
+          "cannot return to the original network namespace: "
+              + Native.describe(Native.errno(state)));
     }
   }
 
@@ -101,7 +102,7 @@ public final class NetworkNamespace {
             + file
             + ": "
             + Native.describe(Native.errno(state))
-            + "; ip netns list shows those that are");
+            + "; ip netns list shows the existing ones");
   }
 
   private static int setns(MemorySegment state, int descriptor) {

@@ -101,7 +101,7 @@ final class PacketSocket implements AutoCloseable {
 
   static PortException noSuchInterface(String name) {
     return new PortException(
-        "no interface '" + name + "' in this network namespace; ip link lists those that are");
+        "no interface '" + name + "' in this network namespace; ip link lists the existing ones");
   }
 
   private PortException refusedSocket() {
@@ -110,23 +110,23 @@ final class PacketSocket implements AutoCloseable {
     return errno == Native.EPERM || errno == Native.EACCES
         ? notPrivileged(interfaceName)
         : new PortException(
-            "no packet socket for " + interfaceName + ": " + Native.describe(errno));
+            "cannot open a packet socket for " + interfaceName + ": " + Native.describe(errno));
   }
 
   static PortException notPrivileged(String name) {
     return new PortException(
-        "may not open a raw port on "
+        "no permission to open a raw port on "
             + name
             + "; run as root (sudo) or with the capability CAP_NET_RAW");
   }
 
   private long readMacAddress() {
     putName(interfaceName);
-    demand(Libc.ioctl(state, descriptor, SIOCGIFHWADDR, request), "asking for its address");
+    demand(Libc.ioctl(state, descriptor, SIOCGIFHWADDR, request), "reading its address");
     int type = request.get(SHORT, IFREQ_VALUE_AT) & 0xffff;
     if (type != TYPE_ETHERNET && type != TYPE_LOOPBACK) {
       throw new PortException(
-          "interface " + interfaceName + " carries no Ethernet frames; name one that does");
+          "interface " + interfaceName + " is not an Ethernet interface; name one that is");
     }
     long address = 0;
     for (int i = 0; i < 6; i++) {
@@ -141,7 +141,7 @@ final class PacketSocket implements AutoCloseable {
   }
 
   private int flags() {
-    demand(Libc.ioctl(state, descriptor, SIOCGIFFLAGS, request), "asking for its state");
+    demand(Libc.ioctl(state, descriptor, SIOCGIFFLAGS, request), "reading its state");
     return request.get(SHORT, IFREQ_VALUE_AT);
   }
 
@@ -195,7 +195,7 @@ final class PacketSocket implements AutoCloseable {
   /** Starts receiving. */
   void bind(boolean promiscuous) {
     demandSet(
-        SOL_PACKET, PACKET_IGNORE_OUTGOING, 1, "leaving out own frames", "; it needs Linux 4.20");
+        SOL_PACKET, PACKET_IGNORE_OUTGOING, 1, "ignoring outgoing frames", "; it needs Linux 4.20");
     bindBothWays(promiscuous);
   }
 
@@ -211,7 +211,7 @@ final class PacketSocket implements AutoCloseable {
         MemorySegment membership = local.allocate(16, 4);
         membership.set(INT, 0, index);
         membership.set(SHORT, 4, (short) MEMBERSHIP_PROMISCUOUS);
-        demandSet(SOL_PACKET, PACKET_ADD_MEMBERSHIP, membership, "promiscuous mode", "");
+        demandSet(SOL_PACKET, PACKET_ADD_MEMBERSHIP, membership, "enabling promiscuous mode", "");
       }
     }
   }

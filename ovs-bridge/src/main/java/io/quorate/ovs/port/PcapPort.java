@@ -74,7 +74,7 @@ final class PcapPort extends PolledPort {
       if (handle.getDlt().value() != ETHERNET) {
         handle.close();
         throw new PortException(
-            "interface " + name + " carries no Ethernet frames; name one that does");
+            "interface " + name + " is not an Ethernet interface; name one that is");
       }
       handle.setDirection(PcapDirection.IN);
       if (!options.etherTypes().isEmpty()) {

@@ -46,7 +46,7 @@ final class PollSet implements AutoCloseable {
     this.eventDescriptor = polls ? Libc.eventfd(signalState, NONBLOCK_AND_CLOSE_ON_EXEC) : -1;
     if (polls && eventDescriptor < 0) {
       throw new PortException(
-          "no eventfd to wake a waiting port: "
+          "cannot create an eventfd to wake a waiting port: "
               + Native.describe(Native.errno(signalState))
               + "; raise the limit of open files (ulimit -n)");
     }

@@ -24,7 +24,7 @@ public enum PortKind {
     }
     String known =
         Arrays.stream(values()).map(PortKind::toString).collect(Collectors.joining(" or "));
-    throw new PortException("no kind of raw port is called '" + name + "'; say " + known);
+    throw new PortException("unknown kind of raw port '" + name + "'; use " + known);
   }
 
   @Override

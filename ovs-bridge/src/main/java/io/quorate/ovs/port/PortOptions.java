@@ -43,7 +43,8 @@ public record PortOptions(
 
   private static void within(String what, int value, int least, int most) {
     if (value < least || value > most) {
-      throw new PortException(what + " is " + value + "; give one from " + least + " to " + most);
+      throw new PortException(
+          what + " is " + value + "; give a value from " + least + " to " + most);
     }
   }
 

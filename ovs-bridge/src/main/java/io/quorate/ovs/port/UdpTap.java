@@ -34,7 +34,7 @@ public final class UdpTap implements AutoCloseable {
   /** Opens the tap in the calling thread's namespace; throws {@link PortException} if it cannot. */
   public UdpTap(int udpPort, List<Rule> rules) {
     try {
-      filter(udpPort, rules).attach(socket, "choosing packets", "; let fewer hosts take part");
+      filter(udpPort, rules).attach(socket, "attaching the packet filter", "; use fewer hosts");
       receiver =
           new MessageReceiver(
               socket,

@@ -52,7 +52,7 @@ public final class CollectorSocket implements AutoCloseable {
     } catch (IOException | UnsupportedOperationException e) {
       throw BadFile.whole(
           at.toString(),
-          "cannot listen there: " + e.getMessage(),
+          "cannot listen on this address: " + e.getMessage(),
           "give an address of this machine and a free port");
     }
   }

@@ -48,11 +48,12 @@ public final class AttachedFabric implements Deployment {
   /** Finds the switches and their hosts and adds the ports. A failure leaves nothing behind. */
   public static AttachedFabric up(AttachOptions options) {
     Path directory = options.runDirectory().toAbsolutePath().normalize();
-    try (FileLocks.Held held = FileLocks.ofRun(directory, "attaches or detaches")) {
+    try (FileLocks.Held held = FileLocks.ofRun(directory, "is attaching or detaching")) {
       assert held.lock().isValid();
       if (AttachedState.exists(directory)) {
         throw new TopologyException(
-            "attached already, or something is left of it; quorate attach --clean takes it away");
+            "already attached, or an earlier attach was not cleaned up; run quorate attach"
+                + " --clean");
       }
       Shell shell = new Shell(directory);
       OvsCommands ovs = new OvsCommands(shell, options.ovsDirectory());
@@ -61,7 +62,8 @@ public final class AttachedFabric implements Deployment {
       Mininet found = new Mininet(ovs, shell, switches);
       AttachedFabricFile text = new AttachedFabricFile(found, options);
       String name = String.valueOf(directory.getFileName());
-      Fabric fabric = FabricFile.parseFound(new TextFile("what was found", text.text(name)));
+      Fabric fabric =
+          FabricFile.parseFound(new TextFile("the discovered topology", text.text(name)));
       AttachedFabric attached =
           new AttachedFabric(directory, fabric, planned(options, text, shell), false);
       attached.refuseWhatIsInTheWay(found);
@@ -106,7 +108,7 @@ public final class AttachedFabric implements Deployment {
       Files.createDirectories(RunFile.LOGS.in(directory));
       Files.writeString(RunFile.DESCRIPTION.in(directory), FabricFile.write(fabric));
     } catch (IOException e) {
-      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
     }
     state.write(directory);
     for (Switch each : fabric.switches()) {
@@ -130,9 +132,10 @@ public final class AttachedFabric implements Deployment {
     boolean own = state.owner().pid() == ProcessHandle.current().pid();
     if (!own && state.owner().isAlive()) {
       throw new TopologyException(
-          "quorate attach still runs, as process %d; end that".formatted(state.owner().pid()));
+          "quorate attach is still running as process %d; stop it first"
+              .formatted(state.owner().pid()));
     }
-    try (FileLocks.Held held = FileLocks.ofRun(directory, "attaches or detaches")) {
+    try (FileLocks.Held held = FileLocks.ofRun(directory, "is attaching or detaching")) {
       Path description = RunFile.DESCRIPTION.in(directory);
       new AttachedFabric(directory, read(description), state, false).tearDown();
       held.remove();
@@ -251,7 +254,7 @@ public final class AttachedFabric implements Deployment {
     AttachedState state = AttachedState.read(directory);
     if (!state.ready()) {
       throw new TopologyException(
-          directory + " was never finished; quorate attach --clean takes it away");
+          directory + " is incomplete; remove it with quorate attach --clean");
     }
     return new AttachedFabric(directory, read(RunFile.DESCRIPTION.in(directory)), state, true);
   }
@@ -358,7 +361,8 @@ public final class AttachedFabric implements Deployment {
         .filter(each -> each.name().equals(host))
         .map(HostEnd::namespace)
         .findFirst()
-        .orElseThrow(() -> new TopologyException("no host " + host + " takes part"));
+        .orElseThrow(
+            () -> new TopologyException("host " + host + " is not part of the attached fabric"));
   }
 
   private synchronized Process start(String name, Path namespace, List<String> command) {

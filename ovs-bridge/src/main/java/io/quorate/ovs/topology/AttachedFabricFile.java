@@ -41,7 +41,7 @@ final class AttachedFabricFile {
     for (String name : names) {
       if (names.indexOf(name) != names.lastIndexOf(name)) {
         throw new TopologyException(
-            "%s %s is named twice; each can play one part".formatted(what, name));
+            "%s %s is named twice; each can have only one role".formatted(what, name));
       }
     }
   }
@@ -57,7 +57,7 @@ final class AttachedFabricFile {
     }
     if (!client.end().ipv4().isEmpty() && !client.end().isInNetwork(service)) {
       throw new TopologyException(
-          "%s (%s/%d) does not look for %s in its own network; give --service an address there"
+          "the subnet of %s (%s/%d) does not contain %s; give --service an address in that subnet"
               .formatted(client.name(), client.end().ipv4(), client.end().prefixBits(), service));
     }
   }
@@ -77,7 +77,7 @@ final class AttachedFabricFile {
           .ifPresent(clients::add);
     }
     if (clients.isEmpty()) {
-      throw new TopologyException("no host is left to be a client; name one by --clients");
+      throw new TopologyException("no host is left to be a client; name one with --clients");
     }
   }
 
@@ -90,7 +90,7 @@ final class AttachedFabricFile {
           .forEach(servers::add);
     }
     if (servers.isEmpty()) {
-      throw new TopologyException("no host is left to run the service; name some by --hosts");
+      throw new TopologyException("no host is left to run the service; name some with --hosts");
     }
   }
 
@@ -101,7 +101,7 @@ final class AttachedFabricFile {
         .orElseThrow(
             () ->
                 new TopologyException(
-                    "no host %s is behind the named switches; there are %s"
+                    "no host %s is connected to the named switches; their hosts are %s"
                         .formatted(
                             name,
                             String.join(
@@ -161,11 +161,11 @@ final class AttachedFabricFile {
         .forEach(each -> ports.put(each.port(), each.name()));
     if (found.ports(switchName).getOrDefault("q-" + switchName, 0) == FlowPlan.PAXOS_PORT) {
       throw new TopologyException(
-          switchName + " is attached already; end that, or take it away by quorate attach --clean");
+          switchName + " is already attached; stop that process, or run quorate attach --clean");
     }
     if (found.ports(switchName).containsValue(FlowPlan.PAXOS_PORT)) {
       throw new TopologyException(
-          "%s has a port %d, which is the one that is needed; give that another number"
+          "%s already has a port %d, which Quorate needs; give that port another number"
               .formatted(switchName, FlowPlan.PAXOS_PORT));
     }
     StringBuilder text = new StringBuilder("  - name: " + switchName + "\n    ports:\n");

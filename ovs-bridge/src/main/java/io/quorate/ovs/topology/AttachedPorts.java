@@ -35,9 +35,9 @@ final class AttachedPorts {
     String port = port(switchName);
     if (found.hasInterface(port) || found.hasInterface(processEnd(switchName))) {
       throw new TopologyException(
-          "there is an interface "
+          "interface "
               + port
-              + " already; quorate attach --clean takes away what is left of ours");
+              + " already exists; if an earlier attach left it, run quorate attach --clean");
     }
   }
 
@@ -75,7 +75,8 @@ final class AttachedPorts {
     String number = ovs.vsctl("get", "interface", port, "ofport").strip();
     if (!number.equals(wanted)) {
       throw new TopologyException(
-          "%s gave our port the number %s; %s is needed".formatted(switchName, number, wanted));
+          "%s assigned the number %s to Quorate's port, which must be %s"
+              .formatted(switchName, number, wanted));
     }
     // What the switch floods is not for us.
     ovs.ofctl("mod-port", switchName, port, "no-flood");

@@ -67,7 +67,7 @@ record AttachedState(
     try {
       JsonText.write(directory.resolve(FILE), this);
     } catch (IOException e) {
-      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
     }
   }
 

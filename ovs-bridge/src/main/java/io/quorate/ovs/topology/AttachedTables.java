@@ -28,13 +28,14 @@ public final class AttachedTables {
     String versions = ovs.vsctl("get", "bridge", bridge, "protocols").strip();
     if (!versions.equals("[]") && !versions.contains("OpenFlow13")) {
       throw new TopologyException(
-          "%s speaks %s; ovs-vsctl add bridge %s protocols OpenFlow13 adds what is needed"
+          "%s allows only %s; run ovs-vsctl add bridge %s protocols OpenFlow13"
               .formatted(bridge, versions, bridge));
     }
     for (int table = FIRST_TABLE; table <= LAST_TABLE; table++) {
       if (ovs.ofctl("dump-flows", bridge, "table=" + table).contains("actions=")) {
         throw new TopologyException(
-            "%s has flows in table %d, which is needed; move them".formatted(bridge, table));
+            "%s has flows in table %d, which Quorate needs; move them to another table"
+                .formatted(bridge, table));
       }
     }
   }

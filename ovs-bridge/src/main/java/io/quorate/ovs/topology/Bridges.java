@@ -127,7 +127,7 @@ final class Bridges {
           return refusal(port.getValue(), row[2]);
         }
         if (!number.equals(port.getKey().toString())) {
-          return "%s should be port %d of %s and is %s"
+          return "%s should be port %d of %s, but is %s"
               .formatted(port.getValue(), port.getKey(), each.name(), number);
         }
       }

@@ -34,7 +34,7 @@ final class FileLocks {
       try {
         channel.close();
       } catch (IOException e) {
-        throw new TopologyException("cannot let go of a lock: " + e.getMessage(), e);
+        throw new TopologyException("cannot release a lock: " + e.getMessage(), e);
       }
     }
   }
@@ -91,7 +91,7 @@ final class FileLocks {
         .orElseThrow(
             () ->
                 new TopologyException(
-                    "another process " + otherwise + " " + directory + "; wait for it"));
+                    "another process " + otherwise + " " + directory + "; wait for it to finish"));
   }
 
   static String nameOfRun(Path directory) {
@@ -111,7 +111,9 @@ final class FileLocks {
   static Held await(String name) {
     List<Held> held = new ArrayList<>();
     if (!Wait.atMost(Duration.ofMinutes(1), () -> attempt(name).map(held::add).isPresent())) {
-      throw new TopologyException(file(name) + " has been locked for a minute; who holds it?");
+      throw new TopologyException(
+          file(name)
+              + " has been locked for a minute; find the process that holds it with lslocks");
     }
     return held.getFirst();
   }

@@ -36,7 +36,7 @@ public final class LiveFabric implements Deployment {
   /** Longest path of a unix socket, and what the longest of ours adds to the run directory. */
   private static final int SOCKET_PATH_BYTES_MAX = 107;
 
-  private static final String BUILDS = "builds or takes away";
+  private static final String BUILDS = "is building or removing";
 
   /** Suffix of the lock that a run holds. */
   private static final String RUNS = "-run";
@@ -83,7 +83,7 @@ public final class LiveFabric implements Deployment {
       assert held.lock().isValid();
       if (RunState.exists(directory)) {
         throw new TopologyException(
-            "there is a live " + fabric.name() + " already; quorate live down takes it away");
+            "a live fabric " + fabric.name() + " already exists; remove it with quorate live down");
       }
       LiveFabric live =
           new LiveFabric(fabric, directory, RunState.planned(fabric, directory, options));
@@ -176,8 +176,7 @@ public final class LiveFabric implements Deployment {
     Path directory = runDirectory.toAbsolutePath().normalize();
     RunState state = RunState.read(directory);
     if (!state.ready()) {
-      throw new TopologyException(
-          directory + " was never finished; quorate live down takes it away");
+      throw new TopologyException(directory + " is incomplete; remove it with quorate live down");
     }
     return new LiveFabric(FabricFile.read(RunFile.DESCRIPTION.in(directory)), directory, state);
   }
@@ -209,7 +208,9 @@ public final class LiveFabric implements Deployment {
             .orElseThrow(
                 () ->
                     new TopologyException(
-                        "another quorate live run is on " + fabric.name() + "; wait for it"));
+                        "another quorate live run is using "
+                            + fabric.name()
+                            + "; wait for it to finish"));
     if (state.process(OvsDaemons.SWITCH).filter(RunningProcess::isAlive).isEmpty()) {
       startSwitchDaemon();
     }

@@ -50,12 +50,13 @@ final class Namespaces {
       if (exists(each)) {
         String owner = owner(shell, each);
         throw new TopologyException(
-            "network namespace %s exists already, %s"
+            "network namespace %s already exists, %s"
                 .formatted(
                     each,
                     owner.isEmpty()
-                        ? "and nobody of ours made it; ip netns del it if it is not needed"
-                        : "left by " + owner + "; quorate live down takes it away"));
+                        ? "but it was not created by Quorate; remove it with ip netns del if it is"
+                            + " not needed"
+                        : "left by " + owner + "; remove it with quorate live down"));
       }
     }
   }

@@ -44,13 +44,15 @@ final class OvsCommands {
       // Reported below.
     }
     throw new TopologyException(
-        "no ovs-vswitchd runs in " + directory + "; start Mininet, or name another --ovs-rundir");
+        "no ovs-vswitchd is running in "
+            + directory
+            + "; start Mininet, or name another --ovs-rundir");
   }
 
   String vsctl(String... arguments) {
     if (!Files.exists(database())) {
       throw new TopologyException(
-          "no database of Open vSwitch answers in "
+          "no Open vSwitch database answers in "
               + directory
               + "; start Mininet, or name another --ovs-rundir");
     }

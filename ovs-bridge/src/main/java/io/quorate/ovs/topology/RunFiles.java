@@ -34,7 +34,7 @@ final class RunFiles {
             fabricFile, RunFile.AS_WRITTEN.in(directory), StandardCopyOption.REPLACE_EXISTING);
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
     }
   }
 
@@ -43,7 +43,7 @@ final class RunFiles {
     try {
       AtomicFile.replaceDurably(RunFile.DESCRIPTION.in(directory), FabricFile.write(next));
     } catch (IOException e) {
-      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
     }
   }
 
@@ -70,7 +70,7 @@ final class RunFiles {
     if (!Files.exists(linkSocket())) {
       String said = shell.firstLogLine(links.name());
       throw new TopologyException(
-          "the link process does not start: " + (said.isEmpty() ? "it says nothing" : said));
+          "the link process did not start: " + (said.isEmpty() ? "it printed nothing" : said));
     }
   }
 

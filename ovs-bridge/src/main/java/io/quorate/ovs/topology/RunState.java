@@ -94,7 +94,7 @@ record RunState(
     try {
       JsonText.write(RunFile.STATE.in(directory), document);
     } catch (IOException e) {
-      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
     }
   }
 
@@ -109,7 +109,7 @@ record RunState(
       long format = fields.number("format");
       if (format != FORMAT) {
         throw new IllegalArgumentException(
-            "format %d, this version knows %d".formatted(format, FORMAT));
+            "format %d, but this version reads format %d".formatted(format, FORMAT));
       }
       return JsonRecords.of(RunState.class, fields);
     } catch (IOException e) {

@@ -39,11 +39,12 @@ public record RunUser(int user, int group) {
       RunUser user =
           new RunUser((int) Files.getAttribute(own, UID), (int) Files.getAttribute(own, GID));
       if (user.user() == 0 || user.group() == 0) {
-        throw new TopologyException(own + " is root's; take the fabric down and up again");
+        throw new TopologyException(
+            own + " is owned by root; take the fabric down and bring it up again");
       }
       return user;
     } catch (IOException e) {
-      throw new TopologyException("cannot tell whose " + own + " is: " + e.getMessage(), e);
+      throw new TopologyException("cannot read the owner of " + own + ": " + e.getMessage(), e);
     }
   }
 
@@ -57,7 +58,7 @@ public record RunUser(int user, int group) {
         own(each);
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot give away " + own + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot change the owner of " + own + ": " + e.getMessage(), e);
     }
   }
 
@@ -74,7 +75,8 @@ public record RunUser(int user, int group) {
           own(each);
         }
       } catch (IOException e) {
-        throw new TopologyException("cannot give away " + each + ": " + e.getMessage(), e);
+        throw new TopologyException(
+            "cannot change the owner of " + each + ": " + e.getMessage(), e);
       }
     }
   }

@@ -40,7 +40,7 @@ public record RunningProcess(String name, long pid, long startTicks) {
       return;
     }
     if (signal(true) && !awaitEnd()) {
-      throw new TopologyException("%s, process %d, does not end".formatted(name, pid));
+      throw new TopologyException("%s, process %d, did not exit".formatted(name, pid));
     }
   }
 

@@ -69,7 +69,7 @@ public final class Shell {
       }
       if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new TopologyException(shown(command) + " did not end within a minute");
+        throw new TopologyException(shown(command) + " did not finish within a minute");
       }
       return new Outcome(process.exitValue(), output);
     } catch (IOException e) {
@@ -159,7 +159,7 @@ public final class Shell {
         .filter(each -> !each.isEmpty())
         .filter(each -> !each.toLowerCase(Locale.ROOT).startsWith("actual changes"))
         .findFirst()
-        .orElse("it says nothing");
+        .orElse("it printed nothing");
   }
 
   private Path log(String name) {

@@ -76,7 +76,7 @@ final class SocketBuffers {
       }
       return "";
     } catch (IOException e) {
-      return "sockets keep the kernel's small buffers, bursts may be lost: " + e.getMessage();
+      return "cannot enlarge the socket buffers, so bursts may be lost: " + e.getMessage();
     }
   }
 
@@ -104,7 +104,7 @@ final class SocketBuffers {
       Files.delete(BEFORE);
     } catch (IOException e) {
       throw new TopologyException(
-          "cannot put back net.core.rmem_default and wmem_default: " + e.getMessage(), e);
+          "cannot restore net.core.rmem_default and wmem_default: " + e.getMessage(), e);
     }
   }
 }

@@ -47,7 +47,7 @@ public final class SystemPrograms {
         .orElseThrow(
             () ->
                 new TopologyException(
-                    program + " is not on this machine; install " + packageOf(program)));
+                    program + " is not installed; install " + packageOf(program)));
   }
 
   /** The Debian package that has a program which live fabrics use. */

@@ -54,7 +54,7 @@ final class Teardown {
               .findFirst();
       if (foreign.isPresent()) {
         throw new TopologyException(
-            "%s holds %s, which no live fabric makes; remove that, and what else is yours"
+            "%s contains %s, which Quorate did not create; move your own files out of it first"
                 .formatted(directory, foreign.get()));
       }
     } catch (IOException e) {
@@ -81,7 +81,8 @@ final class Teardown {
       any = true;
       found.forEach(each -> each.end(false));
     }
-    throw new TopologyException("processes of " + directory + " come faster than they are ended");
+    throw new TopologyException(
+        "processes of " + directory + " start faster than they can be stopped");
   }
 
   /**

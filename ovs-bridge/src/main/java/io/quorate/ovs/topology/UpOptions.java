@@ -67,7 +67,8 @@ public record UpOptions(
     Path within = root.toAbsolutePath().normalize();
     Path directory = within.resolve(fabric).normalize();
     if (!within.equals(directory.getParent())) {
-      throw new TopologyException("\"" + fabric + "\" is no fabric's name; write one, and no path");
+      throw new TopologyException(
+          "\"" + fabric + "\" is not a fabric name; give a name, not a path");
     }
     return directory;
   }

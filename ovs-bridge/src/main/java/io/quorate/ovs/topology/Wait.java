@@ -33,7 +33,7 @@ public final class Wait {
   /** The same with another timeout. */
   public static void until(Duration timeout, String failure, BooleanSupplier condition) {
     if (!atMost(timeout, condition)) {
-      throw new TopologyException(failure + "; the logs in the run directory tell why");
+      throw new TopologyException(failure + "; see the logs in the run directory");
     }
   }
 

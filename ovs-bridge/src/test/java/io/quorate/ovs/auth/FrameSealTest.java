@@ -203,7 +203,7 @@ class FrameSealTest {
     for (String permissions : new String[] {"rw-r--r--", "rw-----w-", "rw--w----"}) {
       assertThatThrownBy(() -> GroupKey.read(keyFile(digits, permissions)))
           .isInstanceOf(BadFile.class)
-          .hasMessageContaining("others may read or write the group key");
+          .hasMessageContaining("other users can read or write the group key");
     }
     for (String text :
         new String[] {

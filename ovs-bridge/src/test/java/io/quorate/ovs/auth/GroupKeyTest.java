@@ -52,7 +52,7 @@ final class GroupKeyTest {
   void whatIsNoneIsToldWithoutAWordOfIt(String text) {
     assertThatExceptionOfType(BadFile.class)
         .isThrownBy(() -> read(text, StandardCharsets.UTF_8))
-        .withMessageContaining("a group key has 32 hexadecimal digits, and nothing else")
+        .withMessageContaining("a group key must be exactly 32 hexadecimal digits")
         .satisfies(e -> assertThat(e.getMessage()).doesNotContain("secret", KEY, "mine"));
   }
 

@@ -50,8 +50,8 @@ final class UserFlowCheckTest {
                 add-group S2 group_id=70,type=select,selection_method=hash,fields(eth_src),bucket=output:1
                 """))
         .satisfiesExactly(
-            one -> assertThat(one).startsWith("own.yaml:8: ").contains("writes nw_dst only where"),
-            one -> assertThat(one).startsWith("own.yaml:10: ").contains("writes tp_dst only where"),
+            one -> assertThat(one).startsWith("own.yaml:8: ").contains("can write nw_dst only if"),
+            one -> assertThat(one).startsWith("own.yaml:10: ").contains("can write tp_dst only if"),
             one -> assertThat(one).startsWith("own.yaml:11: ").contains("runs a second program"),
             one -> assertThat(one).startsWith("own.yaml:12: ").contains("no selection_method"));
   }
@@ -66,8 +66,11 @@ final class UserFlowCheckTest {
                 add-flow S9 actions=drop
                 """))
         .satisfiesExactly(
-            one -> assertThat(one).startsWith("own.yaml:8: ").contains("have no queues"),
-            one -> assertThat(one).startsWith("own.yaml:9: ").contains("no group 700"),
+            one ->
+                assertThat(one)
+                    .startsWith("own.yaml:8: ")
+                    .contains("port queues are not supported"),
+            one -> assertThat(one).startsWith("own.yaml:9: ").contains("no user-defined group 700"),
             one -> assertThat(one).startsWith("own.yaml:10: ").contains("no switch 'S9'"));
   }
 

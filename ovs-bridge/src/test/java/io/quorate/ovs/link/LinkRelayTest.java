@@ -191,7 +191,7 @@ final class LinkRelayTest {
     try (CableBench cable = new CableBench(SHORT)) {
       assertThatThrownBy(() -> cable.faults.begin(new Fault.Crash("A")))
           .isInstanceOf(LinkException.class)
-          .hasMessageContaining("crash A strikes no link");
+          .hasMessageContaining("crash A is not a link fault");
       assertThatThrownBy(() -> cable.faults.begin(new Fault.Loss("A-C", 0.5)))
           .isInstanceOf(LinkException.class)
           .hasMessage("no link is named A-C");

@@ -49,7 +49,7 @@ final class CapabilitiesTest {
           .containsPattern("after Held\\[threads=\\d\\d+, capabilities=0, root=false, noNew.*true")
           .contains("unsent 0")
           .contains("received 1")
-          .contains("refused may not open a raw port on a0; run as root (sudo) or with")
+          .contains("refused no permission to open a raw port on a0; run as root (sudo) or with")
           .contains("not written");
       assertThat(Files.readString(mine)).isEqualTo("root's");
     }
@@ -143,6 +143,6 @@ final class CapabilitiesTest {
     assertThat(held.capabilities()).isNotZero();
     assertThatThrownBy(() -> Capabilities.becomeUser(0, 0))
         .isInstanceOf(PortException.class)
-        .hasMessage("user 0:0 is root's; name an ordinary user");
+        .hasMessage("user 0:0 is root or in root's group; name an ordinary user");
   }
 }

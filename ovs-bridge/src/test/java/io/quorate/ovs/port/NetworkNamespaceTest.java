@@ -54,10 +54,10 @@ final class NetworkNamespaceTest {
         .isInstanceOf(PortException.class)
         .hasMessage(
             "cannot open network namespace /run/netns/no-such-ns: No such file or directory"
-                + " (error 2); ip netns list shows those that are");
+                + " (error 2); ip netns list shows the existing ones");
     assertThatThrownBy(() -> NetworkNamespace.callIn(Path.of("/etc/hostname"), () -> 1))
         .isInstanceOf(PortException.class)
-        .hasMessageContaining("may not enter network namespace /etc/hostname");
+        .hasMessageContaining("cannot enter network namespace /etc/hostname");
     assertThat(here()).isEqualTo(home);
   }
 

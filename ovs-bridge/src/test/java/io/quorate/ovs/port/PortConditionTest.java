@@ -158,7 +158,7 @@ final class PortConditionTest {
       assertThatThrownBy(() -> RawPorts.open(kind, "nosuch0", PortOptions.defaults()))
           .isInstanceOf(PortException.class)
           .hasMessage(
-              "no interface 'nosuch0' in this network namespace; ip link lists those that are");
+              "no interface 'nosuch0' in this network namespace; ip link lists the existing ones");
       assertThatThrownBy(() -> RawPorts.open(kind, "a-name-far-too-long", PortOptions.defaults()))
           .isInstanceOf(PortException.class)
           .hasMessageContaining("no interface");

@@ -16,7 +16,7 @@ final class PortNamesTest {
     assertThat(PortKind.parse("pcap4j")).isEqualTo(PortKind.PCAP4J);
     assertThatThrownBy(() -> PortKind.parse("FFM"))
         .isInstanceOf(PortException.class)
-        .hasMessage("no kind of raw port is called 'FFM'; say ffm or pcap4j");
+        .hasMessage("unknown kind of raw port 'FFM'; use ffm or pcap4j");
   }
 
   @Test
@@ -26,7 +26,7 @@ final class PortNamesTest {
     assertThatThrownBy(() -> options.withFrameBytesMax(63)).hasMessageContaining("from 64");
     assertThatThrownBy(() -> options.withFrameBytesMax(1 << 20)).hasMessageContaining("65550");
     assertThatThrownBy(() -> options.withEtherTypes(List.of(0x10000)))
-        .hasMessage("EtherType is 65536; give one from 0 to 65535");
+        .hasMessage("EtherType is 65536; give a value from 0 to 65535");
     assertThatThrownBy(() -> options.withEtherTypes(Collections.nCopies(65, 1)))
         .hasMessageContaining("number of EtherTypes is 65");
   }

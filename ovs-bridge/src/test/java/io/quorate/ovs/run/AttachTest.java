@@ -181,7 +181,7 @@ final class AttachTest {
     assertThat(says.readLine()).contains(" leads, ");
     assertThatThrownBy(() -> Attachment.clean(directory()))
         .isInstanceOf(TopologyException.class)
-        .hasMessageContaining("still runs");
+        .hasMessageContaining("is still running");
     assertThat(mininet.state(SWITCHES, HOSTS)).isNotEqualTo(before);
 
     attach.destroyForcibly();
@@ -212,7 +212,7 @@ final class AttachTest {
     String before = mininet.state(SWITCHES, HOSTS);
 
     refused(options(List.of("s1", "s9"), Durability.VOLATILE), "no bridge s9, only [s1, s2, s3]");
-    refused(options(List.of("s1", "s3"), Durability.VOLATILE), "or say durable");
+    refused(options(List.of("s1", "s3"), Durability.VOLATILE), "or write \"durability: durable\"");
     refused(options(List.of("s1", "s3"), Durability.DURABLE), "s3");
     mininet.run("ovs-ofctl", "add-flow", "s2", "table=241,priority=3,actions=drop");
     refused(options(SWITCHES, Durability.VOLATILE), "s2 has flows in table 241");

@@ -168,7 +168,7 @@ final class LiveFabricTest {
         assertThat(flows(live, each)).isEmpty();
       }
       LiveFabric other = LiveFabric.open(live.runDirectory());
-      assertThatThrownBy(other::take).hasMessageContaining("another quorate live run is on");
+      assertThatThrownBy(other::take).hasMessageContaining("another quorate live run is using");
     }
     live.take().close();
   }
@@ -234,7 +234,7 @@ final class LiveFabricTest {
 
     assertThatThrownBy(() -> scratch.up("wan-three", DIRECT))
         .isInstanceOf(TopologyException.class)
-        .hasMessage("there is a live wan-three already; quorate live down takes it away");
+        .hasMessage("a live fabric wan-three already exists; remove it with quorate live down");
     assertThat(live.processes()).hasSize(2);
   }
 
@@ -247,7 +247,7 @@ final class LiveFabricTest {
     try {
       assertThatThrownBy(() -> scratch.up("wan-three", DIRECT))
           .isInstanceOf(TopologyException.class)
-          .hasMessageContaining("nobody of ours made it");
+          .hasMessageContaining("it was not created by Quorate");
       LiveFabric.down(scratch.root().resolve("wan-three"));
       assertThat(Namespaces.exists(name)).isTrue();
     } finally {

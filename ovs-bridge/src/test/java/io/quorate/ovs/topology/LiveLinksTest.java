@@ -92,7 +92,7 @@ final class LiveLinksTest {
           .hasMessageContaining("S1-S9");
       assertThatThrownBy(() -> control.begin(new Fault.Crash("S1")))
           .isInstanceOf(LinkException.class)
-          .hasMessageContaining("strikes no link");
+          .hasMessageContaining("is not a link fault");
     }
   }
 

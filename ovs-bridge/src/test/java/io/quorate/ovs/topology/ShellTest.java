@@ -26,6 +26,6 @@ final class ShellTest {
         .isEqualTo(new Shell.Outcome(3, "one\ntwo\n"));
     assertThatExceptionOfType(TopologyException.class)
         .isThrownBy(() -> shell.run("no-such-program"))
-        .withMessageContaining("no-such-program is not on this machine");
+        .withMessageContaining("no-such-program is not installed");
   }
 }

@@ -14,9 +14,9 @@ public enum Statistic {
   SETS_WITHOUT_TEMPLATE(
       "data without a template is missing from the totals;"
           + " collect for longer than the exporter's template interval"),
-  LOST_DATAGRAMS("the totals lack datagrams that did not arrive"),
-  LOST_RECORDS("the totals lack records that did not arrive or could not be decoded"),
-  AGENT_DROPS("the totals lack samples that agents dropped; sample less often"),
+  LOST_DATAGRAMS("datagrams that did not arrive are missing from the totals"),
+  LOST_RECORDS("records that did not arrive or could not be decoded are missing from the totals"),
+  AGENT_DROPS("samples that agents dropped are missing from the totals; sample less often"),
   OVER_LIMIT("there are too many flows, and the row * sums the rest; try --by-sampler"),
   DUPLICATES,
   UNSUPPORTED_VERSIONS(
