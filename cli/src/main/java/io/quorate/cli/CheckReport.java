@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.check.command.CheckResult;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,10 +78,19 @@ final class CheckReport {
         result.engine(),
         String.format(Locale.ROOT, "%.2f s", elapsedNs / NS_PER_S),
         result.verdict());
-    counts.merge(result.exitCode(), 1, Integer::sum);
-    if (result.exitCode() != ExitCode.FINE && !result.isUnusable()) {
+    counts.merge(exitCode(result), 1, Integer::sum);
+    if (exitCode(result) != ExitCode.FINE && !result.isUnusable()) {
       explanations.append("\n%s: %s\n".formatted(name(file), explanation(result)));
     }
+  }
+
+  static int exitCode(CheckResult result) {
+    return switch (result.status()) {
+      case VALID -> ExitCode.FINE;
+      case INVALID -> ExitCode.VIOLATION;
+      case UNKNOWN -> ExitCode.UNKNOWN;
+      case UNUSABLE -> ExitCode.BAD_INPUT;
+    };
   }
 
   private void row(Object... cells) {

@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.check.command.CannotCheck;
+import io.quorate.check.command.CheckResult;
+import io.quorate.check.command.HistoryCheck;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +22,7 @@ final class CheckVerb implements Callable<Integer> {
 
   private final Console console;
   private List<Path> named = List.of();
-  private final HistoryCheck check = new HistoryCheck();
+  private final CheckOptions options = new CheckOptions();
   private boolean json;
   private @Nullable Path page;
 
@@ -46,7 +49,7 @@ final class CheckVerb implements Callable<Integer> {
   }
 
   private void declare(CommandSpec spec) {
-    check.declare(spec);
+    options.declare(spec);
     spec.addPositional(
             DeclaredOptions.words(
                 "HISTORY",
@@ -70,7 +73,7 @@ final class CheckVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    check.requireUsable();
+    HistoryCheck check = newCheck();
     List<Path> files = HistoryFiles.of(named, console.home());
     requireOne(files);
     requireHarmless(files);
@@ -80,7 +83,7 @@ final class CheckVerb implements Callable<Integer> {
       for (Path file : files) {
         progress.begin(file);
         long beganNs = System.nanoTime();
-        CheckResult result = check.judge(file);
+        CheckResult result = check(check, file);
         long elapsedNs = System.nanoTime() - beganNs;
         progress.end();
         if (result.isUnusable()) {
@@ -88,11 +91,36 @@ final class CheckVerb implements Callable<Integer> {
         }
         writePage(file, result);
         report.add(file, result, elapsedNs);
-        worst = ExitCode.worse(worst, result.exitCode());
+        worst = ExitCode.worse(worst, CheckReport.exitCode(result));
       }
     }
     report.end();
     return worst;
+  }
+
+  private HistoryCheck newCheck() {
+    try {
+      return new HistoryCheck(options.settings());
+    } catch (CannotCheck e) {
+      throw badFile(e);
+    }
+  }
+
+  private static CheckResult check(HistoryCheck check, Path file) {
+    try {
+      return file.equals(HistoryFiles.STANDARD_INPUT)
+          ? check.check(file.toString(), System.in)
+          : check.check(file);
+    } catch (CannotCheck e) {
+      return CheckResult.unusable(badFile(e).getMessage());
+    } catch (BadFile e) {
+      // A user's own model may throw this.
+      return CheckResult.unusable(e.getMessage());
+    }
+  }
+
+  private static BadFile badFile(CannotCheck e) {
+    return BadFile.whole(e.subject(), e.problem(), e.remedy());
   }
 
   private void requireOne(List<Path> files) {

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.text.ShellWord;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +16,7 @@ final class ShellText {
 
   /** The text as one word, quoted where it has to be. */
   static String word(String text) {
-    return text.matches("[\\w./:=,@%+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    return ShellWord.of(text);
   }
 
   /** Replaces the command name in a message by the name that the user typed. */

@@ -66,29 +66,28 @@ final class TransactionOptions {
     return new Terms(level(), keyOrder(), closedWorld, total, overdraft, prompt);
   }
 
-  List<String> idle(String model) {
-    boolean registers = model.equals("rw-register");
-    boolean bank = model.equals("bank");
-    List<String> idle = new ArrayList<>();
-    if (levelName != null && !registers && !model.equals("list-append")) {
-      idle.add("--level " + levelName);
+  /** The options that were given, as the user wrote them. */
+  List<String> given() {
+    List<String> given = new ArrayList<>();
+    if (levelName != null) {
+      given.add("--level " + levelName);
     }
-    if (keyOrderName != null && !registers) {
-      idle.add("--key-order " + keyOrderName);
+    if (keyOrderName != null) {
+      given.add("--key-order " + keyOrderName);
     }
-    if (closedWorld && !registers) {
-      idle.add("--closed-world");
+    if (closedWorld) {
+      given.add("--closed-world");
     }
-    if (total != null && !bank) {
-      idle.add("--total " + total);
+    if (total != null) {
+      given.add("--total " + total);
     }
-    if (overdraft && !bank) {
-      idle.add("--overdraft");
+    if (overdraft) {
+      given.add("--overdraft");
     }
-    if (prompt && !model.equals("set-full")) {
-      idle.add("--prompt");
+    if (prompt) {
+      given.add("--prompt");
     }
-    return idle;
+    return given;
   }
 
   private Level level() {

@@ -4,6 +4,7 @@ import static io.quorate.cli.SampleHistories.FINE;
 import static io.quorate.cli.SampleHistories.STALE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.command.CheckResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.command.HistoryCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

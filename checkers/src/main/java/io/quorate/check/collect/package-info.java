@@ -1,5 +1,5 @@
 /**
- * Lists, sorting and hashing of primitive values. Depends on no other package.
+ * Compact lists, sorting, hashing and interning. Depends on no other package.
  *
  * <p>Internal: may change in any version.
  */

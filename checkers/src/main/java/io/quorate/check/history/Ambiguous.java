@@ -1,7 +1,7 @@
 package io.quorate.check.history;
 
 /** An ambiguous reply. Models treat it as success; {@link Interpretations} tries other meanings. */
-record Ambiguous(Object answer) {
+public record Ambiguous(Object answer) {
   @Override
   public String toString() {
     return Edn.print(answer);

@@ -1,15 +1,8 @@
 package io.quorate.check.history;
 
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import io.quorate.check.guess.AnswerRules;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The user's definition of what replies mean. {@code cas=ok:1,no:0} says that a cas returns 1 on
@@ -18,129 +11,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Answers {
   /** No rules: only unambiguous replies are interpreted. */
-  public static final Answers NONE = new Answers(Map.of());
+  public static final Answers NONE = of(List.of());
 
-  /** The meanings of specific replies to one function, and optionally of all others. */
-  private record Rule(Map<String, Meaning> named, @Nullable Meaning others) {}
+  private final AnswerRules rules;
 
-  /** A comma separates rules only if a meaning follows it. */
-  private static final Pattern NEXT =
-      Pattern.compile(",(?=\\s*(?i:ok|yes|no|fail|info|old|new)\\s*(?:[:,]|$))");
-
-  private final Map<String, Rule> rules;
-
-  private Answers(Map<String, Rule> rules) {
+  private Answers(AnswerRules rules) {
     this.rules = rules;
   }
 
   /** Parses one rule per function. Throws {@link IllegalArgumentException} for a bad rule. */
   public static Answers of(List<String> spec) {
-    Map<String, Rule> rules = new LinkedHashMap<>();
-    for (String each : spec) {
-      int equals = each.indexOf('=');
-      String f = equals < 0 ? "" : each.substring(0, equals).strip();
-      if (f.isEmpty()) {
-        throw new IllegalArgumentException(
-            "'" + each + "' names no function; write FUNCTION=MEANING, such as increment=new");
-      }
-      if (rules.put(f, rule(f, each.substring(equals + 1))) != null) {
-        throw new IllegalArgumentException(f + " is there twice; write all of it in one");
-      }
-    }
-    return new Answers(rules);
+    return new Answers(AnswerRules.of(spec));
   }
 
-  /** If only success or only failure is listed, other replies to an update mean the opposite. */
-  private static Rule rule(String f, String spec) {
-    Map<String, Meaning> named = new HashMap<>();
-    Meaning others = null;
-    for (String each : NEXT.split(spec, -1)) {
-      int colon = each.indexOf(':');
-      Meaning meaning = meaning(colon < 0 ? each : each.substring(0, colon));
-      if (colon < 0) {
-        others = meaning;
-      } else {
-        named.put(each.substring(colon + 1).strip(), meaning);
-      }
-    }
-    if (others == null && named.values().stream().distinct().count() == 1) {
-      others =
-          named.containsValue(Meaning.OK) || named.containsValue(Meaning.YES)
-              ? (Functions.returnsValue(f) ? null : Meaning.NO)
-              : Meaning.YES;
-    }
-    return new Rule(Map.copyOf(named), others);
-  }
-
-  private static Meaning meaning(String word) {
-    return Stream.of(Meaning.values())
-        .filter(meaning -> meaning.word().equals(word.strip().toLowerCase(Locale.ROOT)))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'"
-                        + word
-                        + "' is not a meaning; there are ok, yes, no, fail, info, old and new"));
-  }
-
-  /** Returns the {@code --answers} values that would choose between two meanings. */
-  static List<String> rules(Call call, Meaning one, Meaning other) {
-    if (one.isContent() || other.isContent()) {
-      boolean replaces =
-          Functions.WRITES.contains(call.f()) || Functions.DELETES.contains(call.f());
-      Stream<Meaning> contents =
-          replaces ? Stream.of(Meaning.OLD) : Stream.of(Meaning.NEW, Meaning.OLD);
-      return Stream.concat(contents, Stream.of(Meaning.OK))
-          .map(meaning -> call.f() + "=" + meaning.word())
-          .toList();
-    }
-    return Stream.of(one, other).map(meaning -> rule(call, meaning)).toList();
-  }
-
-  /** Names the specific reply, except for success words, of which a system may have many. */
-  private static String rule(Call call, Meaning meaning) {
-    Object answer = call.output() instanceof Ambiguous(Object unclear) ? unclear : "";
-    String rule = call.f() + "=" + meaning.word();
-    if (meaning == Meaning.OK && !(answer instanceof Long) && !Functions.returnsValue(call.f())) {
-      return rule;
-    }
-    String text = rule + ":" + ValueTypes.text(answer);
-    return text.matches("[\\w=:.+-]*") ? text : "'" + text.replace("'", "'\\''") + "'";
-  }
-
+  /** The functions that have a rule. */
   public Set<String> functions() {
-    return rules.keySet();
+    return rules.functions();
   }
 
-  /** Rejects a rule for a function that the history does not contain. */
-  void requireOf(List<Call> calls, String file) {
-    Set<String> there = new TreeSet<>();
-    calls.forEach(call -> there.add(call.f()));
-    for (String f : rules.keySet()) {
-      if (!there.contains(f)) {
-        throw new MalformedHistory(
-            file,
-            0,
-            String.format(
-                "has no %s, which --answers names; it has %s", f, String.join(", ", there)));
-      }
-    }
-  }
-
-  /** Applies the rule for {@code f}, the call's original name; returns null if none applies. */
-  @Nullable Call read(Call call, String f) {
-    Rule rule = rules.getOrDefault(f, rules.get(call.f()));
-    if (rule == null || call.outcome() != Outcome.OK) {
-      return null;
-    }
-    Object answer = call.output();
-    Meaning meaning = rule.named().get(answer == null ? "nil" : ValueTypes.text(answer));
-    ReplyKind kind = ReplyKind.of(answer);
-    if (meaning == null && rule.others() != null) {
-      boolean content = kind == ReplyKind.NOTHING && rule.others().isContent();
-      meaning = kind == ReplyKind.AMBIGUOUS || content ? rule.others() : null;
-    }
-    return meaning == null ? null : meaning.read(call, answer);
+  AnswerRules rules() {
+    return rules;
   }
 }

@@ -37,12 +37,4 @@ public record Call(
     }
     return text.toString();
   }
-
-  Call withF(String f) {
-    return new Call(f, key, input, output, outcome);
-  }
-
-  Call withKey(@Nullable Object key) {
-    return new Call(f, key, input, output, outcome);
-  }
 }

@@ -1,5 +1,6 @@
 package io.quorate.check.history;
 
+import io.quorate.check.collect.Pair;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -12,13 +13,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Canonicalizes values for {@code equals}: integers become longs, collections immutable. */
-final class Canonical {
+public final class Canonical {
   private static final int DEPTH_MAX = 256;
   private static final int LONG_BITS_MAX = 63;
 
   private Canonical() {}
 
-  static @Nullable Object of(@Nullable Object value) {
+  public static @Nullable Object of(@Nullable Object value) {
     return of(value, 0);
   }
 
@@ -54,7 +55,7 @@ final class Canonical {
   }
 
   /** Wraps a list without copying it; the caller must not modify it afterwards. */
-  static List<@Nullable Object> immutable(List<@Nullable Object> list) {
+  public static List<@Nullable Object> immutable(List<@Nullable Object> list) {
     return list.size() == 2
         ? new Pair(list.get(0), list.get(1))
         : Collections.unmodifiableList(list);

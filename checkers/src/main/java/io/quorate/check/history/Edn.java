@@ -1,7 +1,7 @@
 package io.quorate.check.history;
 
+import io.quorate.check.parse.Parsers;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -23,19 +23,7 @@ public final class Edn {
 
   /** Parses exactly one EDN value, or throws {@link IllegalArgumentException}. */
   public static @Nullable Object parse(String text) {
-    Source source = new Source("value", new StringReader(text));
-    EdnReader reader = new EdnReader(source);
-    try {
-      Object value = reader.read();
-      if (reader.peekForm() != Source.END) {
-        throw new IllegalArgumentException("there is more behind the first value");
-      }
-      return value;
-    } catch (MalformedHistory e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Parsers.value(text);
   }
 
   static void print(@Nullable Object value, Appendable out) {

@@ -1,5 +1,6 @@
 package io.quorate.check.history;
 
+import io.quorate.check.collect.Pair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;

@@ -27,12 +27,4 @@ public record Event(
       long index) {
     this(type, process, f, key, value, error, timeNs, index, NO_POSITION);
   }
-
-  Event withTime(long otherNs) {
-    return otherNs == timeNs ? this : with(process, otherNs, index);
-  }
-
-  Event with(int process, long timeNs, long index) {
-    return new Event(type, process, f, key, value, error, timeNs, index, position);
-  }
 }

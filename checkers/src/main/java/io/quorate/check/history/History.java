@@ -1,6 +1,7 @@
 package io.quorate.check.history;
 
 import io.quorate.check.collect.IntList;
+import io.quorate.check.guess.Guesses;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -113,7 +114,7 @@ public final class History {
 
   /** Converts a value to the type that this history uses for it, such as 0 to "0". */
   public Object spelled(Object value) {
-    return ValueTypes.asIn(calls, value);
+    return Guesses.spelled(calls, value);
   }
 
   /** Returns a copy that uses each call's argument as its key, as for named locks. */
@@ -125,12 +126,19 @@ public final class History {
    * Returns a copy keyed by [key value] pairs; a call without an argument uses its result's key.
    */
   public History keyedByPairs() {
-    return rewritten(KeyedValues::splitEither);
+    return rewritten(Guesses::keyedByPair);
   }
 
   /** Returns a copy with functions renamed according to the map. */
   public History withFunctions(Map<String, String> names) {
-    return rewritten(call -> call.withF(names.getOrDefault(call.f(), call.f())));
+    return rewritten(
+        call ->
+            new Call(
+                names.getOrDefault(call.f(), call.f()),
+                call.key(),
+                call.input(),
+                call.output(),
+                call.outcome()));
   }
 
   History rewritten(UnaryOperator<Call> rewriting) {

@@ -1,7 +1,9 @@
 package io.quorate.check.history;
 
 import io.quorate.check.collect.IntList;
+import io.quorate.check.collect.Interner;
 import io.quorate.check.collect.LongList;
+import io.quorate.check.guess.Guesses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -12,7 +14,7 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs completions with invocations and stores the operations in primitive columns. */
-final class HistoryBuilder {
+public final class HistoryBuilder {
   /** Beyond this, positions would no longer fit the encodings of the engines. */
   static final int EVENTS_MAX = 1 << 30;
 
@@ -43,13 +45,31 @@ final class HistoryBuilder {
 
   private long lastIndex = Event.NO_INDEX;
 
+  /** Whether the source had no invocations. */
   boolean completionsAlone;
 
-  /** Whether timestamps gave the order of events and left some of it open; see {@link TimeTies}. */
+  /** Whether timestamps gave the order of events and left some of it open. */
   boolean timeTies;
 
+  public void setNumbered(boolean numbered) {
+    this.numbered = numbered;
+  }
+
+  public void setCompletionsAlone(boolean completionsAlone) {
+    this.completionsAlone = completionsAlone;
+  }
+
+  public void setTimeTies(boolean timeTies) {
+    this.timeTies = timeTies;
+  }
+
+  /** Returns the history so far, in which pending operations have crashed. */
+  public History build() {
+    return new History(this);
+  }
+
   /** Appends the event and returns null, or rejects it and returns the reason. */
-  @Nullable String append(Event event) {
+  public @Nullable String append(Event event) {
     if (eventOf.size() >= EVENTS_MAX) {
       return "more than " + EVENTS_MAX + " events; split the history";
     }
@@ -61,7 +81,7 @@ final class HistoryBuilder {
     };
   }
 
-  void appendOrThrow(Event event) {
+  public void appendOrThrow(Event event) {
     String problem = append(event);
     if (problem != null) {
       throw new IllegalStateException(problem);
@@ -69,7 +89,7 @@ final class HistoryBuilder {
   }
 
   /** Appends an event of a finished history, whose normalized replies need not echo their calls. */
-  void copy(Event event) {
+  public void copy(Event event) {
     if (event.type() == EventType.INVOKE) {
       appendOrThrow(event);
     } else {
@@ -77,7 +97,7 @@ final class HistoryBuilder {
     }
   }
 
-  void annotate(
+  public void annotate(
       String process, EventType type, String f, @Nullable Object value, long timeNs, long index) {
     int at = eventOf.size();
     long number = index == Event.NO_INDEX ? at : index;
@@ -86,11 +106,11 @@ final class HistoryBuilder {
     eventOf.add(-annotations.size());
   }
 
-  boolean isPending(int client) {
+  public boolean isPending(int client) {
     return pending.of(client) != null;
   }
 
-  String pendingF(int client) {
+  public String pendingF(int client) {
     return pendingOf(client).f();
   }
 
@@ -99,7 +119,7 @@ final class HistoryBuilder {
   }
 
   /** Returns the event position of the client's pending invocation, or -1. */
-  int pendingSince(int client) {
+  public int pendingSince(int client) {
     PendingCalls.Pending open = pending.of(client);
     return open == null ? -1 : invokedAt.get(open.operation());
   }
@@ -112,11 +132,11 @@ final class HistoryBuilder {
     return open;
   }
 
-  int operations() {
+  public int operations() {
     return process.size();
   }
 
-  void replaceTimes(LongUnaryOperator correction) {
+  public void replaceTimes(LongUnaryOperator correction) {
     for (int operation = 0; operation < operations(); operation++) {
       invokedNs.set(operation, correction.applyAsLong(invokedNs.get(operation)));
       completedNs.set(operation, correction.applyAsLong(completedNs.get(operation)));
@@ -162,25 +182,10 @@ final class HistoryBuilder {
               + " function of its invocation",
           event.process(), event.f(), open.f());
     }
-    Object key = KeyCandidates.keyOf(event.key());
-    if (key != null && !key.equals(KeyCandidates.keyOf(open.key()))) {
-      return String.format(
-          "process %d completes %s of key %s, which it invoked for key %s",
-          event.process(), event.f(), Edn.print(key), Edn.print(KeyCandidates.keyOf(open.key())));
-    }
-    if (EchoCheck.contradicts(event.type(), event.f(), open.input(), event.value())) {
-      return String.format(
-          "process %d completes %s of %s, which it invoked with %s; an ok repeats the argument or"
-              + " says nil",
-          event.process(), event.f(), Edn.print(event.value()), Edn.print(open.input()));
-    }
-    String mismatch =
-        TransactionEcho.mismatch(event.f(), open.input(), event.value(), event.type());
-    if (mismatch != null) {
-      return String.format(
-          "process %d completes the %s that it invoked at event %d with %s; a completion repeats"
-              + " all but what was read",
-          event.process(), event.f(), invokedAt.get(open.operation()), mismatch);
+    String contradiction =
+        Guesses.contradiction(event, open.key(), open.input(), invokedAt.get(open.operation()));
+    if (contradiction != null) {
+      return contradiction;
     }
     close(event, open);
     return null;

@@ -3,14 +3,15 @@ package io.quorate.check.history;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.text.TextBytes;
 import io.quorate.base.text.UnsupportedCompression;
-import java.io.BufferedReader;
+import io.quorate.check.guess.EventSink;
+import io.quorate.check.guess.Guesses;
+import io.quorate.check.parse.Parsers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /**
  * Reads histories in EDN, JSON or Jepsen's log format, detected from the content. {@code
@@ -21,8 +22,6 @@ import java.util.regex.Pattern;
  * {@link Annotation}s. The {@code name} parameters label the input in error messages.
  */
 public final class HistoryReader {
-  private static final int LOOK_AHEAD_CHARS = 1 << 16;
-  private static final Pattern PYTHON = Pattern.compile("\\s*\\[?\\s*\\{\\s*'");
 
   private HistoryReader() {}
 
@@ -79,40 +78,8 @@ public final class HistoryReader {
   /** Reads text, with the user's definitions of replies and fields. */
   public static History read(
       String name, Reader text, Keying keying, Answers answers, FieldNames fields) {
-    EventSink sink = new EventSink(name, answers, fields);
-    try {
-      BufferedReader reader =
-          new BufferedReader(
-              new PunctuationReader(new MarkdownReader(name, text)), LOOK_AHEAD_CHARS);
-      switch (detect(reader, name)) {
-        case EDN -> new EdnHistory(new Source(name, reader), sink).read();
-        case JSON -> new JsonHistory(reader, sink).read();
-        case LOG -> new LogHistory(reader, sink).read();
-      }
-    } catch (IOException e) {
-      throw new MalformedHistory(name, 0, "cannot be read: " + e.getMessage());
-    }
-    History parsed = MicroOps.withWholeReads(sink.history());
-    CompletionCheck.requireClearCas(parsed, answers, name);
-    History keyed = MicroOps.normalizeNames(KeyedValues.split(parsed, keying, name));
-    EchoCheck.requireConsistent(keyed, answers, name);
-    History history = ReplyNormalizer.known(keyed, answers, name);
-    EchoCheck.requireArguments(history, name);
-    WrappedValues.requireNone(history, name);
-    CompletionCheck.requireSameKeys(history, name);
-    return Drains.taken(history).withRekeyed(sink.rekeyed(history));
-  }
-
-  private static HistoryFormat detect(BufferedReader reader, String name) throws IOException {
-    String beginning = MarkdownReader.peek(reader, LOOK_AHEAD_CHARS);
-    if (PYTHON.matcher(beginning).lookingAt()) {
-      throw new MalformedHistory(
-          name, 0, "has dictionaries as Python prints them; write them by json.dumps");
-    }
-    HistoryFormat format = HistoryFormat.of(beginning);
-    if (format == null) {
-      throw new MalformedHistory(name, 0, "holds no events");
-    }
-    return format;
+    EventSink sink = new EventSink(name, answers.rules(), fields.rules());
+    Parsers.history(text, sink);
+    return Guesses.history(sink, keying);
   }
 }

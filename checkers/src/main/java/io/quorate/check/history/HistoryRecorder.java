@@ -76,7 +76,7 @@ public final class HistoryRecorder {
 
   /** What was recorded until now; operations still pending are taken as crashed. */
   public History history() {
-    return new History(builder);
+    return builder.build();
   }
 
   private static Event event(

@@ -1,0 +1,120 @@
+package io.quorate.check.command;
+
+import io.quorate.check.command.CheckResult.Status;
+import io.quorate.check.history.CompletionCheck;
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryReader;
+import io.quorate.check.history.Keying;
+import io.quorate.check.history.MalformedHistory;
+import io.quorate.check.history.TimeOrder;
+import io.quorate.check.model.ModelMismatch;
+import io.quorate.check.model.Models;
+import io.quorate.check.txn.Workload;
+import io.quorate.check.txn.WorkloadMismatch;
+import io.quorate.check.verdict.Budget;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads and checks histories, and rejects a verdict that depends on how one was read. */
+public final class HistoryCheck {
+  private final CheckSettings settings;
+  private final ModelChoice models;
+  private final ModelCheck modelCheck;
+
+  /** Throws {@link CannotCheck} if the settings do not fit the model that they name. */
+  public HistoryCheck(CheckSettings settings) {
+    this.settings = settings;
+    this.models = new ModelChoice(settings);
+    this.modelCheck = new ModelCheck(settings, models);
+  }
+
+  /** The names of all built-in models and workloads. */
+  public static List<String> names() {
+    return Stream.of(Models.names(), Workload.names()).flatMap(List::stream).toList();
+  }
+
+  /**
+   * Checks a file. An unreadable history gives an unusable result.
+   *
+   * @throws CannotCheck if the settings do not fit the history, or do not suffice for a verdict
+   */
+  public CheckResult check(Path file) {
+    return check(
+        file.toString(),
+        () -> HistoryReader.read(file, Keying.DETECT, settings.answers(), settings.fields()));
+  }
+
+  /** Checks a stream like a file with this name. */
+  public CheckResult check(String name, InputStream bytes) {
+    return check(
+        name,
+        () ->
+            HistoryReader.read(name, bytes, Keying.DETECT, settings.answers(), settings.fields()));
+  }
+
+  private CheckResult check(String file, Supplier<History> reader) {
+    try {
+      History history = reader.get();
+      String model = models.nameFor(history, file);
+      CheckResult result = checkInBothOrders(file, history, model);
+      if (model.equals("mutex") && result.status() == Status.INVALID) {
+        requireOneLock(file, history);
+      }
+      if (result.status() == Status.VALID) {
+        CompletionCheck.requireReads(history, settings.answers(), file);
+      }
+      return result;
+    } catch (MalformedHistory e) {
+      return CheckResult.unusable(String.valueOf(e.getMessage()));
+    } catch (ModelMismatch | WorkloadMismatch e) {
+      return CheckResult.unusable(file + ": " + e.getMessage());
+    }
+  }
+
+  /** Rejects a history whose verdict differs between line order and timestamp order. */
+  private CheckResult checkInBothOrders(String file, History history, String model) {
+    CheckResult result = modelCheck.check(history, model);
+    TimeOrder order = TimeOrder.of(history);
+    if (order == null || result.status() == Status.UNKNOWN) {
+      return result;
+    }
+    CheckResult other = modelCheck.check(order.history(), model);
+    if (other.status() != result.status() && !other.outOfBudget()) {
+      throw new CannotCheck(
+          file,
+          String.format(
+              "event %d is earlier than the one before it, and the verdict hinges on that: %s in the"
+                  + " order of the file, %s in that of the times",
+              order.stepBack(), result.verdict(), other.verdict()),
+          "number the events by :index as they happened, or leave out the times if they err");
+    }
+    return other.outOfBudget() ? other : result;
+  }
+
+  /** Rejects a mutex history whose arguments may name either locks or their holders. */
+  private void requireOneLock(String file, History history) {
+    if (usesSeveralNames(history) && ModelHint.areLocks(history, Budget.of(settings.budget()))) {
+      throw new CannotCheck(
+          file,
+          "the verdict hinges on whether the arguments are names of locks",
+          "write the name of a lock as the event's :key, and leave out any other");
+    }
+  }
+
+  private static boolean usesSeveralNames(History history) {
+    Map<Integer, Object> names = new HashMap<>();
+    for (int id = 0; id < history.size(); id++) {
+      Object name = history.operation(id).call().input();
+      Object before = name == null ? null : names.put(history.processOf(id), name);
+      if (before != null && !before.equals(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,94 @@
+package io.quorate.check.command;
+
+import io.quorate.check.Answer;
+import io.quorate.check.Assumption;
+import io.quorate.check.Checker;
+import io.quorate.check.Engine;
+import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
+import io.quorate.check.report.FailingStretch;
+import io.quorate.check.txn.AnomalyKind;
+import io.quorate.check.txn.Judgement;
+import io.quorate.check.txn.Ruling;
+import io.quorate.check.txn.Terms;
+import io.quorate.check.txn.Transactions;
+import io.quorate.check.txn.Workload;
+import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Verdict;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a history against one model or workload, and explains a violation within the budget. */
+final class ModelCheck {
+  private final CheckSettings settings;
+  private final ModelChoice models;
+
+  ModelCheck(CheckSettings settings, ModelChoice models) {
+    this.settings = settings;
+    this.models = models;
+  }
+
+  CheckResult check(History history, String name) {
+    Workload workload = Workload.named(name);
+    return workload == null ? checkObject(history, name) : checkWorkload(history, workload);
+  }
+
+  private CheckResult checkObject(History history, String name) {
+    Model<?> model = models.model(name, history);
+    Budget budget = Budget.of(settings.budget());
+    long beganNs = budget.clockNs().getAsLong();
+    Answer answer = Checker.judge(history, model, settings.engine(), budget);
+    if (!(answer.verdict() instanceof Verdict.Invalid invalid)) {
+      return CheckResult.ofModel(history, name, answer, null, ModelHint.ofIgnored(history, name));
+    }
+    String hint =
+        settings.ownModel() != null
+            ? null
+            : hint(history, name, model, half(budget.since(beganNs)));
+    FailingStretch stretch = FailingStretch.of(history, model, invalid, budget.since(beganNs));
+    return CheckResult.ofModel(history, name, answer, stretch, hint);
+  }
+
+  private static Budget half(Budget left) {
+    return new Budget(left.timeNs() / 2, left.memoryBytes(), left.clockNs(), left.cancelled());
+  }
+
+  /** Suggests options that would make the history valid. */
+  private @Nullable String hint(History history, String name, Model<?> model, Budget budget) {
+    long beganNs = budget.clockNs().getAsLong();
+    Assumption other =
+        Assumption.find(
+            history,
+            name,
+            models.initialFor(name, history),
+            settings.initial() != null,
+            settings.readingOrDefault(),
+            settings.reading() != null,
+            budget);
+    return other != null
+        ? OptionHint.of(other)
+        : ModelHint.of(history, name, model, settings.model() == null, budget.since(beganNs));
+  }
+
+  private CheckResult checkWorkload(History history, Workload workload) {
+    if (settings.engine() != Engine.AUTO) {
+      String engine = settings.engine().name().toLowerCase(Locale.ROOT);
+      throw new CannotCheck("--engine " + engine, "judges no " + workload.word(), "leave it out");
+    }
+    Terms terms = models.terms(history);
+    Budget budget = Budget.of(settings.budget());
+    long beganNs = budget.clockNs().getAsLong();
+    Judgement judgement = Transactions.check(history, workload, terms, budget);
+    Object other =
+        judgement.ruling() == Ruling.INVALID
+            ? Transactions.suggestInitial(history, workload, terms, budget.since(beganNs))
+            : null;
+    String hint = other == null ? null : OptionHint.ofTransactions(other);
+    if (judgement.why() == null
+        && judgement.counts().keySet().equals(Set.of(AnomalyKind.NEGATIVE_BALANCE))) {
+      hint = "all totals are right; if balances may be negative, pass --overdraft";
+    }
+    return CheckResult.ofWorkload(history, judgement, hint);
+  }
+}

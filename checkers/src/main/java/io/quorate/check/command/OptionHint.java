@@ -1,0 +1,41 @@
+package io.quorate.check.command;
+
+import io.quorate.base.text.ShellWord;
+import io.quorate.check.Assumption;
+import io.quorate.check.history.Edn;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Suggests the options with which an invalid history would be valid. */
+final class OptionHint {
+  private static final int SHOWN_CHARS_MAX = 200;
+
+  private OptionHint() {}
+
+  /** Suggests the initial values with which a history of transactions would be valid. */
+  static String ofTransactions(Object initial) {
+    String text = Edn.print(initial);
+    boolean isLong = text.length() > SHOWN_CHARS_MAX;
+    String what = isLong ? text.substring(0, SHOWN_CHARS_MAX) + " ..." : text;
+    return String.format(
+        "it would be valid if the keys began with %s: say so by --initial%s",
+        what, isLong ? " and a map from keys to what they held" : " " + ShellWord.of(text));
+  }
+
+  static String of(Assumption assumption) {
+    List<String> options = new ArrayList<>();
+    List<String> meanings = new ArrayList<>();
+    if (assumption.initial() != null) {
+      String initial = Edn.print(assumption.initial());
+      options.add("--initial " + ShellWord.of(initial));
+      meanings.add("it began with " + initial);
+    }
+    if (assumption.ignoresNilReads()) {
+      options.add("--reading knossos");
+      meanings.add("a read of nil tells nothing");
+    }
+    return String.format(
+        "it is linearizable if %s: say so by %s",
+        String.join(" and ", meanings), String.join(" ", options));
+  }
+}

@@ -1,0 +1,95 @@
+package io.quorate.check.guess;
+
+import io.quorate.check.history.Call;
+import io.quorate.check.history.Edn;
+import io.quorate.check.history.Event;
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryInternals;
+import io.quorate.check.history.Interpretations;
+import io.quorate.check.history.Keying;
+import io.quorate.check.history.MalformedHistory;
+import io.quorate.check.history.TimeOrder;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the offered types of {@code check.history} need from this package. */
+public final class Guesses {
+  private Guesses() {}
+
+  /**
+   * Finishes the history that a parser passed to the sink: splits off keys, normalizes replies and
+   * expands drains. Each step is followed by the checks that it makes possible.
+   *
+   * @throws MalformedHistory if the history contradicts itself or could be misread
+   */
+  public static History history(EventSink sink, Keying keying) {
+    String name = sink.file();
+    AnswerRules answers = sink.answers();
+    History parsed = MicroOps.withWholeReads(sink.history());
+    ReplyCheck.requireClearCas(parsed, answers, name);
+    History keyed = MicroOps.normalizeNames(KeyedValues.split(parsed, keying, name));
+    EchoCheck.requireConsistent(keyed, answers, name);
+    History history = ReplyNormalizer.known(keyed, answers, name);
+    EchoCheck.requireArguments(history, name);
+    WrappedValues.requireNone(history, name);
+    ReplyCheck.requireSameKeys(history, name);
+    return HistoryInternals.withRekeyed(DrainSteps.taken(history), sink.rekeyed(history));
+  }
+
+  /** Describes how a completion contradicts its invocation, or returns null. */
+  public static @Nullable String contradiction(
+      Event event, @Nullable Object invokedKey, @Nullable Object input, int invokedAt) {
+    Object key = KeyCandidates.keyOf(event.key());
+    if (key != null && !key.equals(KeyCandidates.keyOf(invokedKey))) {
+      return String.format(
+          "process %d completes %s of key %s, which it invoked for key %s",
+          event.process(), event.f(), Edn.print(key), Edn.print(KeyCandidates.keyOf(invokedKey)));
+    }
+    if (EchoCheck.contradicts(event.type(), event.f(), input, event.value())) {
+      return String.format(
+          "process %d completes %s of %s, which it invoked with %s; an ok repeats the argument or"
+              + " says nil",
+          event.process(), event.f(), Edn.print(event.value()), Edn.print(input));
+    }
+    String mismatch = TransactionEcho.mismatch(event.f(), input, event.value(), event.type());
+    if (mismatch != null) {
+      return String.format(
+          "process %d completes the %s that it invoked at event %d with %s; a completion repeats"
+              + " all but what was read",
+          event.process(), event.f(), invokedAt, mismatch);
+    }
+    return null;
+  }
+
+  /** Rejects a committed transaction that omits what it read, unless {@code txn} has a rule. */
+  public static void requireReads(History history, AnswerRules answers, String file) {
+    ReplyCheck.requireReads(history, answers, file);
+  }
+
+  /** Returns the verdict on which all plausible interpretations agree. */
+  public static <V> V check(History history, Interpretations.Judge<V> judge) {
+    return Ambiguities.check(history, judge);
+  }
+
+  /** Treats no sentinel, such as "timeout", as a value. */
+  public static History withoutSentinels(History history) {
+    return history.calls().stream().noneMatch(Sentinels::isAmbiguous)
+        ? history
+        : HistoryInternals.rewritten(history, Sentinels.readings().getFirst());
+  }
+
+  /** Returns the history in the order of its timestamps, or null if it is in that order. */
+  public static @Nullable TimeOrder timeOrder(History history) {
+    return TimeSort.of(history);
+  }
+
+  /** Converts a value to the type that the calls use for it, such as 0 to "0". */
+  public static Object spelled(List<Call> calls, Object value) {
+    return ValueTypes.asIn(calls, value);
+  }
+
+  /** Takes the key from a [key value] argument, or from the result if there is no argument. */
+  public static Call keyedByPair(Call call) {
+    return KeyedValues.splitEither(call);
+  }
+}

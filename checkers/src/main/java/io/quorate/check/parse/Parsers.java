@@ -1,0 +1,66 @@
+package io.quorate.check.parse;
+
+import io.quorate.check.guess.EventSink;
+import io.quorate.check.history.MalformedHistory;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The entry points of this package. */
+public final class Parsers {
+  private static final int LOOK_AHEAD_CHARS = 1 << 16;
+  private static final Pattern PYTHON = Pattern.compile("\\s*\\[?\\s*\\{\\s*'");
+
+  private Parsers() {}
+
+  /** Detects the format and passes each event to the sink, or throws {@link MalformedHistory}. */
+  public static void history(Reader text, EventSink sink) {
+    String name = sink.file();
+    try {
+      BufferedReader reader =
+          new BufferedReader(
+              new PunctuationReader(new MarkdownReader(name, text)), LOOK_AHEAD_CHARS);
+      switch (detect(reader, name)) {
+        case EDN -> new EdnHistory(new Source(name, reader), sink).read();
+        case JSON -> new JsonHistory(reader, sink).read();
+        case LOG -> new LogHistory(reader, sink).read();
+      }
+    } catch (IOException e) {
+      throw new MalformedHistory(name, 0, "cannot be read: " + e.getMessage());
+    }
+  }
+
+  private static HistoryFormat detect(BufferedReader reader, String name) throws IOException {
+    String beginning = MarkdownReader.peek(reader, LOOK_AHEAD_CHARS);
+    if (PYTHON.matcher(beginning).lookingAt()) {
+      throw new MalformedHistory(
+          name, 0, "has dictionaries as Python prints them; write them by json.dumps");
+    }
+    HistoryFormat format = HistoryFormat.of(beginning);
+    if (format == null) {
+      throw new MalformedHistory(name, 0, "holds no events");
+    }
+    return format;
+  }
+
+  /** Parses exactly one EDN value, or throws {@link IllegalArgumentException}. */
+  public static @Nullable Object value(String text) {
+    Source source = new Source("value", new StringReader(text));
+    EdnReader reader = new EdnReader(source);
+    try {
+      Object value = reader.read();
+      if (reader.peekForm() != Source.END) {
+        throw new IllegalArgumentException("there is more behind the first value");
+      }
+      return value;
+    } catch (MalformedHistory e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of the parsers. */
+@NullMarked
+package io.quorate.check.parse;
+
+import org.jspecify.annotations.NullMarked;
