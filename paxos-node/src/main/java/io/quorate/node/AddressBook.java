@@ -9,7 +9,8 @@ import java.util.TreeSet;
 
 /**
  * Keeps the addresses of a group's nodes known to the transport and on disk. They come from the
- * roster and from other members, whom this one asks when it misses the leader or a connection.
+ * roster and from other members, from which this one requests them when it lacks a leader or a
+ * connection.
  */
 final class AddressBook {
 

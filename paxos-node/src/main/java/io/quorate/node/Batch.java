@@ -74,7 +74,7 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
       case ADD -> new Command.Add(in.getNodeId(), PeerAddress.read(in));
       case REMOVE -> new Command.Remove(in.getNodeId());
       case UPGRADE -> new Command.Upgrade(in.getByte());
-      default -> throw new IllegalArgumentException("unknown kind of command " + kind);
+      default -> throw new IllegalArgumentException("unknown command type " + kind);
     };
   }
 }

@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches a snapshot when this member lags too far. The replica asks the other members in turn for
- * what it misses; once one of them prepares a snapshot, all requests go to that one for as long as
- * it answers, because only it keeps the values that follow. A source whose snapshot never comes
- * loses its turn.
+ * Fetches a snapshot when this member lags too far. The replica requests what it lacks from the
+ * other members in turn; once one of them prepares a snapshot, all requests go to that one for as
+ * long as it answers, because only it keeps the values that follow. A source whose snapshot never
+ * comes loses its turn.
  */
 final class CatchUpClient implements SnapshotDownload.Listener {
 
@@ -136,7 +136,7 @@ final class CatchUpClient implements SnapshotDownload.Listener {
     return stalls >= STALLS_TO_REPORT && stalledAt == replica.nextSlot()
         ? "it stays behind at slot "
             + stalledAt
-            + ": its downloads of a snapshot do not begin or do not finish"
+            + ": its snapshot downloads do not start or do not finish"
         : null;
   }
 

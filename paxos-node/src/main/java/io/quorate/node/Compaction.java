@@ -148,7 +148,7 @@ final class Compaction {
     long frozenSlot = state.nextSlot();
     if (frozenSlot != mark.checkpoint().nextSlot()) {
       throw new AssertionError(
-          "the state at slot " + frozenSlot + " is not that of its checkpoint");
+          "the state at slot " + frozenSlot + " does not match its checkpoint");
     }
     long coveredBytes = logBytes;
     long ticket = mark.ticket();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a group from growing to where its founders could not find it after losing their disks.
- * {@link Discovery} would then take it for new, and create a second one.
+ * {@link Discovery} would then consider it new, and create a second one.
  *
  * <p>One founder prevents that if it creates no group by itself, or if it asks a majority of the
  * voters, which then must all have lost their disks. Each founder knows only its own settings, so a

@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a node has stored of a group cannot be used. */
+/** A node's stored state of a group is unusable. */
 final class DamagedStateException extends IllegalStateException {
 
   private static final long serialVersionUID = 1;

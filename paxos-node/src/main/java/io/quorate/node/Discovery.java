@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The node stores a random disk id and announces it. A peer that has the group describes it.
  * Otherwise the founder with the lowest id creates the group once <em>all</em> founders have
- * announced that they do not have it; a majority would let two lost disks replace a living group.
- * The group's identity lists the founders' disk ids, so a founder that comes with another disk
- * knows that it may have forgotten promises.
+ * announced that they do not have it; a majority would let two lost disks replace an existing
+ * group. The group's identity lists the founders' disk ids, so a founder that comes with another
+ * disk knows that it may have forgotten promises.
  *
  * <p>A group may have grown beyond its founders. So a founder announces itself only after all its
  * other peers have said that they do not have the group, or the program has declared it new. No
@@ -192,6 +192,6 @@ final class Discovery {
         ? "waiting for node " + own.founders().getFirst() + " to create the group"
         : "waiting for the founders "
             + missing
-            + " to join the group and take it for new, or for a member to add this node";
+            + " to join and confirm that the group is new, or for a member to add this node";
   }
 }

@@ -118,7 +118,7 @@ final class FrameCodec {
           new NodeFrame.SnapshotChunk(
               in.getNonNegativeLong(), in.getNonNegativeLong(), in.getBytes());
       case SNAPSHOT_DAMAGED -> new NodeFrame.SnapshotDamaged(in.getNonNegativeLong());
-      default -> throw new IllegalArgumentException("unknown kind of frame " + kind);
+      default -> throw new IllegalArgumentException("unknown frame type " + kind);
     };
   }
 

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of one group at a node: {@link Discovery} if the disk does not know it, {@link Loader},
- * and then a running {@link RunningMember}, until the node closes. An exception from the state
- * machine stops this group alone.
+ * The life cycle of one group at a node: {@link Discovery} if the disk does not know it, {@link
+ * Loader}, and then a running {@link RunningMember}, until the node closes. An exception from the
+ * state machine stops this group alone.
  */
 final class GroupHost {
 

@@ -38,7 +38,7 @@ record GroupIdentity(int clusterId, int format, List<Integer> founders, List<Lon
     if (clusterId == Envelope.NO_CLUSTER_ID
         || !Roster.requireFounders(founders).equals(founders)
         || founders.size() != diskIds.size()) {
-      throw new IllegalArgumentException("an invalid group identity");
+      throw new IllegalArgumentException("invalid group identity");
     }
   }
 

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-/** What a caller asks of a group. */
+/** An operation that a caller requests from a group. */
 @SuppressWarnings("ArrayRecordComponent") // Operations are never compared.
 sealed interface GroupOperation
     permits Command,

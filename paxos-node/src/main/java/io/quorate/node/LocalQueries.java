@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Answers queries from this node's own state machine. For linearizable ones it asks the leader for
- * a read index and waits until that slot is applied (Ongaro, "Consensus: Bridging Theory and
- * Practice", 2014, section 6.4). Reads that arrive during one such request share the next.
+ * Answers queries from this node's own state machine. For linearizable ones it requests a read
+ * index from the leader and waits until that slot is applied (Ongaro, "Consensus: Bridging Theory
+ * and Practice", 2014, section 6.4). Reads that arrive during one such request share the next.
  */
 final class LocalQueries {
 

@@ -155,7 +155,8 @@ public final class Node implements AutoCloseable, MeterBinder {
     } catch (InterruptedException _) {
       interrupted = true;
     } catch (ExecutionException | TimeoutException _) {
-      LOG.warn("node {} closes without a hand-over: its event loop is blocked", id());
+      LOG.warn(
+          "node {} is closing without transferring leadership: its event loop is blocked", id());
       environment.loop().interrupt();
     }
     release();

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A node's Micrometer meters. They read counters when asked, and cost nothing otherwise. */
+/** A node's Micrometer meters. They read counters on demand, and cost nothing otherwise. */
 final class NodeMeters {
 
   private final NodeContext node;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leader's part in membership: changes the Paxos configuration, one node at a time, until its
  * voters are the {@link Roster}. A new node is a learner until it has caught up. A voter that has
- * lost its disk becomes a learner too, and so gets a new vote that owes nothing to the old one.
+ * lost its disk becomes a learner too, and so gets a new vote that is independent of the old one.
  */
 final class Reconfigurer {
 

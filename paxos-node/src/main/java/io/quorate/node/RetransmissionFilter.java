@@ -3,8 +3,8 @@ package io.quorate.node;
 import io.quorate.paxos.message.Message;
 
 /**
- * Holds back repeats of long ACCEPTs. A long value that is late is far more often on a slow link or
- * disk than lost, and sending it again would slow things further.
+ * Suppresses retransmissions of long ACCEPTs. A long value that is late is far more often on a slow
+ * link or disk than lost, and sending it again would slow things further.
  */
 final class RetransmissionFilter {
 

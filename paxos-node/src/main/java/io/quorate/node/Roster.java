@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The nodes that are meant to vote in a group; replicated and immutable. The leader moves the Paxos
- * configuration towards it ({@link Reconfigurer}), so a change outlives the node that asked for it.
+ * configuration towards it ({@link Reconfigurer}), so a change outlives the node that requested it.
  *
  * @param nodes ascending
  * @param addresses of the nodes that were added at run time
@@ -29,7 +29,7 @@ record Roster(List<Integer> nodes, Map<Integer, PeerAddress> addresses) {
   static List<Integer> requireFounders(Collection<Integer> ids) {
     List<Integer> sorted = ids.stream().map(Roster::requireId).distinct().sorted().toList();
     if (sorted.size() < ids.size()) {
-      throw new IllegalArgumentException("a founder is named twice");
+      throw new IllegalArgumentException("a founder is listed twice");
     }
     if (sorted.isEmpty() || sorted.size() > NODES_MAX) {
       throw new IllegalArgumentException(

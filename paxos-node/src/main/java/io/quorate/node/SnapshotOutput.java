@@ -99,7 +99,10 @@ final class SnapshotOutput extends OutputStream {
         file().close();
       }
     } catch (IOException e) {
-      LOG.warn("{}: an unfinished snapshot stays until the next start: {}", group, e.toString());
+      LOG.warn(
+          "{}: cannot delete an unfinished snapshot before the next start: {}",
+          group,
+          e.toString());
     }
   }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds a group's status, and tells listeners, the logger and the flight recorder of changes. */
+/** Holds a group's status, and reports changes to listeners, the logger and the flight recorder. */
 final class StatusPublisher {
 
   private static final Logger LOG = LoggerFactory.getLogger(Group.class);
@@ -66,7 +66,7 @@ final class StatusPublisher {
               try {
                 listener.accept(status);
               } catch (RuntimeException e) {
-                LOG.warn("{}: a listener has thrown", group, e);
+                LOG.warn("{}: a listener threw an exception", group, e);
               }
             });
   }

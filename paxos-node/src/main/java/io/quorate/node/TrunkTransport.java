@@ -41,7 +41,7 @@ final class TrunkTransport implements Transport, EventLoop, PeerListener {
   }
 
   private Listener listener() {
-    return Objects.requireNonNull(listener, "traffic before the start");
+    return Objects.requireNonNull(listener, "received a frame before the transport was started");
   }
 
   TrunkStats stats() {

@@ -1,6 +1,6 @@
 package io.quorate.trunk;
 
-/** Decides about trunks that connect with an id that is not configured. */
+/** Decides whether to admit a trunk that connects with an id that is not configured. */
 @FunctionalInterface
 public interface Admission {
 

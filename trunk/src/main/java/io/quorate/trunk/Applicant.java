@@ -3,7 +3,7 @@ package io.quorate.trunk;
 import io.quorate.trunk.config.Address;
 
 /**
- * A trunk that asks to become a peer.
+ * A trunk that requests to become a peer.
  *
  * @param id the id that it claims
  * @param address the IP address that it came from, and the port on which it says it listens

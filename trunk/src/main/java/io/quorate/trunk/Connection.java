@@ -141,7 +141,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    close(session == null ? "closed before its greeting; see its log" : "connection closed");
+    close(
+        session == null
+            ? "the peer closed the connection before its greeting; see its log"
+            : "connection closed");
   }
 
   @Override

@@ -60,7 +60,7 @@ final class Handshake {
           Refusal.WRONG_ID,
           "trunk "
               + peer
-              + " wanted trunk "
+              + " expected trunk "
               + header.destination()
               + " but reached trunk "
               + config.id());

@@ -36,7 +36,8 @@ final class IncomingConnections implements Connection.Owner {
     if (waiting.size() >= Math.max(WAITING_MIN, config.limits().peers())) {
       waiting
           .getFirst()
-          .refuse(Refusal.TOO_MANY_PEERS, waiting.size() + " connections have not greeted yet");
+          .refuse(
+              Refusal.TOO_MANY_PEERS, waiting.size() + " connections are still in the handshake");
     }
     waiting.add(sockets.attach(channel, (InetSocketAddress) channel.remoteAddress(), false, this));
   }

@@ -160,7 +160,7 @@ final class Peer implements Connection.Owner {
   public void greeted(Connection outgoing, Greeting greeting) {
     if (greeting.peer() != id()) {
       throw new RefusalException(
-          Refusal.WRONG_ID, "trunk " + greeting.peer() + " answered in place of trunk " + id());
+          Refusal.WRONG_ID, "trunk " + greeting.peer() + " answered instead of trunk " + id());
     }
     establish(outgoing, greeting);
   }

@@ -1,6 +1,6 @@
 package io.quorate.trunk;
 
-/** Hears of changes to peers. Runs on the trunk's thread and must not block. */
+/** Is notified of changes to peers. Runs on the trunk's thread and must not block. */
 public interface PeerListener {
 
   /** A connection is ready; comes before its first message. */

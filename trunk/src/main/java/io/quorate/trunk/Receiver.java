@@ -1,6 +1,6 @@
 package io.quorate.trunk;
 
-/** The code behind an endpoint. */
+/** Handles the messages of an endpoint. */
 @FunctionalInterface
 public interface Receiver {
 

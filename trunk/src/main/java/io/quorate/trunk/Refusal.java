@@ -17,7 +17,7 @@ public enum Refusal {
   UNKNOWN_PEER,
   /** The other end wanted another trunk, or uses the id of one that is running. */
   WRONG_ID,
-  /** The limit on peers, or on connections that have not greeted yet, is reached. */
+  /** The limit on peers, or on connections that are still in the handshake, is reached. */
   TOO_MANY_PEERS,
   /** The other end did not introduce itself in time. */
   NO_GREETING,

@@ -6,7 +6,7 @@ import io.quorate.trunk.wire.FrameException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a connection for a reason that is counted, logged, and told to the other end. */
+/** Ends a connection for a reason that is counted, logged, and reported to the other end. */
 final class RefusalException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,6 +1,6 @@
 package io.quorate.trunk;
 
-/** What became of a message. With any result but {@link #QUEUED}, it was not sent. */
+/** The result of sending a message. With any result but {@link #QUEUED}, it was not sent. */
 public enum SendResult {
   /** The message will arrive unless the connection breaks first. */
   QUEUED,

@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exchange on a connection after both ends have greeted: messages in both directions, and
- * heartbeats. Runs on the event loop, except for {@link #send} and the accessors.
+ * The exchange on a connection after the handshake: messages in both directions, and heartbeats.
+ * Runs on the event loop, except for {@link #send} and the accessors.
  */
 final class Session {
 

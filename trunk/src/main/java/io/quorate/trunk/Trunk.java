@@ -246,7 +246,8 @@ public final class Trunk implements AutoCloseable {
      */
     public Builder application(String name, int minVersion, int maxVersion) {
       if (!name.matches("\\p{Print}{1,255}")) {
-        throw new IllegalArgumentException("an application's name has 1 to 255 ASCII characters");
+        throw new IllegalArgumentException(
+            "an application's name must have 1 to 255 ASCII characters");
       }
       if (minVersion > maxVersion) {
         throw new IllegalArgumentException("version " + minVersion + " is above " + maxVersion);

@@ -91,7 +91,7 @@ final class RefusalTest {
   void swappedAddressesAreNamed() {
     trunks.open(config(2).withPeer(PeerConfig.of(3, a.trunk.address())));
 
-    assertThat(a.firstWarning()).endsWith("trunk 2 wanted trunk 3 but reached trunk 1");
+    assertThat(a.firstWarning()).endsWith("trunk 2 expected trunk 3 but reached trunk 1");
   }
 
   @Test
@@ -180,7 +180,7 @@ final class RefusalTest {
     }
     connect(a, small);
 
-    assertThat(small.firstWarning()).endsWith("64 connections have not greeted yet");
+    assertThat(small.firstWarning()).endsWith("64 connections are still in the handshake");
     for (ScriptedPeer each : idle) {
       each.close();
     }

@@ -44,7 +44,7 @@ public interface Disk extends AutoCloseable {
    */
   void sync(Runnable done);
 
-  /** Sets who is told, in one line, that the log cannot be written any more. */
+  /** Sets the listener that is told, in one line, when the log can no longer be written. */
   void onFailure(Consumer<String> listener);
 
   SnapshotFiles snapshots();

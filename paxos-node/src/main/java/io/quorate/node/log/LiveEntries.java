@@ -1,6 +1,6 @@
 package io.quorate.node.log;
 
-/** Where the entries are that one group still needs: all from its base sequence on. */
+/** The locations of the entries that one group still needs: all from its base sequence on. */
 final class LiveEntries {
 
   private final long baseSequence;

@@ -35,7 +35,7 @@ final class LogBuffer {
     return offset;
   }
 
-  /** Offset behind the last byte. */
+  /** Offset after the last byte. */
   long end() {
     return offset + count;
   }

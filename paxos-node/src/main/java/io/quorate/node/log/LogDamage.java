@@ -152,6 +152,6 @@ public final class LogDamage {
 
   private BadFile failed(IOException e) {
     return BadFile.whole(
-        folder.toString(), "the log cannot be damaged: " + e, "a member's log must be there");
+        folder.toString(), "the log cannot be damaged: " + e, "check that the member's log exists");
   }
 }

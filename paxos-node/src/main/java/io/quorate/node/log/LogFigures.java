@@ -1,16 +1,15 @@
 package io.quorate.node.log;
 
 /**
- * What a log has done since it was opened.
+ * The statistics of a log since it was opened. * @param records the number of appends
  *
- * @param records appended
- * @param bytes of them
+ * @param bytes their total size
  * @param refused appends for which there was no room
- * @param syncs done
- * @param segmentsMade files
- * @param segmentsDeleted files
- * @param segmentBytes of a file
- * @param sync how long a sync took, the write before it included
+ * @param syncs the number of completed syncs
+ * @param segmentsMade the number of files created
+ * @param segmentsDeleted the number of files deleted
+ * @param segmentBytes the size of one file
+ * @param sync how long syncs took, including the preceding write
  */
 public record LogFigures(
     long records,

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * The folder of one log, held by one process at a time.
  *
  * <pre>
- *   lock                       locked by the process that has the log open; holds its number
+ *   lock                       locked by the process that has the log open; holds its process id
  *   identity                   whose log it is, its own random number, the size of its segments
- *   mark                       see LogMark; made last, so without one nothing was ever kept here
+ *   mark                       see LogMark; created last, so without it nothing was ever stored here
  *   00000000000000000000.seg   a segment, named by the offset of its first byte
- *   *.new                      half made; thrown away
+ *   *.new                      unfinished; deleted when the log is opened
  * </pre>
  */
 final class LogFolder {
@@ -41,7 +41,7 @@ final class LogFolder {
   private static final Pattern SEGMENT_NAME = Pattern.compile("([0-9]{20})\\.seg");
   private static final int IDENTITY_BYTES_MAX = 4096;
 
-  /** Held by this process. Closing any other channel of a lock's file would let go of the lock. */
+  /** Held by this process. Closing any other channel of a lock's file would release the lock. */
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
   private final Path folder;
@@ -141,14 +141,14 @@ final class LogFolder {
     return BadFile.whole(
         folder.toString(),
         "the log is open in " + holder,
-        "stop that, or give this member another folder");
+        "stop that process, or give this member another folder");
   }
 
   private void identify(String identity, int segmentBytesWanted) throws IOException {
     Path file = folder.resolve(IDENTITY);
     if (!Files.exists(file)) {
       if (!segmentFiles().isEmpty() || Files.exists(folder.resolve(LogMark.NAME))) {
-        throw Segment.damaged(file, "it is gone, but there is a log");
+        throw Segment.damaged(file, "it is missing, but the folder contains a log");
       }
       long number = new SecureRandom().nextLong();
       String text =
@@ -199,7 +199,7 @@ final class LogFolder {
       List<Path> found = segmentFiles();
       for (Path segment : found) {
         if (!isNew(segment)) {
-          throw Segment.damaged(file, "it is gone, but there is a log");
+          throw Segment.damaged(file, "it is missing, but the folder contains a log");
         }
       }
       for (Path segment : found) {
@@ -216,7 +216,7 @@ final class LogFolder {
     return LogMark.of(file, channel, logNumber);
   }
 
-  /** True if it is the first segment, and nothing was ever written there but where it ends. */
+  /** True if it is the first segment and has never held anything but a trailer. */
   private boolean isNew(Path segment) throws IOException {
     Segments alone = new Segments(logNumber);
     long base = base(segment);
@@ -227,8 +227,8 @@ final class LogFolder {
   }
 
   /**
-   * Opens all segments from the one on that holds the log's first byte, and throws away what lies
-   * before, or was never finished.
+   * Opens the segment that holds the log's first byte and all later ones. Deletes earlier and
+   * unfinished ones.
    *
    * @throws BadFile if one is damaged or missing
    */
@@ -254,7 +254,7 @@ final class LogFolder {
     return start / payloadBytes * payloadBytes;
   }
 
-  /** As {@link #segments}, and changes nothing. */
+  /** As {@link #segments}, but read-only. */
   Segments found(long start, OpenOption... how) throws IOException {
     long next = firstBase(start);
     Segments segments = new Segments(logNumber);
@@ -264,13 +264,13 @@ final class LogFolder {
         continue;
       }
       if (base != next) {
-        throw Segment.damaged(file, "the segment that begins at byte " + next + " is gone");
+        throw Segment.damaged(file, "the segment that begins at byte " + next + " is missing");
       }
       segments.add(open(file, base, how));
       next += segmentBytes - Segment.HEADER_BYTES;
     }
     if (segments.count() == 0) {
-      throw Segment.damaged(folder, "the segment that begins at byte " + next + " is gone");
+      throw Segment.damaged(folder, "the segment that begins at byte " + next + " is missing");
     }
     return segments;
   }
@@ -293,7 +293,7 @@ final class LogFolder {
     return Long.parseLong(name.group(1));
   }
 
-  /** Makes a segment; of one that cannot be made nothing stays. */
+  /** Creates a segment. A failure leaves no file. */
   Segment makeSegment(long base) throws IOException {
     Path file = folder.resolve("%020d.seg".formatted(base));
     Path half = folder.resolve(file.getFileName() + NEW);
@@ -338,12 +338,12 @@ final class LogFolder {
     syncFolder();
   }
 
-  /** Makes durable which files there are. */
+  /** Makes the folder's entries durable. */
   void syncFolder() throws IOException {
     FileTrees.sync(folder);
   }
 
-  /** Bytes that the file system would still give us. */
+  /** The free space that this process may use, in bytes. */
   long usableBytes() throws IOException {
     return Files.getFileStore(folder).getUsableSpace();
   }

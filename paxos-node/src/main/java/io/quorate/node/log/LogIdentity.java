@@ -16,24 +16,24 @@ public record LogIdentity(String fabric, int group, int node) {
   public LogIdentity {
     boolean printable = fabric.chars().allMatch(each -> each >= ' ' && each != 0x7F);
     if (fabric.isBlank() || !printable || fabric.length() > NAME_CHARS_MAX) {
-      throw new IllegalArgumentException("a fabric's name is one line of 1 to 200 characters");
+      throw new IllegalArgumentException("a fabric's name must be one line of 1 to 200 characters");
     }
     if (group < 0 || node < 1) {
-      throw new IllegalArgumentException("group " + group + ", node " + node);
+      throw new IllegalArgumentException("invalid identity: group " + group + ", node " + node);
     }
   }
 
-  /** What stands in the identity file before the log's own lines. */
+  /** The first lines of the identity file, which name the owner. */
   String text() {
     return "fabric " + fabric + "\ngroup " + group + "\nnode " + node + "\n";
   }
 
-  /** Refuses a log of another. */
+  /** Refuses another member's log. */
   static void check(String folder, String expected, String found) {
     if (!found.equals(expected)) {
       throw BadFile.whole(
           folder,
-          "the log of " + line(found) + ", not of " + line(expected),
+          "the log belongs to " + line(found) + ", not to " + line(expected),
           "give each member of each group a folder of its own");
     }
   }

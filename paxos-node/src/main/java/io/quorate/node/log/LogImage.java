@@ -26,12 +26,15 @@ public final class LogImage implements LogDisk {
   /**
    * Reads a log.
    *
-   * @throws BadFile if there is none, or it is another's, or damaged
+   * @throws BadFile if it is missing, damaged or another member's
    */
   public static LogImage of(Path folder, LogIdentity identity) {
     Path file = folder.resolve(LogMark.NAME);
     if (!Files.exists(file)) {
-      throw BadFile.whole(folder.toString(), "there is no log", "its disk is lost, or was empty");
+      throw BadFile.whole(
+          folder.toString(),
+          "there is no log",
+          "check whether the member's disk was lost or never used");
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       LogFolder seen = LogFolder.look(folder, identity);
@@ -46,7 +49,8 @@ public final class LogImage implements LogDisk {
         segments.close();
       }
     } catch (IOException e) {
-      throw BadFile.whole(folder.toString(), "the log cannot be read: " + e, "are you root?");
+      throw BadFile.whole(
+          folder.toString(), "the log cannot be read: " + e, "run the command as root");
     }
   }
 
@@ -76,7 +80,7 @@ public final class LogImage implements LogDisk {
 
   @Override
   public void trim(long below) {
-    throw new IllegalStateException("an image does not change");
+    throw new IllegalStateException("a log image is read-only");
   }
 
   @Override
@@ -86,7 +90,7 @@ public final class LogImage implements LogDisk {
 
   @Override
   public void sync(Runnable done) {
-    throw new IllegalStateException("an image does not change");
+    throw new IllegalStateException("a log image is read-only");
   }
 
   @Override

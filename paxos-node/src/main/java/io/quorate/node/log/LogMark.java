@@ -8,8 +8,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that says where a log begins, and whether it was closed in order. Two slots of a sector
- * are written in turn, so that one is whole whenever the power goes.
+ * The file that says where a log begins, and whether it was closed cleanly. Two slots of one sector
+ * each are written in turn, so that one is intact after any power failure.
  *
  * <pre>
  *   at 0    8 bytes   "QWALMRK1"
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A third slot tells how far the log was synced. It is written after each sync and not synced
  * itself: whatever it says is true, and after a process was killed it is up to date. So a log that
- * ends before it has lost what others may count on, though it may look whole.
+ * ends earlier has lost data that other members may rely on, even if it looks intact.
  *
  * <pre>
  *   at 1024  8 bytes   the log's own random number
@@ -107,7 +107,7 @@ final class LogMark {
     return whole ? new Slot(bytes.getLong(16), bytes.getLong(24), bytes.getLong(32)) : null;
   }
 
-  /** How far the log was synced; 0 if nobody knows. */
+  /** How far the log was synced; 0 if unknown. */
   private static long durable(FileChannel channel, long logNumber) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(DURABLE_BYTES);
     while (bytes.hasRemaining() && channel.read(bytes, DURABLE_AT + bytes.position()) > 0) {}
@@ -118,12 +118,12 @@ final class LogMark {
     return whole ? Math.max(0, bytes.getLong(8)) : 0;
   }
 
-  /** Below this all was synced, as far as is known. */
+  /** The offset below which the log is known to be synced. */
   long durable() {
     return durable;
   }
 
-  /** All below was synced; or cut off. */
+  /** Records the offset up to which the log was synced, or at which it was cut. */
   void synced(long below) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(DURABLE_BYTES).putLong(logNumber).putLong(below);
     bytes.putInt(checksum(bytes, DURABLE_CHECKED_BYTES)).rewind();
@@ -147,7 +147,8 @@ final class LogMark {
   synchronized void check(LogFolder folder, Segments.End found) {
     if (closedAt != OPEN && !(found.whole() && found.offset() == closedAt)) {
       throw Segment.damaged(
-          Path.of(folder.toString()), "it ended at byte " + closedAt + " and does no more");
+          Path.of(folder.toString()),
+          "it ended at byte " + closedAt + " when it was closed, but its end has changed");
     }
   }
 

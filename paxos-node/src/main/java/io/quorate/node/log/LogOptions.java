@@ -1,12 +1,12 @@
 package io.quorate.node.log;
 
 /**
- * What bounds a log.
+ * The size limits of a log.
  *
- * @param segmentBytes size of a file, header included, 64 KiB to 1 GiB, a multiple of 4,096. A log
- *     that exists keeps the size that it was made with.
- * @param capacityBytes what all its files may take together; room for three segments at least, and
- *     it should be for three checkpoints. At most 1 GiB.
+ * @param segmentBytes size of a file, header included, 64 KiB to 1 GiB, a multiple of 4,096. An
+ *     existing log keeps the size that it was created with.
+ * @param capacityBytes the total size of its files: at least three segments and at most 1 GiB. It
+ *     should hold three checkpoints.
  */
 public record LogOptions(int segmentBytes, long capacityBytes) {
 

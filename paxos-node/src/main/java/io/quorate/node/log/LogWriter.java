@@ -50,7 +50,7 @@ final class LogWriter {
         task -> Thread.ofPlatform().daemon().name(name).unstarted(task));
   }
 
-  /** Why nothing is written any more; null as long as it is. */
+  /** Why the log has failed; null if it has not. */
   @Nullable String failure() {
     return failure;
   }
@@ -84,12 +84,12 @@ final class LogWriter {
         new CompletableFuture<>());
   }
 
-  /** Writes, and nothing more; waits for it. */
+  /** Writes without syncing. Blocks. */
   void writeNow(LogBuffer.Group group) {
     await(() -> write(group));
   }
 
-  /** Runs on the thread of writes, behind all that was given to it; waits for it. */
+  /** Runs a task on the writing thread, after all earlier ones. Blocks. */
   void await(Work work) {
     try {
       CompletableFuture<Void> finished = new CompletableFuture<>();
@@ -130,7 +130,7 @@ final class LogWriter {
 
   private void fail(Throwable e, CompletableFuture<Void> work) {
     boolean first = hasFailed.compareAndSet(false, true);
-    String line = folder + ": the log cannot be written any more: " + e.getMessage();
+    String line = folder + ": the log can no longer be written: " + e.getMessage();
     if (first) {
       failure = line;
     }
@@ -140,7 +140,7 @@ final class LogWriter {
     }
   }
 
-  /** In pieces of the staging buffer, the last of which ends with the trailer. */
+  /** Writes through the staging buffer; the last piece ends with the trailer. */
   private void write(LogBuffer.Group group) throws IOException {
     if (group.count() == 0) {
       return;
@@ -158,7 +158,7 @@ final class LogWriter {
 
   // ---------------------------------------------------------------- files
 
-  /** Makes a segment on the other thread; one that cannot be made fails only what it gives. */
+  /** Creates a segment on the file thread. An error fails the result, but not the log. */
   CompletableFuture<Segment> makeSegment(long base) {
     CompletableFuture<Segment> made = new CompletableFuture<>();
     files.execute(
@@ -172,7 +172,7 @@ final class LogWriter {
     return made;
   }
 
-  /** Has the log begin later, durably, and then deletes what lies before. */
+  /** Moves the start of the log durably, and then deletes the earlier segments. */
   void trim(long below, List<Segment> gone, Runnable done) {
     on(
         files,
@@ -184,7 +184,7 @@ final class LogWriter {
         new CompletableFuture<>());
   }
 
-  /** Ends both threads when what they were given is done. */
+  /** Stops both threads after their pending tasks. */
   void close() {
     slowness.set(1);
     syncs.close();

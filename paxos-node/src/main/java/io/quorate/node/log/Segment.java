@@ -20,9 +20,9 @@ import java.util.zip.CRC32C;
  *   at 4096           the log
  * </pre>
  *
- * <p>A file is made under another name, written full of zeros and synced, and only then renamed: a
- * write into a segment never has to find room, and never changes the file's size, so a sync has
- * nothing to write but the data.
+ * <p>A file is created under another name, filled with zeros and synced, and only then renamed: a
+ * write into a segment never has to allocate space, and never changes the file's size, so a sync
+ * has nothing to write but the data.
  */
 final class Segment implements AutoCloseable {
 
@@ -55,12 +55,12 @@ final class Segment implements AutoCloseable {
     return base;
   }
 
-  /** Offset behind the last byte. */
+  /** Offset after the last byte. */
   long end() {
     return base + payloadBytes;
   }
 
-  /** Makes the whole file of a new segment, and syncs it. */
+  /** Writes the whole file of a new segment, and syncs it. */
   static void fill(FileChannel channel, long logNumber, long base, int segmentBytes)
       throws IOException {
     ByteBuffer header = header(logNumber, base, segmentBytes);
@@ -101,7 +101,7 @@ final class Segment implements AutoCloseable {
     if (header.getLong(8) != logNumber
         || header.getLong(16) != base
         || header.getLong(24) != segmentBytes) {
-      throw damaged(file, "it belongs to another log, or to another place in this one");
+      throw damaged(file, "it belongs to another log, or to another position in this one");
     }
     return new Segment(file, channel, base, segmentBytes);
   }
@@ -110,10 +110,10 @@ final class Segment implements AutoCloseable {
     return BadFile.whole(
         file.toString(),
         what + ": promises and votes may be lost",
-        "replace the member, as if its node were lost for good; do not start it from this log");
+        "replace the member as if its node were permanently lost; do not start it from this log");
   }
 
-  /** Writes as much as belongs here. */
+  /** Writes the part that belongs in this segment. */
   void write(ByteBuffer from, long offset) throws IOException {
     int limit = from.limit();
     from.limit((int) Math.min(limit, from.position() + end() - offset));
@@ -124,7 +124,7 @@ final class Segment implements AutoCloseable {
     from.limit(limit);
   }
 
-  /** Reads as much as stands here. */
+  /** Reads the part that is in this segment. */
   void read(ByteBuffer into, long offset) throws IOException {
     int limit = into.limit();
     into.limit((int) Math.min(limit, into.position() + end() - offset));
@@ -132,7 +132,7 @@ final class Segment implements AutoCloseable {
     while (into.hasRemaining()) {
       int count = channel.read(into, at);
       if (count < 0) {
-        throw new IOException(file + " has become shorter");
+        throw new IOException(file + " was truncated");
       }
       at += count;
     }

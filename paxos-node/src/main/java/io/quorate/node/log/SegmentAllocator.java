@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Has segments created in the background, one ahead of need. Owner's thread only. */
+/** Creates segments in the background, one in advance. Owner's thread only. */
 final class SegmentAllocator {
 
   /** Left to others on the file system. */

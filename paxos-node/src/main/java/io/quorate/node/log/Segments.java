@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.zip.CRC32C;
 
 /**
- * The files of a log as one run of bytes, by their offsets. Behind the last byte stands the
+ * The files of a log as one run of bytes, by their offsets. After the last byte comes the
  * <em>trailer</em>, which tells where the log ends among the zeros that follow:
  *
  * <pre>
@@ -19,9 +19,9 @@ import java.util.zip.CRC32C;
  *   4 bytes   "QEND"
  * </pre>
  *
- * <p>It is written together with what is appended, over the one before. Is it not there, then a
- * crash has torn the last write. The log's number is random and known to no client, so no value can
- * pass for a trailer.
+ * <p>It is written together with the appended bytes, which overwrite the previous one. If it is
+ * missing, a crash has torn the last write. The log's number is random and known to no client, so
+ * no value can pass for a trailer.
  */
 final class Segments {
 
@@ -48,12 +48,12 @@ final class Segments {
     return byBase.size();
   }
 
-  /** Offset behind the last byte for which there is a file. */
+  /** Offset after the last byte for which there is a file. */
   long end() {
     return byBase.lastEntry().getValue().end();
   }
 
-  /** Takes out all segments that end at or below this offset. */
+  /** Removes all segments that end at or below this offset. */
   List<Segment> takeBelow(long offset) {
     List<Segment> below = byBase.values().stream().filter(each -> each.end() <= offset).toList();
     below.forEach(each -> byBase.remove(each.base()));
@@ -126,13 +126,13 @@ final class Segments {
   /**
    * Where a log ends.
    *
-   * @param offset behind the last byte; without a trailer so far behind it that nothing but zeros
-   *     follows
+   * @param offset after the last byte; without a trailer, an offset after which there are only
+   *     zeros
    * @param whole true if there is a trailer
    */
   record End(long offset, boolean whole) {}
 
-  /** Looks for the end of what is in the files. */
+  /** Finds the end of the log in the files. */
   End findEnd(long start) throws IOException {
     for (Segment segment : byBase.descendingMap().values()) {
       long last = lastWritten(segment);
@@ -145,7 +145,7 @@ final class Segments {
     return new End(Math.max(start, byBase.firstEntry().getValue().end()), false);
   }
 
-  /** True if nothing was ever appended: there is the trailer of an empty log at most. */
+  /** True if nothing was ever appended: the files hold at most the trailer of an empty log. */
   boolean isNew() throws IOException {
     return lastWritten(byBase.lastEntry().getValue()) < TRAILER_BYTES;
   }
@@ -160,7 +160,7 @@ final class Segments {
       long from = Math.max(segment.base(), to - STEP_BYTES);
       byte[] bytes = read(from, to);
       if (Arrays.equals(bytes, 0, bytes.length, ZEROS, 0, bytes.length)) {
-        continue; // As nearly all are, and this is much the quickest way to see it.
+        continue; // Nearly all blocks are all zeros, and this is the fastest way to check.
       }
       for (int i = bytes.length - 1; i >= 0; i--) {
         if (bytes[i] != 0) {
@@ -172,8 +172,8 @@ final class Segments {
   }
 
   /**
-   * Ends the log here: a trailer, and behind it nothing but zeros, durably. The trailer first, so
-   * that at no moment the last record is followed by zeros alone.
+   * Durably ends the log here, with a trailer and then zeros. The trailer is written first, so that
+   * the last record is never followed by zeros alone.
    */
   void endAt(long end, long written) throws IOException {
     write(trailer(end), end);
@@ -187,8 +187,8 @@ final class Segments {
   }
 
   /**
-   * Writes back what was read, and syncs it: what the system's cache gives after a sync that failed
-   * need not be on the disk.
+   * Writes back what was read, and syncs it: after a failed sync, the page cache may hold data that
+   * is not on the disk.
    */
   void rewrite(long from, long to) throws IOException {
     for (long at = from; at < to; at += STEP_BYTES) {

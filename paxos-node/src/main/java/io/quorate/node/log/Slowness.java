@@ -1,6 +1,6 @@
 package io.quorate.node.log;
 
-/** Stretches operations by a factor of at least 1. A change also affects threads that wait. */
+/** Slows operations down by a factor of at least 1. A change also affects threads that wait. */
 final class Slowness {
 
   private long times = 1;

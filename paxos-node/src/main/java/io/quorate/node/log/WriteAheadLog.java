@@ -16,24 +16,24 @@ import org.jspecify.annotations.Nullable;
  * are used, appended to at the end and deleted at the beginning.
  *
  * <p>All methods but {@link #figures} are for one thread, the owner's. {@link #append} only copies
- * into memory. {@link #sync} hands what was appended to a thread of the log's own, which writes it
- * with one call (one for each file and for each MiB), syncs it ({@code fdatasync}), and has the
- * owner's executor run what was to be done then. {@link #read} and {@link #cut} wait for the disk;
- * they are for starts. A log can be gone on with in the same process: {@code Journal.crash}, then
- * {@code Journal.read}.
+ * into memory. {@link #sync} hands the appended bytes to the log's own thread, which writes it with
+ * one call (one for each file and for each MiB), syncs it ({@code fdatasync}), and has the owner's
+ * executor run the callback. {@link #read} and {@link #cut} wait for the disk; they are meant for
+ * startup. A log can be resumed in the same process: {@code Journal.crash}, then {@code
+ * Journal.read}.
  *
- * <p><b>No room.</b> Room is taken by whole segments, one ahead of need. If the next one cannot be
- * made, or the capacity is used up, {@code append} returns false and has added nothing; when there
- * is room again ({@link #hasRoom}) the member can start anew.
+ * <p><b>Full disk.</b> Space is allocated in whole segments, one in advance. If the next one cannot
+ * be created, or the capacity is used up, {@code append} returns false and has added nothing; when
+ * there is room again ({@link #hasRoom}) the member can restart.
  *
- * <p><b>Failure.</b> A write or sync that fails is never tried again: nothing is acknowledged from
- * then on, {@code append} returns false, {@code hasRoom} is false, and the executor runs {@code
- * failed} with one line. The member has to stop.
+ * <p><b>Failure.</b> A write or sync that fails is never retried: nothing is acknowledged from then
+ * on, {@code append} returns false, {@code hasRoom} is false, and the executor runs {@code failed}
+ * with one line. The member has to stop.
  *
- * <p><b>After a crash.</b> {@code read} gives all that may have reached the disk, and {@code
- * LogReader} decides what of it is torn or damaged. {@link #start} may then be an earlier {@code
- * trim} than the last: the beginning of the log is moved durably only when a file can be deleted.
- * What a log that was closed in order has lost since, it refuses to open, or to cut off.
+ * <p><b>After a crash.</b> {@code read} returns all that may have reached the disk, and {@code
+ * LogReader} decides which part is torn or damaged. {@link #start} may then be an earlier {@code
+ * trim} than the last: the beginning of the log is moved durably only when a file can be deleted. A
+ * log that was closed cleanly and has lost bytes since then refuses to be opened or cut.
  */
 public final class WriteAheadLog implements LogDisk, AutoCloseable {
 
@@ -50,10 +50,10 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
   /** Below this nothing may be cut off: it was there when the log was closed. */
   private long closedAt;
 
-  /** False until what a crash has torn is cut off. */
+  /** False until a torn end is cut off. */
   private boolean sound;
 
-  /** Bytes that were refused last, since there was no room for them. */
+  /** The size of the last append that was refused for lack of space. */
   private long refusedBytes;
 
   private boolean closed;
@@ -82,12 +82,12 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
   }
 
   /**
-   * Opens a log, or makes a new one in a folder that is empty or not there.
+   * Opens a log, or creates one if the folder is empty or missing.
    *
-   * @param owner runs what is to be done after a sync on the owner's thread, never within a call to
-   *     this object
-   * @param failed told in one line, once, that the log has failed for good; run by {@code owner}
-   * @throws BadFile if the folder is another's, is open already, is damaged or cannot be used
+   * @param owner runs the callbacks of syncs on the owner's thread, never within a call to this
+   *     object
+   * @param failed called once, with one line, when the log fails permanently; run by {@code owner}
+   * @throws BadFile if the folder is another member's, already open, damaged or unusable
    */
   public static WriteAheadLog open(
       Path folder,
@@ -129,7 +129,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
       throw BadFile.whole(
           folder.toString(),
           "the log cannot be opened: " + e,
-          "it needs a folder of its own on a disk with room, which may be written to");
+          "give it a writable folder of its own on a disk with free space");
     } finally {
       release(taken);
     }
@@ -202,20 +202,24 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
   }
 
   /**
-   * Throws away what is there from this offset on, and makes durable what is before it.
+   * Discards the bytes from this offset on, and makes the others durable.
    *
-   * @throws BadFile if that was there when the log was closed
+   * @throws BadFile if those bytes existed when the log was closed
    * @throws IllegalStateException if the log has failed
    */
   @Override
   public void cut(long at) {
     if (at < start || at > end()) {
-      throw new IllegalArgumentException("cut at " + at + " of " + start + ".." + end());
+      throw new IllegalArgumentException(
+          "cannot cut at " + at + ", outside " + start + ".." + end());
     }
     if (at < closedAt) {
       throw Segment.damaged(
           Path.of(folder.toString()),
-          "what was whole up to byte " + closedAt + " is not after " + at);
+          "it was intact up to byte "
+              + closedAt
+              + " when it was closed, but is damaged after byte "
+              + at);
     }
     flush();
     long written = end();
@@ -238,7 +242,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
   public void trim(long below) {
     if (below < start || below > buffer.writtenTo()) {
       throw new IllegalArgumentException(
-          "trim below " + below + " of " + start + ".." + buffer.writtenTo());
+          "cannot trim below " + below + ", outside " + start + ".." + buffer.writtenTo());
     }
     start = below;
     List<Segment> gone = segments.takeBelow(below);
@@ -257,7 +261,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
 
   boolean append(byte[] more, int length) {
     if (!sound) {
-      throw new IllegalStateException("a torn log is read and cut before it is gone on with");
+      throw new IllegalStateException("a torn log must be read and cut before it is appended to");
     }
     if (closed || writer.failure() != null || !allocator.isMadeUpTo(end() + length)) {
       counts.refused();
@@ -313,10 +317,10 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
   }
 
   /**
-   * Makes durable all that was appended, notes that the log was closed in order, and lets go of the
-   * folder. What waits for a sync is not run any more. A second call does nothing. A log that a
-   * crash has torn, or that ends before what was durable, stays what it is: whoever opens it next
-   * must find that out as well.
+   * Makes all appended bytes durable, marks the log as closed cleanly, and releases the folder.
+   * Pending callbacks are not called. A second call does nothing. A log that a crash has torn, or
+   * that ends before what was durable, is left unchanged, so that the next process to open it finds
+   * the damage too.
    */
   @Override
   public void close() {
@@ -346,7 +350,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
     }
   }
 
-  /** Lets go of the folder and leaves everything as a killed process would. */
+  /** Releases the folder and leaves everything as a killed process would. */
   void abandon() {
     closed = true;
     writer.close();
@@ -356,7 +360,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
       mark.close();
       folder.release();
     } catch (IOException e) {
-      // All that had to be written was.
+      // Everything has been written.
     }
   }
 }

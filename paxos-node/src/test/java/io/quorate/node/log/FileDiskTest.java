@@ -81,7 +81,7 @@ final class FileDiskTest {
 
     assertThatThrownBy(() -> open(2, FileChannel::open))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("node 1, not of format 4, node 2");
+        .hasMessageContaining("node 1, not to format 4, node 2");
   }
 
   @Test

@@ -42,7 +42,8 @@ final class RefusedLogTest {
       assertThatThrownBy(
               () -> WriteAheadLog.open(folder(), other, LogFixture.SMALL, desk, line -> {}))
           .isInstanceOf(BadFile.class)
-          .hasMessageContaining("the log of fabric wan-three, group 1, node 2, not of fabric");
+          .hasMessageContaining(
+              "the log belongs to fabric wan-three, group 1, node 2, not to fabric");
     }
   }
 
@@ -66,7 +67,7 @@ final class RefusedLogTest {
     byte[] whole = Files.readAllBytes(middle);
 
     Files.delete(middle);
-    assertRefused("the segment that begins at byte 61440 is gone");
+    assertRefused("the segment that begins at byte 61440 is missing");
     Files.write(middle, Arrays.copyOf(whole, whole.length - 1));
     assertRefused("it has 65535 bytes instead of 65536");
     byte[] flipped = whole.clone();
@@ -91,7 +92,7 @@ final class RefusedLogTest {
     log.append(WriteAheadLogTest.bytes(200_000, 1));
     log.close();
     Files.delete(folder().resolve("00000000000000000000.seg"));
-    assertRefused("the segment that begins at byte 0 is gone");
+    assertRefused("the segment that begins at byte 0 is missing");
   }
 
   @Test
@@ -116,7 +117,7 @@ final class RefusedLogTest {
       assertThat(again.read()).isEmpty();
     }
     Files.delete(folder().resolve("identity"));
-    assertRefused("it is gone, but there is a log");
+    assertRefused("it is missing, but the folder contains a log");
   }
 
   @Test
@@ -128,7 +129,7 @@ final class RefusedLogTest {
         FileChannel.open(folder().resolve("00000000000000000000.seg"), StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.allocate(40), 4096 + 90);
     }
-    assertRefused("it ended at byte 100 and does no more");
+    assertRefused("it ended at byte 100 when it was closed, but its end has changed");
   }
 
   @Test
@@ -139,7 +140,8 @@ final class RefusedLogTest {
     try (WriteAheadLog again = desk.open(folder())) {
       assertThatThrownBy(() -> again.cut(99))
           .isInstanceOf(BadFile.class)
-          .hasMessageContaining("what was whole up to byte 100 is not after 99");
+          .hasMessageContaining(
+              "intact up to byte 100 when it was closed, but is damaged after byte 99");
     }
   }
 
@@ -173,7 +175,7 @@ final class RefusedLogTest {
     log.close();
     Files.delete(folder().resolve("mark"));
 
-    assertRefused("it is gone, but there is a log");
+    assertRefused("it is missing, but the folder contains a log");
   }
 
   @Test
@@ -190,7 +192,7 @@ final class RefusedLogTest {
       torn[slot * 512 + 30] ^= 1;
       Files.write(mark, torn);
       if (slot == 0) {
-        assertRefused("the segment that begins at byte 0 is gone");
+        assertRefused("the segment that begins at byte 0 is missing");
       } else {
         WriteAheadLog again = desk.open(folder());
         assertThat(again.start()).isEqualTo(100_000);

@@ -54,7 +54,7 @@ final class StoredLogsTest {
     restore(format);
 
     assertThatThrownBy(() -> FileDisk.open(folder, 2, owner))
-        .hasMessageContaining("the log of fabric wan-three");
+        .hasMessageContaining("the log belongs to fabric wan-three");
     try (WriteAheadLog log = owner.open(folder)) {
       assertThat(new Journal(log, false, _ -> {}).read())
           .isEqualTo(new Recovered(records(rules, clusterId)));

@@ -244,7 +244,7 @@ class WriteAheadLogTest {
 
     assertThat(desk.failures)
         .singleElement()
-        .isEqualTo(folder() + ": the log cannot be written any more: Input/output error");
+        .isEqualTo(folder() + ": the log can no longer be written: Input/output error");
     assertThat(log.append(bytes(10, 3))).isFalse();
     assertThat(log.hasRoom(1)).isFalse();
     assertThatThrownBy(log::read).hasMessageContaining("Input/output error");

@@ -23,8 +23,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the way to a {@link LoopServer}. One thread calls it; the traffic runs on the event
- * loop.
+ * Measures the connection to a {@link LoopServer}. One thread calls it; the traffic runs on the
+ * event loop.
  */
 public final class LoopClient implements AutoCloseable {
 
@@ -232,7 +232,7 @@ public final class LoopClient implements AutoCloseable {
     void answered(ByteBuffer payload) {
       nanos.recordValue(System.nanoTime() - sentNanos);
       if (!payload.equals(sent)) {
-        failure.complete("a payload came back changed");
+        failure.complete("a payload was corrupted in transit");
       } else if (isOver()) {
         done.complete(true);
       } else {

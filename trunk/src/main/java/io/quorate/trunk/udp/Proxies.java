@@ -104,7 +104,7 @@ final class Proxies {
             forwarder.forward(sender, flow.remote(), payload);
           } else {
             onDrop.accept(
-                Address.of(sender) + " answered in place of " + Address.of(flow.program()));
+                Address.of(sender) + " answered instead of " + Address.of(flow.program()));
           }
         });
     autobound.put(flow, socket);

@@ -97,7 +97,7 @@ public record RelayConfig(
       throw value.error("an endpoint needs a port other than 0");
     }
     if (!used.add(address)) {
-      throw value.error(value.text() + " belongs to another endpoint already");
+      throw value.error(value.text() + " already belongs to another endpoint");
     }
     return address;
   }

@@ -3,8 +3,8 @@ package io.quorate.trunk.wire;
 import java.nio.ByteBuffer;
 
 /**
- * A sign of life. With its frame's time and its arrival it gives the four timestamps of an NTP
- * exchange.
+ * Shows that the sender is alive. With its frame's time and its arrival it gives the four
+ * timestamps of an NTP exchange.
  *
  * @param originMicros the time in the last HELLO or HEARTBEAT that the sender received
  * @param receiveMicros the sender's clock when that frame arrived
