@@ -61,7 +61,7 @@ public final class TextBytes {
 
   /** Detects the encoding by byte-order mark or zero bytes, as in YAML 1.2.2, section 5.2. */
   private static Charset charset(String mark) {
-    if (mark.startsWith("0000feff") || mark.matches("000000..")) {
+    if (mark.matches("0000....")) {
       return Charset.forName("UTF-32BE");
     }
     if (mark.startsWith("fffe0000") || mark.matches("(?!00)..000000")) {

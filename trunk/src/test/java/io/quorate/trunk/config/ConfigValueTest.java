@@ -103,6 +103,13 @@ final class ConfigValueTest {
   }
 
   @Test
+  void utf32MayBeginWithAnyCharacter(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("a.yaml"), "\u540d: 1", StandardCharsets.UTF_32BE);
+
+    assertThat(ConfigValue.read(file).map()).containsOnlyKeys("\u540d");
+  }
+
+  @Test
   @EnabledOnOs({OS.LINUX, OS.MAC})
   void aFileMayBeAPipe(@TempDir Path folder) throws IOException, InterruptedException {
     Path pipe = folder.resolve("pipe");
