@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.base.text.Printable;
 import io.quorate.check.command.CheckResult;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -109,11 +110,11 @@ final class CheckReport {
   }
 
   private static String name(Path file) {
-    return file.toString().replaceAll("\\p{Cc}", "?");
+    return Printable.visible(file.toString());
   }
 
-  /** Replaces control characters, because an explanation quotes user input. */
+  /** Escapes control characters, because an explanation quotes user input. */
   private static String explanation(CheckResult result) {
-    return result.explanation().replaceAll("[\\p{Cc}&&[^\n]]", "?");
+    return Printable.of(result.explanation());
   }
 }

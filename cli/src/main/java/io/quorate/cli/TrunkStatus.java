@@ -1,18 +1,14 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.base.json.JsonText;
 import io.quorate.base.unit.SizeUnits;
 import io.quorate.trunk.ClockSample;
 import io.quorate.trunk.PeerStats;
-import io.quorate.trunk.Refusal;
 import io.quorate.trunk.Traffic;
 import io.quorate.trunk.udp.RelayEndpoint;
 import io.quorate.trunk.udp.RelayStats;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +17,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The counters of a relay, as tables and as JSON. */
 final class TrunkStatus {
@@ -144,70 +141,56 @@ final class TrunkStatus {
   }
 
   static String json(RelayStats stats) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-      json.writeStartObject();
-      json.writeArrayFieldStart("peers");
-      for (PeerStats peer : stats.trunk().peers()) {
-        writePeer(json, peer);
-      }
-      json.writeEndArray();
-      json.writeArrayFieldStart("endpoints");
-      for (RelayEndpoint endpoint : stats.endpoints()) {
-        writeEndpoint(json, endpoint);
-      }
-      json.writeEndArray();
-      json.writeObjectFieldStart("refusals");
-      for (Map.Entry<Refusal, Long> refusal : stats.trunk().refusals().entrySet()) {
-        json.writeNumberField(refusal.getKey().label().replace(' ', '-'), refusal.getValue());
-      }
-      json.writeEndObject();
-      json.writeNumberField("datagrams-dropped", stats.dropped());
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text + "\n";
+    Map<String, Long> refusals = new LinkedHashMap<>();
+    stats
+        .trunk()
+        .refusals()
+        .forEach((kind, count) -> refusals.put(kind.label().replace(' ', '-'), count));
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("peers", stats.trunk().peers().stream().map(TrunkStatus::peerJson).toList());
+    json.put("endpoints", stats.endpoints().stream().map(TrunkStatus::endpointJson).toList());
+    json.put("refusals", refusals);
+    json.put("datagrams-dropped", stats.dropped());
+    return JsonText.write(json) + "\n";
   }
 
-  private static void writePeer(JsonGenerator json, PeerStats peer) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("id", peer.id());
-    json.writeStringField("address", Objects.toString(peer.address(), null));
-    json.writeStringField("state", state(peer));
-    json.writeStringField("down-reason", peer.downReason());
-    json.writeNumberField("process-id", peer.processId());
-    json.writeNumberField("connections", peer.connections());
-    json.writeNumberField("queued-bytes", peer.queuedBytes());
-    json.writeNumberField("acknowledged", peer.acknowledged());
-    json.writeNumberField("refused", peer.refused());
-    json.writeNumberField("dropped", peer.dropped());
+  private static Map<String, @Nullable Object> peerJson(PeerStats peer) {
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("id", peer.id());
+    json.put("address", Objects.toString(peer.address(), null));
+    json.put("state", state(peer));
+    json.put("down-reason", peer.downReason());
+    json.put("process-id", peer.processId());
+    json.put("connections", peer.connections());
+    json.put("queued-bytes", peer.queuedBytes());
+    json.put("acknowledged", peer.acknowledged());
+    json.put("refused", peer.refused());
+    json.put("dropped", peer.dropped());
     if (peer.clock() != null) {
-      json.writeNumberField("round-trip-us", peer.clock().roundTripMicros());
-      json.writeNumberField("clock-offset-us", peer.clock().offsetMicros());
+      json.put("round-trip-us", peer.clock().roundTripMicros());
+      json.put("clock-offset-us", peer.clock().offsetMicros());
     }
-    writeTraffic(json, "sent", peer.sent());
-    writeTraffic(json, "received", peer.received());
-    json.writeEndObject();
+    json.put("sent", trafficJson(peer.sent()));
+    json.put("received", trafficJson(peer.received()));
+    return json;
   }
 
-  private static void writeTraffic(JsonGenerator json, String name, Traffic traffic)
-      throws IOException {
-    json.writeObjectFieldStart(name);
-    json.writeNumberField("messages", traffic.messages());
-    json.writeNumberField("frames", traffic.frames());
-    json.writeNumberField("plain-bytes", traffic.plainBytes());
-    json.writeNumberField("wire-bytes", traffic.wireBytes());
-    json.writeEndObject();
+  private static Map<String, Object> trafficJson(Traffic traffic) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("messages", traffic.messages());
+    json.put("frames", traffic.frames());
+    json.put("plain-bytes", traffic.plainBytes());
+    json.put("wire-bytes", traffic.wireBytes());
+    return json;
   }
 
-  private static void writeEndpoint(JsonGenerator json, RelayEndpoint endpoint) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("trunk", endpoint.trunk());
-    json.writeNumberField("id", endpoint.id());
-    json.writeStringField("udp", endpoint.address().toString());
-    json.writeBooleanField("autobound", endpoint.autobound());
-    json.writeNumberField("datagrams", endpoint.datagrams());
-    json.writeEndObject();
+  private static Map<String, Object> endpointJson(RelayEndpoint endpoint) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("trunk", endpoint.trunk());
+    json.put("id", endpoint.id());
+    json.put("udp", endpoint.address().toString());
+    json.put("autobound", endpoint.autobound());
+    json.put("datagrams", endpoint.datagrams());
+    return json;
   }
 }

@@ -41,7 +41,7 @@ final class CheckVerbTest {
   void aTableKeepsItsColumnsWhateverFilesAreCalled() throws IOException {
     Path strange = Files.copy(fine, temp.resolve("two\nlines.edn"));
     Invocation check = Invocation.of("check", strange, stale);
-    assertThat(check.out()).contains("two?lines.edn  ").doesNotContain("two\nlines");
+    assertThat(check.out()).contains("two\\u000alines.edn  ").doesNotContain("two\nlines");
 
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     StandardOutput out = new StandardOutput(bytes, StandardCharsets.UTF_8);

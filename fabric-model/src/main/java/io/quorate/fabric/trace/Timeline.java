@@ -1,5 +1,6 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,7 @@ public final class Timeline {
     try {
       for (TraceEvent each : violations) {
         String text = String.format(Locale.ROOT, "%.9f s: %s", each.timeNs() / 1e9, each.text());
-        String plain = text.replaceAll("\\p{Cntrl}", "?");
+        String plain = Printable.visible(text);
         out.append('\n')
             .append(LineWrap.join(List.of(plain.split(" ", -1)), " ", width))
             .append('\n');

@@ -1,8 +1,9 @@
 package io.quorate.node.log;
 
 /**
- * The statistics of a log since it was opened. * @param records the number of appends
+ * The statistics of a log since it was opened.
  *
+ * @param records the number of appends
  * @param bytes their total size
  * @param refused appends for which there was no room
  * @param syncs the number of completed syncs
