@@ -1,5 +1,6 @@
 package io.quorate.base.json;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -25,7 +26,7 @@ public final class JsonRecords {
     for (RecordComponent each : record.getClass().getRecordComponents()) {
       try {
         each.getAccessor().setAccessible(true);
-        fields.put(each.getName(), each.getAccessor().invoke(record));
+        fields.put(key(each), each.getAccessor().invoke(record));
       } catch (ReflectiveOperationException e) {
         throw new LinkageError(e.getMessage(), e);
       }
@@ -42,10 +43,7 @@ public final class JsonRecords {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class[]::new);
-    Object[] values =
-        Arrays.stream(components)
-            .map(each -> value(each.getGenericType(), fields.get(each.getName()), each.getName()))
-            .toArray();
+    Object[] values = Arrays.stream(components).map(each -> component(each, fields)).toArray();
     try {
       var constructor = type.getDeclaredConstructor(types);
       constructor.setAccessible(true);
@@ -54,6 +52,21 @@ public final class JsonRecords {
       throw new IllegalArgumentException(
           "invalid " + type.getSimpleName() + ": " + (e.getCause() == null ? e : e.getCause()), e);
     }
+  }
+
+  private static @Nullable Object component(RecordComponent component, JsonObject fields) {
+    String key = key(component);
+    Object value = value(component.getGenericType(), fields.get(key), key);
+    Class<?> boxed = MethodType.methodType(component.getType()).wrap().returnType();
+    if (value != null && !(boxed == Double.class ? Number.class : boxed).isInstance(value)) {
+      throw new IllegalArgumentException("\"" + key + "\" has the wrong type");
+    }
+    return value;
+  }
+
+  private static String key(RecordComponent component) {
+    JsonKey key = component.getAnnotation(JsonKey.class);
+    return key == null ? component.getName() : key.value();
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // The component's type says which enum or record.

@@ -1,8 +1,8 @@
 package io.quorate.bench.live;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Wait;
 import java.util.Arrays;
@@ -87,13 +87,11 @@ final class FailoverTrial {
 
   /** True if all members answer, one leads and none lags. */
   private boolean isWhole() {
-    Map<String, JsonObject> statuses = testbed.statuses();
-    long most =
-        statuses.values().stream().mapToLong(each -> each.number("next-slot")).max().orElse(0);
+    Map<String, InstanceStatus> statuses = testbed.statuses();
+    long most = statuses.values().stream().mapToLong(each -> each.nextSlot()).max().orElse(0);
     return statuses.size() == testbed.live.fabric().group().members().size()
-        && statuses.values().stream().anyMatch(each -> each.flag("leads"))
-        && statuses.values().stream().noneMatch(each -> each.flag("recovering"))
-        && statuses.values().stream()
-            .allMatch(each -> each.number("next-slot") > most - BEHIND_MAX);
+        && statuses.values().stream().anyMatch(each -> each.leads())
+        && statuses.values().stream().noneMatch(each -> each.recovering())
+        && statuses.values().stream().allMatch(each -> each.nextSlot() > most - BEHIND_MAX);
   }
 }

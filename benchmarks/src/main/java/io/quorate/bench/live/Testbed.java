@@ -1,14 +1,15 @@
 package io.quorate.bench.live;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.base.json.JsonObject;
 import io.quorate.bench.Command;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.PortType;
@@ -128,15 +129,15 @@ final class Testbed implements AutoCloseable {
     Wait.until(
         first + " does not lead",
         () -> {
-          Map<String, JsonObject> statuses = statuses();
+          Map<String, InstanceStatus> statuses = statuses();
           statuses.forEach(
               (member, status) -> {
-                if (status.flag("leads") && !member.equals(first)) {
-                  processes.tell(member, Map.of("do", "hand-over", "to", first));
+                if (status.leads() && !member.equals(first)) {
+                  processes.tell(member, new SwitchRequest.HandOver(first));
                 }
               });
-          JsonObject wanted = statuses.get(first);
-          return wanted != null && wanted.flag("leads");
+          InstanceStatus wanted = statuses.get(first);
+          return wanted != null && wanted.leads();
         });
   }
 
@@ -146,19 +147,18 @@ final class Testbed implements AutoCloseable {
     Wait.until(
         "nobody leads",
         () -> {
-          statuses()
-              .forEach((member, status) -> found[0] = status.flag("leads") ? member : found[0]);
+          statuses().forEach((member, status) -> found[0] = status.leads() ? member : found[0]);
           return !found[0].isEmpty();
         });
     return found[0];
   }
 
   /** The status of each member whose process answers. */
-  Map<String, JsonObject> statuses() {
-    Map<String, JsonObject> statuses = new LinkedHashMap<>();
+  Map<String, InstanceStatus> statuses() {
+    Map<String, InstanceStatus> statuses = new LinkedHashMap<>();
     for (String member : live.fabric().group().members()) {
       try {
-        statuses.put(member, processes.status(member).objects("instances").getFirst());
+        statuses.put(member, processes.status(member).instance(0));
       } catch (TopologyException silent) {
         // Not now.
       }

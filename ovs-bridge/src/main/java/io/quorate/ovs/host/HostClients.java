@@ -15,20 +15,19 @@ import io.quorate.ovs.topology.LiveNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * The clients of one host, on one thread in its namespace. Each command gets a JSON answer:
+ * The clients of one host, on one thread in its namespace. Each command is answered with a {@link
+ * ClientStatus} as JSON:
  *
  * <pre>
- *   start    begin to ask
- *   drain    ask nothing new
- *   status   {"pending": …, "requests": …, …}
+ *   start    begin to send requests
+ *   drain    send no new requests
+ *   status   only answer
  *   finish   write the history of each service to its file, and end
  * </pre>
  *
@@ -111,25 +110,22 @@ final class HostClients {
       if (command.equals(END)) {
         return;
       }
-      Map<String, Object> answer = execute(command);
-      answers.accept(JsonText.write(answer));
+      execute(command);
+      answers.accept(JsonText.write(status()));
       if (command.equals("finish")) {
         return;
       }
     }
   }
 
-  private Map<String, Object> execute(String command) {
+  private void execute(String command) {
     switch (command) {
       case "start" -> clients.forEach(ClientProcesses::start);
       case "drain" -> clients.forEach(ClientProcesses::drain);
       case "finish" -> write();
       case "status" -> {}
-      default -> {
-        return Map.of("error", "cannot do \"" + command + "\"");
-      }
+      default -> throw new IllegalArgumentException("unknown command \"" + command + "\"");
     }
-    return status();
   }
 
   private void write() {
@@ -140,29 +136,16 @@ final class HostClients {
     }
   }
 
-  private Map<String, Object> status() {
-    ClientCounts counts =
-        clients.stream().map(ClientProcesses::counts).reduce(ClientCounts.NONE, ClientCounts::plus);
-    Map<String, Object> status = new LinkedHashMap<>();
-    status.put("done", clients.stream().allMatch(ClientProcesses::isDone));
-    status.put("pending", clients.stream().mapToLong(ClientProcesses::pendingCount).sum());
-    status.put(
-        "pending-requests", clients.stream().flatMap(each -> each.pending().stream()).toList());
-    status.put("requests", counts.requests());
-    status.put("answered", counts.answered());
-    status.put("refused", counts.refused());
-    status.put("datagrams", counts.datagrams());
-    status.put("retries", counts.retries());
-    status.put("answers", counts.answers());
-    status.put("repeated-answers", counts.repeatedAnswers());
-    status.put("strangers", counts.strangers());
-    status.put("expired", counts.expired());
-    status.put("given-up", counts.givenUp());
-    status.put("unsent", host.unsent());
-    status.put("p50-ns", latencies.getValueAtPercentile(50));
-    status.put("p90-ns", latencies.getValueAtPercentile(90));
-    status.put("p99-ns", latencies.getValueAtPercentile(99));
-    status.put("max-ns", latencies.getMaxValue());
-    return status;
+  private ClientStatus status() {
+    return new ClientStatus(
+        clients.stream().allMatch(ClientProcesses::isDone),
+        clients.stream().mapToLong(ClientProcesses::pendingCount).sum(),
+        clients.stream().flatMap(each -> each.pending().stream()).toList(),
+        clients.stream().map(ClientProcesses::counts).reduce(ClientCounts.NONE, ClientCounts::plus),
+        host.unsent(),
+        latencies.getValueAtPercentile(50),
+        latencies.getValueAtPercentile(90),
+        latencies.getValueAtPercentile(99),
+        latencies.getMaxValue());
   }
 }

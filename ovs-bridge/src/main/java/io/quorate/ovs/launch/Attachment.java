@@ -1,17 +1,17 @@
 package io.quorate.ovs.launch;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.ProcessStatus;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,9 +72,9 @@ public final class Attachment implements AutoCloseable {
   private void transferLeadershipTo(String named) {
     for (Switch each : attached.fabric().switches()) {
       try {
-        boolean leads = processes.status(each.name()).objects("instances").getFirst().flag("leads");
+        boolean leads = processes.status(each.name()).instance(0).leads();
         if (leads && !each.name().equals(named)) {
-          processes.tell(each.name(), Map.of("do", "hand-over", "to", named));
+          processes.tell(each.name(), new SwitchRequest.HandOver(named));
         }
       } catch (TopologyException gone) {
         // Then somebody else will lead, as after any crash.
@@ -132,25 +132,24 @@ public final class Attachment implements AutoCloseable {
 
   /** One line with the leader, the ordered slots and the number of flow repairs. */
   public String status() {
-    List<String> silent = new ArrayList<>();
+    Map<String, ProcessStatus> statuses = processes.answering();
     String leader = "nobody";
     long slots = 0;
     long repairs = 0;
-    for (Switch each : attached.fabric().switches()) {
-      try {
-        JsonObject status = processes.status(each.name());
-        JsonObject instance = status.objects("instances").getFirst();
-        leader = instance.flag("leads") ? each.name() : leader;
-        slots = Math.max(slots, instance.number("next-slot"));
-        repairs += status.number("flow-repairs");
-      } catch (TopologyException gone) {
-        silent.add(each.name());
-      }
+    for (ProcessStatus each : statuses.values()) {
+      leader = each.instance(0).leads() ? each.switchName() : leader;
+      slots = Math.max(slots, each.instance(0).nextSlot());
+      repairs += each.flowRepairs();
     }
+    List<String> silent =
+        fabric().switches().stream()
+            .map(Switch::name)
+            .filter(each -> !statuses.containsKey(each))
+            .toList();
     return "%s leads, %d slots ordered, flows changed %d times%s"
         .formatted(
             leader,
-            Math.max(0, slots),
+            slots,
             repairs,
             silent.isEmpty() ? "" : ", no answer from " + String.join(", ", silent));
   }

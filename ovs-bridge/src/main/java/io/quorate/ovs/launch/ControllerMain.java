@@ -1,10 +1,13 @@
 package io.quorate.ovs.launch;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.controller.OpenFlowController;
+import io.quorate.ovs.launch.ControllerRequest.Impair;
+import io.quorate.ovs.launch.ControllerRequest.Problems;
+import io.quorate.ovs.launch.ControllerRequest.Reload;
+import io.quorate.ovs.launch.ControllerRequest.Status;
 import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.topology.LiveFabric;
@@ -13,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** The controller process of a live fabric. {@link ControllerProcess} is its client. */
 final class ControllerMain {
@@ -33,6 +35,7 @@ final class ControllerMain {
         ControlSocket _ =
             ControlSocket.listen(
                 ControllerProcess.socket(directory),
+                ControllerRequest.class,
                 request -> execute(controller, directory, request))) {
       Thread.currentThread().join();
     } catch (BadFile e) {
@@ -41,24 +44,22 @@ final class ControllerMain {
     }
   }
 
-  private static Map<String, Object> execute(
-      OpenFlowController controller, Path directory, JsonObject request) {
-    return switch (request.text("do")) {
-      case "status" -> Map.of("switches", controller.status());
-      case "problems" ->
-          Map.of(
-              "problems",
+  private static Record execute(
+      OpenFlowController controller, Path directory, ControllerRequest request) {
+    return switch (request) {
+      case Status() -> new Status.Answer(controller.status());
+      case Problems() ->
+          new Problems.Answer(
               controller.takeProblems().stream()
                   .map(each -> each.substring(0, Math.min(each.length(), PROBLEM_CHARS_MAX)))
                   .toList());
-      case "reload" ->
-          Map.of(
-              "changes", controller.reconfigure(FabricFile.read(RunFile.CANDIDATE.in(directory))));
-      case "impair" -> {
-        controller.impair(request.text("switch"), request.flag("cut"), request.number("delay-ns"));
-        yield Map.of();
+      case Reload() ->
+          new Reload.Answer(
+              controller.reconfigure(FabricFile.read(RunFile.CANDIDATE.in(directory))));
+      case Impair(String switchName, boolean cut, long delayNs) -> {
+        controller.impair(switchName, cut, delayNs);
+        yield new ControlSocket.Done();
       }
-      default -> throw new IllegalArgumentException("unknown command " + request.text("do"));
     };
   }
 }

@@ -1,11 +1,13 @@
 package io.quorate.ovs.launch;
 
-import io.quorate.base.json.JsonObject;
-import io.quorate.base.json.JsonRecords;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.ovs.controller.SwitchStatus;
+import io.quorate.ovs.launch.ControllerRequest.Impair;
+import io.quorate.ovs.launch.ControllerRequest.Problems;
+import io.quorate.ovs.launch.ControllerRequest.Reload;
+import io.quorate.ovs.launch.ControllerRequest.Status;
 import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.topology.Deployment;
@@ -101,9 +103,12 @@ public final class ControllerProcess {
   }
 
   public List<SwitchStatus> status() {
-    return ask(Map.of("do", "status")).objects("switches").stream()
-        .map(each -> JsonRecords.of(SwitchStatus.class, each))
-        .toList();
+    return send(new Status(), Status.Answer.class).switches();
+  }
+
+  /** Installs the candidate description; returns the number of changes at each reachable switch. */
+  Map<String, ? extends Number> reload() {
+    return send(new Reload(), Reload.Answer.class).changes();
   }
 
   /** One line for each switch; none if the fabric has no controller. */
@@ -117,7 +122,9 @@ public final class ControllerProcess {
   }
 
   public List<String> takeProblems() {
-    return isNeeded(live.fabric()) ? ask(Map.of("do", "problems")).texts("problems") : List.of();
+    return isNeeded(live.fabric())
+        ? send(new Problems(), Problems.Answer.class).problems()
+        : List.of();
   }
 
   /** Starts or ends a fault of the control channel, and ignores other faults. */
@@ -142,16 +149,14 @@ public final class ControllerProcess {
         delayNs += ns;
       }
     }
-    var _ = ask(Map.of("do", "impair", "switch", switchName, "cut", cut, "delay-ns", delayNs));
+    var _ = send(new Impair(switchName, cut, delayNs), ControlSocket.Done.class);
   }
 
-  JsonObject ask(Map<String, Object> request) {
+  private <A extends Record> A send(ControllerRequest request, Class<A> answerType) {
     try (ControlSocket.Client client = ControlSocket.Client.connect(socket(live.runDirectory()))) {
-      JsonObject answer = client.ask(request, TIMEOUT);
-      if (!answer.flag("ok")) {
-        throw new TopologyException(answer.text("error"));
-      }
-      return answer;
+      return client.send(request, answerType, TIMEOUT);
+    } catch (ControlSocket.Refusal e) {
+      throw new TopologyException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new TopologyException(
           "the controller does not answer at "

@@ -1,35 +1,36 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.run.SwitchFaultInjector;
-import io.quorate.ovs.switchprocess.ConfigurationText;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
-import io.quorate.ovs.switchprocess.SwitchCommands;
+import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
-import io.quorate.paxos.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Starts and controls the switch processes and servers of a live fabric. */
 public final class FabricProcesses {
@@ -149,8 +150,8 @@ public final class FabricProcesses {
         return true;
       }
       return live.fabric().switches().stream()
-          .flatMap(each -> status(each.name()).objects("instances").stream())
-          .anyMatch(instance -> instance.number("next-slot") > 0);
+          .flatMap(each -> status(each.name()).instances().stream())
+          .anyMatch(instance -> instance.nextSlot() > 0);
     } catch (TopologyException silent) {
       return true;
     }
@@ -245,89 +246,76 @@ public final class FabricProcesses {
         .run("kill", "-" + signal, Long.toString(process(switchName).pid()));
   }
 
-  /** Sends one of the {@link SwitchCommands}. */
-  public JsonObject tell(String switchName, Map<String, Object> what) {
+  /** Sends a request and ignores its answer. */
+  public void tell(String switchName, SwitchRequest request) {
+    var _ = send(switchName, request, ControlSocket.Done.class);
+  }
+
+  public <A extends Record> A send(String switchName, SwitchRequest request, Class<A> answerType) {
     Path socket = new SwitchFiles(live.runDirectory(), switchName).control();
     try (ControlSocket.Client client = ControlSocket.Client.connect(socket)) {
-      JsonObject answer = client.ask(what, ANSWER_TIMEOUT);
-      if (answer.has("error")) {
-        throw new TopologyException(socket + ": " + answer.text("error"));
-      }
-      return answer;
+      return client.send(request, answerType, ANSWER_TIMEOUT);
+    } catch (ControlSocket.Refusal e) {
+      throw new TopologyException(socket + ": " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new TopologyException("nobody answers at " + socket + ": " + e.getMessage(), e);
+      throw new TopologyException("no process answers at " + socket + ": " + e.getMessage(), e);
     }
   }
 
-  public JsonObject status(String switchName) {
-    return tell(switchName, Map.of("do", "status"));
+  public ProcessStatus status(String switchName) {
+    return send(switchName, new SwitchRequest.Status(), ProcessStatus.class);
   }
 
-  /** One line for each switch: its roles, whom it trusts, how far it is. */
-  public List<String> describe() {
-    List<String> lines = new ArrayList<>();
+  /** The status of each process that answers, by switch name, in the fabric's order. */
+  public Map<String, ProcessStatus> answering() {
+    Map<String, ProcessStatus> statuses = new LinkedHashMap<>();
     for (Switch each : live.fabric().switches()) {
-      StringBuilder line = new StringBuilder(each.name()).append(':');
       try {
-        for (JsonObject instance : status(each.name()).objects("instances")) {
-          line.append(describe(instance));
-        }
+        statuses.put(each.name(), status(each.name()));
       } catch (TopologyException silent) {
-        line.append(" its process does not answer");
+        // The caller sees that it is missing.
       }
-      lines.add(line.toString());
     }
-    return lines;
+    return statuses;
   }
 
-  private static String describe(JsonObject instance) {
-    if (instance.number("node") == 0) {
-      return " no replica, " + instance.number("stamped") + " packets stamped";
-    }
-    long node = instance.number("node");
-    boolean takesPart =
-        ConfigurationText.read(instance.text("newest-configuration")).isMember((int) node);
-    String role = instance.flag("leads") ? " leads" : " trusts node " + instance.number("trusts");
-    List<String> givenUp = instance.texts("hosts-given-up");
-    return " node "
-        + node
-        + (takesPart ? role : " stands by")
-        + ", next slot "
-        + instance.number("next-slot")
-        + (instance.flag("recovering") ? ", without memory" : "")
-        + (givenUp.isEmpty() ? "" : ", hosts given up " + givenUp);
+  /** One line for each switch, with the role and progress of its members. */
+  public List<String> describe() {
+    Map<String, ProcessStatus> statuses = answering();
+    return live.fabric().switches().stream()
+        .map(each -> each.name() + ": " + describe(statuses.get(each.name())))
+        .toList();
+  }
+
+  private static String describe(@Nullable ProcessStatus status) {
+    return status == null
+        ? "its process does not answer"
+        : status.instances().stream()
+            .map(InstanceStatus::describe)
+            .collect(Collectors.joining(" "));
   }
 
   /** True if every group has a leader that all members trust and all switches' flows point to. */
   public boolean isLed() {
-    List<JsonObject> all = new ArrayList<>();
-    for (Switch each : live.fabric().switches()) {
-      try {
-        all.add(status(each.name()));
-      } catch (TopologyException notYet) {
-        return false;
-      }
-    }
-    return all.stream().allMatch(each -> each.flag("flows-pointed"))
+    Collection<ProcessStatus> all = answering().values();
+    return all.size() == live.fabric().switches().size()
+        && all.stream().allMatch(ProcessStatus::flowsPointed)
         && IntStream.range(0, live.fabric().services().size())
             .allMatch(
-                place ->
-                    isLed(all.stream().map(each -> each.objects("instances").get(place)).toList()));
+                serviceIndex ->
+                    isLed(all.stream().map(each -> each.instance(serviceIndex)).toList()));
   }
 
   /** A leader that is handing over does not count. */
-  private static boolean isLed(List<JsonObject> instances) {
-    JsonObject leader =
+  private static boolean isLed(List<InstanceStatus> instances) {
+    InstanceStatus leader =
         instances.stream()
-            .filter(instance -> instance.flag("leads") && !instance.flag("hands-over"))
+            .filter(each -> each.leads() && !each.handsOver())
             .findFirst()
             .orElse(null);
-    if (leader == null) {
-      return false;
-    }
-    Configuration now = ConfigurationText.read(leader.text("configuration"));
-    return instances.stream()
-        .filter(instance -> now.isMember((int) instance.number("node")))
-        .allMatch(instance -> instance.number("trusts") == leader.number("node"));
+    return leader != null
+        && instances.stream()
+            .filter(each -> leader.inForce().isMember(each.node()))
+            .allMatch(each -> each.trusts() == leader.node());
   }
 }

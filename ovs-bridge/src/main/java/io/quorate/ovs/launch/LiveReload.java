@@ -1,6 +1,5 @@
 package io.quorate.ovs.launch;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
@@ -19,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Applies a changed pipeline or changed samplers to a running fabric. */
 public final class LiveReload {
@@ -50,9 +50,11 @@ public final class LiveReload {
       Files.writeString(candidate, FabricFile.write(changed));
       Files.setPosixFilePermissions(candidate, PosixFilePermissions.fromString("rw-r--r--"));
       try {
-        JsonObject changes = controller.ask(Map.of("do", "reload")).object("changes");
+        Map<String, ? extends Number> changes = controller.reload();
         var _ = live.describeAs(changed);
-        return changed.switches().stream().map(each -> line(each.name(), changes)).toList();
+        return changed.switches().stream()
+            .map(each -> line(each.name(), changes.get(each.name())))
+            .toList();
       } finally {
         Files.delete(candidate);
       }
@@ -61,11 +63,11 @@ public final class LiveReload {
     }
   }
 
-  private static String line(String name, JsonObject changes) {
-    if (!changes.has(name)) {
+  private static String line(String name, @Nullable Number changes) {
+    if (changes == null) {
       return name + ": unreachable, is updated when it reconnects";
     }
-    long count = changes.number(name);
+    long count = changes.longValue();
     return name + ": " + (count == 0 ? "unchanged" : count + (count == 1 ? " change" : " changes"));
   }
 

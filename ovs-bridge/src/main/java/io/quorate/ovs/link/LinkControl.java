@@ -1,10 +1,14 @@
 package io.quorate.ovs.link;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.ovs.link.LinkRequest.Active;
+import io.quorate.ovs.link.LinkRequest.Begin;
+import io.quorate.ovs.link.LinkRequest.End;
+import io.quorate.ovs.link.LinkRequest.Figures;
+import io.quorate.ovs.link.LinkRequest.Heal;
 import io.quorate.ovs.process.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,39 +51,37 @@ public final class LinkControl implements AutoCloseable {
   public long begin(Fault fault) {
     TimedFault now = new TimedFault(0, TimedFault.UNTIL_HEALED, fault);
     String file = FaultFile.write(new FaultSchedule(List.of(now)));
-    return ask(Map.of("do", "begin", "fault", file)).number("number");
+    return send(new Begin(file), Begin.Answer.class).number();
   }
 
   /** Ends a fault that {@link #begin} began; others go on. */
   public void end(long number) {
-    ask(Map.of("do", "end", "number", number));
+    var _ = send(new End(number), ControlSocket.Done.class);
   }
 
   public void heal() {
-    ask(Map.of("do", "heal"));
+    var _ = send(new Heal(), ControlSocket.Done.class);
   }
 
   /** The faults that act, by number, in words. */
   public Map<Long, String> active() {
     Map<Long, String> faults = new LinkedHashMap<>();
-    for (JsonObject each : ask(Map.of("do", "active")).objects("faults")) {
-      faults.put(each.number("number"), each.text("what"));
+    for (Active.Numbered each : send(new Active(), Active.Answer.class).faults()) {
+      faults.put(each.number(), each.what());
     }
     return faults;
   }
 
   /** What each direction of each link has done: of each link in order, forth and back. */
   public List<LaneFigures> figures() {
-    return ask(Map.of("do", "figures")).objects("lanes").stream().map(LaneFigures::of).toList();
+    return send(new Figures(), Figures.Answer.class).lanes();
   }
 
-  private JsonObject ask(Map<String, Object> request) {
+  private <A extends Record> A send(LinkRequest request, Class<A> answerType) {
     try {
-      JsonObject answer = client.ask(request, TIMEOUT);
-      if (!answer.flag("ok")) {
-        throw new LinkException(answer.text("error"));
-      }
-      return answer;
+      return client.send(request, answerType, TIMEOUT);
+    } catch (ControlSocket.Refusal e) {
+      throw new LinkException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new LinkException("the link process at " + socket + " does not answer; see its log", e);
     }

@@ -50,7 +50,7 @@ public final class LinkProcess {
     LinkRelay relay = new LinkRelay(fabric.links(), fabric.mtuBytes(), random, capture);
     LinkFaults faults = new LinkFaults(fabric.links(), relay, LinkProcess::setCarrier);
     LinkServer server = new LinkServer(fabric, relay, faults);
-    ControlSocket control = ControlSocket.listen(socket, server::answer);
+    ControlSocket control = ControlSocket.listen(socket, LinkRequest.class, server::answer);
     Thread relaying = Thread.ofPlatform().name("relay").start(relay);
     Runtime.getRuntime()
         .addShutdownHook(

@@ -1,61 +1,49 @@
 package io.quorate.ovs.link;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.ovs.link.LinkRequest.Active;
+import io.quorate.ovs.link.LinkRequest.Begin;
+import io.quorate.ovs.link.LinkRequest.End;
+import io.quorate.ovs.link.LinkRequest.Figures;
+import io.quorate.ovs.link.LinkRequest.Heal;
+import io.quorate.ovs.process.ControlSocket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
-/**
- * Answers {@link LinkControl}.
- *
- * <pre>
- *   {"do":"begin","fault":"faults:\n  - {at: 0, loss: {link: S1-S2, probability: 10%}}\n"}
- *                                 {"ok":true,"number":1}
- *   {"do":"end","number":1}       {"ok":true}
- *   {"do":"heal"}                 {"ok":true}
- *   {"do":"active"}               {"ok":true,"faults":[{"number":1,"what":"loss S1-S2 10%"}]}
- *   {"do":"figures"}              {"ok":true,"lanes":[…]}
- *   anything else                 {"ok":false,"error":"…"}
- * </pre>
- */
+/** Answers the requests of {@link LinkControl}. */
 record LinkServer(Fabric fabric, LinkRelay relay, LinkFaults faults) {
 
-  Map<String, Object> answer(JsonObject request) {
-    String what = request.text("do");
-    switch (what) {
-      case "begin" -> {
-        return Map.of("number", faults.begin(fault(request.text("fault"))));
+  Record answer(LinkRequest request) {
+    return switch (request) {
+      case Begin(String text) -> new Begin.Answer(faults.begin(fault(text)));
+      case End(long number) -> {
+        faults.end(number);
+        yield new ControlSocket.Done();
       }
-      case "end" -> faults.end(request.number("number"));
-      case "heal" -> faults.healAll();
-      case "active" -> {
-        return Map.of("faults", active());
+      case Heal() -> {
+        faults.healAll();
+        yield new ControlSocket.Done();
       }
-      case "figures" -> {
-        return Map.of(
-            "lanes", relay.ask(relay::figures).join().stream().map(LaneFigures::document).toList());
-      }
-      default -> throw new LinkException("the link process cannot \"" + what + "\"");
-    }
-    return Map.of();
+      case Active() -> new Active.Answer(active());
+      case Figures() -> new Figures.Answer(relay.ask(relay::figures).join());
+    };
   }
 
   private Fault fault(String text) {
     List<TimedFault> faults = FaultFile.parse(new TextFile("fault", text), fabric).faults();
     if (faults.size() != 1) {
-      throw new LinkException("one fault is wanted, here are " + faults.size());
+      throw new LinkException("expected one fault, found  " + faults.size());
     }
     return faults.getFirst().fault();
   }
 
-  private List<Map<String, Object>> active() {
-    List<Map<String, Object>> list = new ArrayList<>();
-    faults.active().forEach((id, it) -> list.add(Map.of("number", id, "what", it.describe())));
+  private List<Active.Numbered> active() {
+    List<Active.Numbered> list = new ArrayList<>();
+    faults.active().forEach((id, it) -> list.add(new Active.Numbered(id, it.describe())));
     return list;
   }
 }

@@ -7,7 +7,7 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.ovs.port.RawPort;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -137,10 +137,10 @@ final class RelayLane implements Medium.Arrivals {
   }
 
   LaneFigures figures() {
-    Map<DropReason, Long> drops = new EnumMap<>(DropReason.class);
+    Map<String, Long> drops = new LinkedHashMap<>();
     long lost = 0;
     for (DropReason reason : DropReason.values()) {
-      drops.put(reason, dropped[reason.code()]);
+      drops.put(LaneFigures.key(reason), dropped[reason.code()]);
       lost += dropped[reason.code()];
     }
     return new LaneFigures(

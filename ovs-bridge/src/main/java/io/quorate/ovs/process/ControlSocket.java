@@ -1,6 +1,7 @@
 package io.quorate.ovs.process;
 
 import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,31 +17,53 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Unix socket for requests from the process's owner, one JSON object per line each way. An answer
- * has {@code "ok": true}, or {@code "ok": false} and an {@code "error"}.
+ * A Unix socket for requests from the process's owner, one JSON object per line each way. Requests
+ * and answers are records, and this class alone encodes them. The key {@code "do"} names the
+ * request's type: {@code HandOver("S2")} is {@code {"do": "hand-over", "to": "S2"}}. An answer has
+ * {@code "ok": true} and the record's fields, or {@code "ok": false} and an {@code "error"}.
  */
 public final class ControlSocket implements AutoCloseable {
+
+  /** The answer to a request that returns nothing. */
+  public record Done() {}
+
+  private record Failure(String error) {}
+
+  /** The process answered with an error, which is the message. */
+  public static final class Refusal extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private Refusal(String error) {
+      super(error);
+    }
+  }
 
   private static final int LINE_CHARS_MAX = 1 << 16;
 
   private final Path path;
   private final ServerSocketChannel server;
-  private final Function<JsonObject, Map<String, Object>> handler;
+  private final Function<JsonObject, Record> handler;
 
   private ControlSocket(
-      Path path, ServerSocketChannel server, Function<JsonObject, Map<String, Object>> handler) {
+      Path path, ServerSocketChannel server, Function<JsonObject, Record> handler) {
     this.path = path;
     this.server = server;
     this.handler = handler;
   }
 
-  /** Listens, replacing a stale socket file. */
-  public static ControlSocket listen(Path path, Function<JsonObject, Map<String, Object>> handler)
+  /**
+   * Listens, replacing a stale socket file.
+   *
+   * @param requests a sealed interface, with a record for each request
+   * @param handler returns the answer; the message of its exception is sent as the error
+   */
+  public static <R> ControlSocket listen(Path path, Class<R> requests, Function<R, Record> handler)
       throws IOException {
     Files.createDirectories(path.getParent());
     // Bound under another name: nobody finds the socket before it is guarded and listening.
@@ -56,9 +79,37 @@ public final class ControlSocket implements AutoCloseable {
     Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-------"));
     Files.deleteIfExists(path);
     Files.move(next, path);
-    ControlSocket socket = new ControlSocket(path, server, handler);
+    ControlSocket socket =
+        new ControlSocket(path, server, fields -> handler.apply(decode(requests, fields)));
     Thread.ofPlatform().daemon().name("control").start(socket::accept);
     return socket;
+  }
+
+  private static <R> R decode(Class<R> requests, JsonObject fields) {
+    String name = fields.text("do");
+    for (Class<?> type : requests.getPermittedSubclasses()) {
+      if (name(type).equals(name)) {
+        Record request = JsonRecords.of(type.asSubclass(Record.class), fields);
+        for (String key : JsonRecords.fields(request).keySet()) {
+          if (!fields.has(key)) {
+            throw new IllegalArgumentException("\"" + key + "\" is missing");
+          }
+        }
+        return requests.cast(request);
+      }
+    }
+    throw new IllegalArgumentException("unknown command \"" + name + "\"");
+  }
+
+  private static String name(Class<?> request) {
+    return request.getSimpleName().replaceAll("\\B(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+  }
+
+  private static String encode(String firstKey, Object firstValue, Record rest) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put(firstKey, firstValue);
+    fields.putAll(JsonRecords.fields(rest));
+    return JsonText.write(fields);
   }
 
   private void accept() {
@@ -82,14 +133,11 @@ public final class ControlSocket implements AutoCloseable {
     }
   }
 
-  private Map<String, Object> answer(String line) {
-    Map<String, Object> answer = new LinkedHashMap<>();
+  private String answer(String line) {
     try {
-      answer.put("ok", true);
-      answer.putAll(handler.apply(JsonText.object(line)));
-      return answer;
+      return encode("ok", true, handler.apply(JsonText.object(line)));
     } catch (RuntimeException e) {
-      return Map.of("ok", false, "error", String.valueOf(e.getMessage()));
+      return encode("ok", false, new Failure(String.valueOf(e.getMessage())));
     }
   }
 
@@ -120,17 +168,28 @@ public final class ControlSocket implements AutoCloseable {
       return new Client(SocketChannel.open(UnixDomainSocketAddress.of(path)));
     }
 
-    /** Returns the answer, which may be an error. The time-out covers a stopped process. */
-    public synchronized JsonObject ask(Map<String, Object> request, Duration timeout)
-        throws IOException {
+    /**
+     * Sends a request and waits for its answer. The time-out covers a stopped process.
+     *
+     * @param request one of the records that the socket listens for
+     * @throws Refusal if the answer is an error
+     */
+    public synchronized <A extends Record> A send(
+        Object request, Class<A> answerType, Duration timeout) throws IOException {
       Thread watchdog = Thread.ofPlatform().daemon().start(() -> closeAfter(timeout));
       try {
-        write(request);
+        write(encode("do", name(request.getClass()), (Record) request));
         String line = read();
         if (line == null) {
           throw new IOException("it gave no answer");
         }
-        return JsonText.object(line);
+        JsonObject answer = JsonText.object(line);
+        if (!answer.flag("ok")) {
+          throw new Refusal(JsonRecords.of(Failure.class, answer).error());
+        }
+        return JsonRecords.of(answerType, answer);
+      } catch (IllegalArgumentException e) {
+        throw new IOException("its answer is malformed: " + e.getMessage(), e);
       } finally {
         watchdog.interrupt();
       }
@@ -159,8 +218,8 @@ public final class ControlSocket implements AutoCloseable {
       return line.toString();
     }
 
-    private void write(Map<String, Object> document) throws IOException {
-      out.write(JsonText.write(document) + "\n");
+    private void write(String line) throws IOException {
+      out.write(line + "\n");
       out.flush();
     }
 

@@ -1,6 +1,6 @@
 /**
- * How this program starts itself again as another process, in another role. Nothing of what those
- * processes do.
+ * Starts this program again as another process, and sends it requests over a control socket. It
+ * knows nothing of what those processes do.
  *
  * <p>Internal: may change in any version.
  */

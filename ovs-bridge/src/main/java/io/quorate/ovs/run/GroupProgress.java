@@ -1,14 +1,14 @@
 package io.quorate.ovs.run;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.switchprocess.InstanceStatus;
+import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.topology.Deployment;
-import io.quorate.ovs.topology.TopologyException;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -29,50 +29,39 @@ final class GroupProgress {
 
   /** Ignores nodes outside the configuration, which receive nothing. */
   boolean haveCaughtUp() {
-    try {
-      List<JsonObject> all = statuses();
-      for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
-        int at = serviceIndex;
-        List<JsonObject> members =
-            all.stream()
-                .map(each -> each.objects("instances").get(at))
-                .filter(instance -> operators.isMember(at, (int) instance.number("node")))
-                .toList();
-        boolean same =
-            members.stream().map(instance -> instance.number("next-slot")).distinct().count() == 1
-                && members.stream()
-                        .map(instance -> instance.number("state-digest"))
-                        .distinct()
-                        .count()
-                    == 1
-                && members.stream().noneMatch(instance -> instance.flag("waiting"));
-        if (!same) {
-          return false;
-        }
-      }
-      return true;
-    } catch (TopologyException silent) {
-      return false;
-    }
+    Collection<ProcessStatus> all = processes.answering().values();
+    return all.size() == live.fabric().switches().size()
+        && IntStream.range(0, live.fabric().services().size())
+            .allMatch(serviceIndex -> agree(members(all, serviceIndex)));
+  }
+
+  private static boolean agree(List<InstanceStatus> members) {
+    return members.stream().map(InstanceStatus::nextSlot).distinct().count() == 1
+        && members.stream().map(InstanceStatus::stateDigest).distinct().count() == 1
+        && members.stream().noneMatch(InstanceStatus::waiting);
   }
 
   /** True if all members of the first group have delivered the slots below {@code slot}. */
   boolean haveReached(long slot) {
-    List<JsonObject> all = answering();
+    Collection<ProcessStatus> all = processes.answering().values();
     return all.size() == live.fabric().switches().size()
-        && all.stream()
-            .map(each -> each.objects("instances").getFirst())
-            .filter(instance -> operators.isMember(0, (int) instance.number("node")))
-            .allMatch(instance -> instance.number("next-slot") >= slot);
+        && members(all, 0).stream().allMatch(each -> each.nextSlot() >= slot);
+  }
+
+  private List<InstanceStatus> members(Collection<ProcessStatus> all, int serviceIndex) {
+    return all.stream()
+        .map(each -> each.instance(serviceIndex))
+        .filter(each -> operators.isMember(serviceIndex, each.node()))
+        .toList();
   }
 
   /** The highest next slot of each group. */
   Map<Integer, Long> nextSlots() {
     Map<Integer, Long> next = new TreeMap<>();
-    for (JsonObject status : answering()) {
-      for (JsonObject instance : status.objects("instances")) {
-        int group = live.fabric().perService().get((int) instance.number("place")).group().id();
-        next.merge(group, instance.number("next-slot"), Math::max);
+    for (ProcessStatus status : processes.answering().values()) {
+      for (InstanceStatus instance : status.instances()) {
+        int group = live.fabric().perService().get(instance.serviceIndex()).group().id();
+        next.merge(group, instance.nextSlot(), Math::max);
       }
     }
     return next;
@@ -80,17 +69,18 @@ final class GroupProgress {
 
   /** The next slot of every member. */
   String positions() {
+    Map<String, ProcessStatus> statuses = processes.answering();
     StringJoiner text = new StringJoiner(", ");
     for (Switch each : live.fabric().switches()) {
-      try {
-        for (JsonObject member : processes.status(each.name()).objects("instances")) {
-          if (member.number("node") > 0) {
-            String leads = member.flag("leads") ? " (leads)" : "";
-            text.add(each.name() + " " + member.number("next-slot") + leads);
-          }
-        }
-      } catch (TopologyException silent) {
+      ProcessStatus status = statuses.get(each.name());
+      if (status == null) {
         text.add(each.name() + " does not answer");
+        continue;
+      }
+      for (InstanceStatus member : status.instances()) {
+        if (member.node() > 0) {
+          text.add(each.name() + " " + member.nextSlot() + (member.leads() ? " (leads)" : ""));
+        }
       }
     }
     return text.toString();
@@ -112,30 +102,12 @@ final class GroupProgress {
   }
 
   List<String> givenUp(int serviceIndex) {
-    return answering().stream()
-        .flatMap(
-            status ->
-                status.objects("instances").get(serviceIndex).texts("hosts-given-up").stream())
+    return processes.answering().values().stream()
+        .flatMap(status -> status.instance(serviceIndex).hostsGivenUp().stream())
         .toList();
   }
 
   List<String> notServed(int serviceIndex) {
     return operators.hostsNotServed(serviceIndex);
-  }
-
-  private List<JsonObject> statuses() {
-    return live.fabric().switches().stream().map(each -> processes.status(each.name())).toList();
-  }
-
-  private List<JsonObject> answering() {
-    List<JsonObject> statuses = new ArrayList<>();
-    for (Switch each : live.fabric().switches()) {
-      try {
-        statuses.add(processes.status(each.name()));
-      } catch (TopologyException silent) {
-        // Its group has not caught up then, which is reported.
-      }
-    }
-    return statuses;
   }
 }

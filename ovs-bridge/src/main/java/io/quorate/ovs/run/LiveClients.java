@@ -1,9 +1,10 @@
 package io.quorate.ovs.run;
 
-import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
+import io.quorate.ovs.host.ClientStatus;
 import io.quorate.ovs.launch.LiveMain;
 import io.quorate.ovs.launch.ProcessCommands;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -62,32 +63,28 @@ final class LiveClients implements AutoCloseable {
   }
 
   /** Sends a command and returns the status of each client host. */
-  List<JsonObject> all(String command) {
+  List<ClientStatus> all(String command) {
     try {
       commands.write(command + "\n");
       commands.flush();
-      List<JsonObject> said = new ArrayList<>();
-      while (said.size() < hosts) {
+      List<ClientStatus> statuses = new ArrayList<>();
+      while (statuses.size() < hosts) {
         String line = answers.readLine();
         if (line == null) {
           throw new IOException("they have ended");
         }
-        said.add(JsonText.object(line));
+        statuses.add(JsonRecords.of(ClientStatus.class, JsonText.object(line)));
       }
-      return said;
+      return statuses;
     } catch (IOException e) {
       throw new TopologyException(
-          "the clients do not answer (" + e.getMessage() + "); " + log(live) + " tells why", e);
+          "the clients do not answer (" + e.getMessage() + "); see " + log(live), e);
     }
   }
 
   /** True if they have made all the requests that the workload wants, and were answered. */
   boolean areDone() {
-    return all("status").stream().allMatch(each -> each.flag("done"));
-  }
-
-  static long sum(List<JsonObject> answers, String figure) {
-    return answers.stream().mapToLong(each -> each.number(figure)).sum();
+    return all("status").stream().allMatch(ClientStatus::done);
   }
 
   @Override

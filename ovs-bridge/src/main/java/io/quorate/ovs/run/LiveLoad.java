@@ -1,8 +1,9 @@
 package io.quorate.ovs.run;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.check.history.History;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.client.ClientCounts;
+import io.quorate.ovs.host.ClientStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Wait;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Runs a scenario's clients in the simulator's two phases: load with faults, then healing, after
@@ -42,7 +44,7 @@ final class LiveLoad {
   private final Supplier<String> obstacle;
   private final List<String> problems = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
-  private List<JsonObject> answers = List.of();
+  private List<ClientStatus> answers = List.of();
   private long healedNs;
   private long drainedNs;
   private int looks;
@@ -113,8 +115,8 @@ final class LiveLoad {
     long until = System.nanoTime() + TIMEOUT_NS + scenario.patienceNs();
     long answeredNs = 0;
     while (true) {
-      List<JsonObject> status = clients.all("status");
-      if (answeredNs == 0 && LiveClients.sum(status, "pending") == 0) {
+      List<ClientStatus> status = clients.all("status");
+      if (answeredNs == 0 && status.stream().allMatch(each -> each.pending() == 0)) {
         answeredNs = System.nanoTime();
       }
       if (answeredNs > 0 && operators.pending().isEmpty()) {
@@ -130,7 +132,7 @@ final class LiveLoad {
       }
       if (nobodyLeft || System.nanoTime() > until) {
         status.stream()
-            .flatMap(each -> each.texts("pending-requests").stream())
+            .flatMap(each -> each.pendingRequests().stream())
             .forEach(pending -> problems.add("not answered after healing: " + pending));
         operators
             .pending()
@@ -186,25 +188,27 @@ final class LiveLoad {
   }
 
   Map<String, String> figures() {
+    ClientCounts counts =
+        answers.stream().map(ClientStatus::counts).reduce(ClientCounts.NONE, ClientCounts::plus);
     Map<String, String> figures = new LinkedHashMap<>();
     figures.put(
         "operations",
         "%d made, %d answered, %d given up, %d retries, %d answered twice"
             .formatted(
-                LiveClients.sum(answers, "requests"),
-                LiveClients.sum(answers, "answered"),
-                LiveClients.sum(answers, "expired") + LiveClients.sum(answers, "given-up"),
-                LiveClients.sum(answers, "retries"),
-                LiveClients.sum(answers, "repeated-answers")));
+                counts.requests(),
+                counts.answered(),
+                counts.expired() + counts.givenUp(),
+                counts.retries(),
+                counts.repeatedAnswers()));
     figures.put(
         "latency",
         String.format(
             Locale.ROOT,
             "p50 %.2f ms, p90 %.2f, p99 %.2f, max %.2f (real time; of the slowest client host)",
-            most(answers, "p50-ns"),
-            most(answers, "p90-ns"),
-            most(answers, "p99-ns"),
-            most(answers, "max-ns")));
+            most(ClientStatus::p50Ns),
+            most(ClientStatus::p90Ns),
+            most(ClientStatus::p99Ns),
+            most(ClientStatus::maxNs)));
     figures.put("slots", progress.positions());
     if (!operators.summary().isEmpty()) {
       figures.put("changes", operators.summary());
@@ -217,7 +221,7 @@ final class LiveLoad {
     return figures;
   }
 
-  private static double most(List<JsonObject> answers, String figure) {
-    return answers.stream().mapToLong(each -> each.number(figure)).max().orElse(0) / 1e6;
+  private double most(ToLongFunction<ClientStatus> figure) {
+    return answers.stream().mapToLong(figure).max().orElse(0) / 1e6;
   }
 }

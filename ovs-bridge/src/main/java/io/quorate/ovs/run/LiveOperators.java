@@ -1,6 +1,5 @@
 package io.quorate.ovs.run;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
@@ -8,13 +7,15 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.operate.Operator;
 import io.quorate.fabric.operate.Rollout;
 import io.quorate.fabric.plan.Participants;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ParticipantsFile;
+import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ final class LiveOperators {
     if (groups.stream().noneMatch(GroupOperator::isBusy)) {
       return;
     }
-    Map<String, JsonObject> statuses = switches.statuses();
+    List<ProcessStatus> statuses = switches.statuses();
     for (int serviceIndex = 0; serviceIndex < groups.size(); serviceIndex++) {
       groups.get(serviceIndex).see(members(statuses, serviceIndex));
     }
@@ -70,17 +71,11 @@ final class LiveOperators {
     groups.forEach(GroupOperator::ask);
   }
 
-  private List<MemberView> members(Map<String, JsonObject> statuses, int serviceIndex) {
-    List<MemberView> members = new ArrayList<>();
-    statuses.forEach(
-        (name, status) -> {
-          MemberView member =
-              new MemberView(switches, name, status.objects("instances").get(serviceIndex));
-          if (member.node() > 0) {
-            members.add(member);
-          }
-        });
-    return members;
+  private List<MemberView> members(List<ProcessStatus> statuses, int serviceIndex) {
+    return statuses.stream()
+        .map(each -> new MemberView(switches.at(each.switchName()), each.instance(serviceIndex)))
+        .filter(each -> each.status().node() > 0)
+        .toList();
   }
 
   /** True if the node plays a role in the newest configuration of the group. */
@@ -132,16 +127,17 @@ final class LiveOperators {
     }
 
     void see(List<MemberView> members) {
-      for (MemberView each : members) {
-        rollout.told(each.node(), each.inForce(), true);
-        rollout.told(each.node(), each.newest(), each.isInForce());
-        newest = each.newest().version() > newest.version() ? each.newest() : newest;
-        operator.answered(each.answered(), each.refusal());
+      for (MemberView member : members) {
+        InstanceStatus status = member.status();
+        rollout.told(status.node(), status.inForce(), true);
+        rollout.told(status.node(), status.newest(), member.isInForce());
+        newest = status.newest().version() > newest.version() ? status.newest() : newest;
+        operator.answered(status.answered(), status.lastRefusal());
       }
       leader =
           members.stream()
-              .filter(MemberView::leads)
-              .max(Comparator.comparingLong(MemberView::ballot))
+              .filter(each -> each.status().leads())
+              .max(Comparator.comparingLong(each -> Objects.requireNonNull(each.status().ballot())))
               .orElse(null);
     }
 

@@ -1,22 +1,23 @@
 package io.quorate.ovs.run;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.switchprocess.ProcessStatus;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Injects switch faults with signals, file damage and bridge deletion; docs/live.md lists what each
@@ -82,31 +83,21 @@ public final class SwitchFaultInjector {
       case Fault.DataPlaneDown() -> dropDataPlane(on);
       case Fault.FlowWipe(String node) -> wipe(node);
       case Fault.HandOver(String to) ->
-          switches.values().forEach(each -> each.ask(Map.of("do", "hand-over", "to", to)));
+          switches.values().forEach(each -> each.tell(new SwitchRequest.HandOver(to)));
       case Fault.ClockJump(String node, int ticks) ->
-          at(node).ask(Map.of("do", "clock-jump", "ticks", (long) ticks));
+          at(node).tell(new SwitchRequest.ClockJump(ticks));
       case Fault.OfSwitch struck -> at(struck.node()).apply(fault, on);
-      default -> throw new IllegalArgumentException("no fault of a switch: " + fault);
+      default -> throw new IllegalArgumentException("not a switch fault:  " + fault);
     }
     switches.values().forEach(each -> each.settle(planeFaults == 0));
   }
 
   /** The status of each process that answers. */
-  Map<String, JsonObject> statuses() {
-    Map<String, JsonObject> statuses = new LinkedHashMap<>();
-    switches.forEach(
-        (name, each) -> {
-          JsonObject status = each.ask(Map.of("do", "status"));
-          if (status != null) {
-            statuses.put(name, status);
-          }
-        });
-    return statuses;
-  }
-
-  /** Asks the process behind a switch something; null if it does not answer. */
-  @Nullable JsonObject ask(String node, Map<String, Object> what) {
-    return at(node).ask(what);
+  List<ProcessStatus> statuses() {
+    return switches.values().stream()
+        .map(SwitchFaultState::status)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** Makes all processes reread their settings files. */
@@ -114,7 +105,7 @@ public final class SwitchFaultInjector {
     switches.values().forEach(SwitchFaultState::notice);
   }
 
-  private SwitchFaultState at(String node) {
+  SwitchFaultState at(String node) {
     return Objects.requireNonNull(switches.get(node), node);
   }
 

@@ -1,13 +1,15 @@
 package io.quorate.ovs.run;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.node.log.LogDamage;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessFaults;
+import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
@@ -15,7 +17,6 @@ import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -79,17 +80,18 @@ final class SwitchFaultState {
       case Fault.Crash _ when on -> kill();
       case Fault.Pause _ -> {} // A signal does it, in settle().
       case Fault.Reboot _ when isUp() -> kill();
-      case Fault.LogTorn _ when isUp() -> damage((place, log) -> log.tear());
-      case Fault.LogLost _ when first -> damage((place, log) -> log.lose(files.keptLog(place)));
+      case Fault.LogTorn _ when isUp() -> damage((serviceIndex, log) -> log.tear());
+      case Fault.LogLost _ when first ->
+          damage((serviceIndex, log) -> log.lose(files.keptLog(serviceIndex)));
       case Fault.LogLost _ when last -> {
         awaitRefusal();
-        damage((place, log) -> log.putBack(files.keptLog(place)));
+        damage((serviceIndex, log) -> log.putBack(files.keptLog(serviceIndex)));
       }
-      case Fault.DiskLost _ -> damage((place, log) -> log.delete());
+      case Fault.DiskLost _ -> damage((serviceIndex, log) -> log.delete());
       case Fault.DiskSetBack _ when first ->
-          damage((place, log) -> log.keep(files.logImage(place)));
+          damage((serviceIndex, log) -> log.keep(files.logImage(serviceIndex)));
       case Fault.DiskSetBack _ when last ->
-          damage((place, log) -> log.putBack(files.logImage(place)));
+          damage((serviceIndex, log) -> log.putBack(files.logImage(serviceIndex)));
       default -> tellProcess();
     }
   }
@@ -101,10 +103,9 @@ final class SwitchFaultState {
   }
 
   private boolean refusesItsLog() {
-    JsonObject status = ask(Map.of("do", "status"));
+    ProcessStatus status = status();
     return status != null
-        && status.objects("instances").stream()
-            .anyMatch(instance -> !instance.text("refused").isEmpty());
+        && status.instances().stream().anyMatch(each -> !each.refused().isEmpty());
   }
 
   private void damage(BiConsumer<Integer, LogDamage> action) {
@@ -118,7 +119,7 @@ final class SwitchFaultState {
   /** Indexes of the services for which this switch keeps a log. */
   private int[] logs() {
     return IntStream.range(0, live.fabric().services().size())
-        .filter(place -> new InstanceMachine.Position(live.fabric(), place, name).isDurable())
+        .filter(serviceIndex -> new InstanceMachine.Position(live.fabric(), serviceIndex, name).isDurable())
         .toArray();
   }
 
@@ -152,19 +153,26 @@ final class SwitchFaultState {
 
   /** Makes the process reread its settings files. */
   void notice() {
-    var _ = ask(Map.of("do", "notice"));
+    tell(new SwitchRequest.Notice());
+  }
+
+  /** Does nothing if the process cannot answer. */
+  void tell(SwitchRequest request) {
+    var _ = send(request, ControlSocket.Done.class);
+  }
+
+  @Nullable ProcessStatus status() {
+    return send(new SwitchRequest.Status(), ProcessStatus.class);
   }
 
   /** Returns null if the process is down, stopped or still starting. */
-  @Nullable JsonObject ask(Map<String, Object> what) {
+  <A extends Record> @Nullable A send(SwitchRequest request, Class<A> answerType) {
     try {
-      return isUp() ? processes.tell(name, what) : null;
+      return isUp() ? processes.send(name, request, answerType) : null;
     } catch (TopologyException notYet) {
       return null;
     }
   }
-
-  // ---------------------------------------------------------------- what becomes of it
 
   /** Brings bridge and process in line with the faults; {@code dataPlane} is whether OVS runs. */
   void settle(boolean dataPlane) {

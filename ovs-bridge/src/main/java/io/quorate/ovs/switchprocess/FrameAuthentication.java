@@ -5,7 +5,6 @@ import io.quorate.fabric.Service;
 import io.quorate.ovs.auth.FrameSeal;
 import io.quorate.ovs.auth.GroupKey;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Authentication of the frames that go out and come in, where the fabric has a key. */
@@ -42,10 +41,13 @@ final class FrameAuthentication {
     return seal == null || seal.open(frame);
   }
 
-  void describe(Map<String, Object> status) {
-    if (seal != null) {
-      status.put("frames-authenticated", seal.counts().opened());
-      status.put("frames-refused-by-key", seal.counts().refused());
-    }
+  /** Null without a key. */
+  @Nullable Long authenticated() {
+    return seal == null ? null : seal.counts().opened();
+  }
+
+  /** Null without a key. */
+  @Nullable Long refused() {
+    return seal == null ? null : seal.counts().refused();
   }
 }

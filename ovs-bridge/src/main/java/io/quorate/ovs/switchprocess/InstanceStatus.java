@@ -1,71 +1,125 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.json.JsonKey;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.switchcontrol.TickClock;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
+import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Replica;
-import io.quorate.paxos.message.Message;
+import io.quorate.paxos.message.Message.Refusal;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The status of one instance, as listed under "instances" on the control socket. */
-final class InstanceStatus {
+/**
+ * The status of one service at one switch.
+ *
+ * @param node 0 if the switch has no replica; {@code nextSlot} is then −1, and the configurations
+ *     are null
+ * @param trusts the node that it takes for the leader; 0 if none
+ * @param refused why the member rejected its log; empty if it did not
+ * @param needsHelp why the member needs an operator; empty if it does not
+ * @param ballot the ballot that it has promised, packed
+ * @param answered number of the operator's request that it answered last; 0 if none
+ * @param refusal that answer's reason, if it was a refusal
+ * @param waiting true while packets wait to be handed to service hosts
+ * @param drops packets that the programs did not pass on, by reason
+ */
+public record InstanceStatus(
+    @JsonKey("place") int serviceIndex,
+    int node,
+    int trusts,
+    @JsonKey("memory-lost") boolean memoryLost,
+    @JsonKey("ticks-missed") long ticksMissed,
+    @JsonKey("disk-full") boolean diskFull,
+    String refused,
+    long unrecorded,
+    boolean leads,
+    @JsonKey("hands-over") boolean handsOver,
+    @JsonKey("next-slot") long nextSlot,
+    @JsonKey("state-digest") long stateDigest,
+    boolean recovering,
+    @JsonKey("needs-help") String needsHelp,
+    @Nullable Long ballot,
+    @Nullable String configuration,
+    @JsonKey("newest-configuration") @Nullable String newestConfiguration,
+    long answered,
+    Refusal.@Nullable Reason refusal,
+    @Nullable Long horizon,
+    boolean waiting,
+    long stamped,
+    @JsonKey("hosts-given-up") List<String> hostsGivenUp,
+    Map<String, Long> drops) {
 
-  private InstanceStatus() {}
-
-  static Map<String, Object> of(LiveInstance instance, TickClock clock) {
-    Map<String, Object> status = new LinkedHashMap<>();
-    status.put("place", (long) instance.position().serviceIndex());
-    status.put("node", (long) instance.machine().node());
-    status.put("trusts", (long) instance.machine().trusted());
-    status.put("memory-lost", instance.machine().isMemoryLost());
-    status.put("ticks-missed", clock.missed());
-    status.put("disk-full", instance.isFull());
-    status.put("refused", instance.refused());
-    status.put("unrecorded", instance.unrecorded());
-    replica(instance, status);
-    answer(instance.machine(), status);
-    programs(instance, status);
-    return status;
-  }
-
-  private static void replica(LiveInstance instance, Map<String, Object> status) {
-    Replica replica = instance.machine().replica();
-    status.put("leads", replica != null && replica.isLeader());
-    status.put("hands-over", replica != null && replica.isHandingOver());
-    status.put("next-slot", replica == null ? -1L : replica.nextSlot());
-    status.put("state-digest", replica == null ? 0L : replica.stateDigest());
-    status.put("recovering", replica != null && replica.isRecovering());
-    String trouble = replica == null ? null : replica.trouble();
-    status.put("needs-help", trouble == null ? "" : trouble);
-    if (replica != null) {
-      status.put("ballot", replica.promised().packed());
-      status.put("configuration", ConfigurationText.of(replica.configuration()));
-      status.put("newest-configuration", ConfigurationText.of(replica.newestConfiguration()));
-    }
-  }
-
-  private static void answer(InstanceMachine machine, Map<String, Object> status) {
-    status.put("answered", machine.answered());
-    Message.Refusal refusal = machine.refusal();
-    if (refusal != null) {
-      status.put("refusal", refusal.reason().name());
-      status.put("horizon", refusal.horizon());
-    }
-  }
-
-  private static void programs(LiveInstance instance, Map<String, Object> status) {
-    SwitchPrograms programs = instance.machine().programs();
-    status.put("waiting", programs.isWaiting());
-    status.put("stamped", programs.stamped());
-    status.put(
-        "hosts-given-up",
-        instance.position().serviceFabric().hosts().stream()
-            .filter(programs::hasGivenUp)
-            .map(Host::name)
-            .toList());
-    Map<String, Object> drops = new LinkedHashMap<>();
+  static InstanceStatus of(LiveInstance instance, TickClock clock) {
+    InstanceMachine machine = instance.machine();
+    Replica replica = machine.replica();
+    Refusal refusal = machine.refusal();
+    SwitchPrograms programs = machine.programs();
+    Map<String, Long> drops = new LinkedHashMap<>();
     programs.counters().nonZero().forEach((reason, count) -> drops.put(reason.meaning(), count));
-    status.put("drops", drops);
+    return new InstanceStatus(
+        instance.position().serviceIndex(),
+        machine.node(),
+        machine.trusted(),
+        machine.isMemoryLost(),
+        clock.missed(),
+        instance.isFull(),
+        instance.refused(),
+        instance.unrecorded(),
+        replica != null && replica.isLeader(),
+        replica != null && replica.isHandingOver(),
+        replica == null ? -1 : replica.nextSlot(),
+        replica == null ? 0 : replica.stateDigest(),
+        replica != null && replica.isRecovering(),
+        replica == null ? "" : Objects.requireNonNullElse(replica.trouble(), ""),
+        replica == null ? null : replica.promised().packed(),
+        replica == null ? null : ConfigurationText.of(replica.configuration()),
+        replica == null ? null : ConfigurationText.of(replica.newestConfiguration()),
+        machine.answered(),
+        refusal == null ? null : refusal.reason(),
+        refusal == null ? null : refusal.horizon(),
+        programs.isWaiting(),
+        programs.stamped(),
+        givenUp(instance.position().serviceFabric().hosts(), programs),
+        drops);
+  }
+
+  private static List<String> givenUp(List<Host> hosts, SwitchPrograms programs) {
+    return hosts.stream().filter(programs::hasGivenUp).map(Host::name).toList();
+  }
+
+  /** The configuration that governs the next slot; only for a replica. */
+  public Configuration inForce() {
+    return ConfigurationText.read(Objects.requireNonNull(configuration));
+  }
+
+  /** The newest chosen configuration that it knows; only for a replica. */
+  public Configuration newest() {
+    return ConfigurationText.read(Objects.requireNonNull(newestConfiguration));
+  }
+
+  /** The answer to the operator's last request, if it was a refusal. */
+  public @Nullable Refusal lastRefusal() {
+    return refusal == null || horizon == null
+        ? null
+        : new Refusal(0, answered, refusal, 0, horizon);
+  }
+
+  /** Its role and progress, for {@code live status}. */
+  public String describe() {
+    if (node == 0) {
+      return "no replica, " + stamped + " packets stamped";
+    }
+    String role = leads ? "leads" : "trusts node " + trusts;
+    return "node %d %s, next slot %d%s%s"
+        .formatted(
+            node,
+            newest().isMember(node) ? role : "stands by",
+            nextSlot,
+            recovering ? ", without memory" : "",
+            hostsGivenUp.isEmpty() ? "" : ", hosts given up " + hostsGivenUp);
   }
 }

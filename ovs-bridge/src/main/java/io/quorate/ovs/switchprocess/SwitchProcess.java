@@ -1,6 +1,5 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
@@ -24,9 +23,8 @@ import io.quorate.paxos.Effect;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -106,7 +104,7 @@ final class SwitchProcess implements AutoCloseable {
     }
     this.commands = new SwitchCommands(instances, this::status, this::reloadSettings);
     try {
-      this.control = ControlSocket.listen(files.control(), this::command);
+      this.control = ControlSocket.listen(files.control(), SwitchRequest.class, this::command);
     } catch (IOException e) {
       throw new TopologyException("cannot listen on " + files.control() + ": " + e.getMessage(), e);
     }
@@ -345,45 +343,47 @@ final class SwitchProcess implements AutoCloseable {
 
   // ---------------------------------------------------------------- commands
 
-  private Map<String, Object> command(JsonObject asked) {
+  private Record command(SwitchRequest request) {
     if (!serving) {
       throw new IllegalStateException("the switch process is still starting");
     }
-    CompletableFuture<Map<String, Object>> answer = new CompletableFuture<>();
+    CompletableFuture<Record> answer = new CompletableFuture<>();
     post(
         () -> {
           try {
-            answer.complete(commands.execute(asked));
+            answer.complete(commands.execute(request));
           } catch (IllegalArgumentException e) {
-            answer.complete(Map.of("ok", false, "error", String.valueOf(e.getMessage())));
+            answer.completeExceptionally(e);
           }
         });
     try {
       return answer.get(5, TimeUnit.SECONDS);
-    } catch (TimeoutException | ExecutionException e) {
-      throw new IllegalStateException("the switch process did not answer: " + e, e);
+    } catch (ExecutionException e) {
+      throw new IllegalArgumentException(Objects.requireNonNull(e.getCause()).getMessage(), e);
+    } catch (TimeoutException e) {
+      throw new IllegalStateException("the switch process did not answer in time", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
     }
   }
 
-  private Map<String, Object> status() {
-    Map<String, Object> status = new LinkedHashMap<>();
-    status.put("switch", of.name());
-    List<Map<String, Object>> each = new ArrayList<>();
+  private ProcessStatus status() {
+    List<InstanceStatus> each = new ArrayList<>();
     for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
       each.add(InstanceStatus.of(instances.at(serviceIndex), instances.clock(serviceIndex)));
     }
-    status.put("instances", each);
-    status.put("flow-repairs", flows.repairs());
-    status.put("flows-pointed", flows.arePointed());
     PortStatistics counted = port.statistics();
-    status.put("frames-received", counted.received());
-    status.put("frames-sent", counted.sent());
-    status.put("frames-dropped-by-kernel", counted.kernelDrops());
-    status.put("frames-without-program", malformed);
-    sealing.describe(status);
-    return status;
+    return new ProcessStatus(
+        of.name(),
+        each,
+        flows.repairs(),
+        flows.arePointed(),
+        counted.received(),
+        counted.sent(),
+        counted.kernelDrops(),
+        malformed,
+        sealing.authenticated(),
+        sealing.refused());
   }
 }

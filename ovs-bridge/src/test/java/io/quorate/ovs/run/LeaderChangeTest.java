@@ -56,8 +56,7 @@ final class LeaderChangeTest {
         "nobody leads",
         () -> {
           for (String member : standing.live.fabric().group().members()) {
-            boolean leads =
-                standing.processes.status(member).objects("instances").getFirst().flag("leads");
+            boolean leads = standing.processes.status(member).instance(0).leads();
             found[0] = leads ? member : found[0];
           }
           return !found[0].isEmpty();

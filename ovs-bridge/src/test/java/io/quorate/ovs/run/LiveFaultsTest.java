@@ -2,7 +2,6 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
@@ -17,9 +16,11 @@ import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
@@ -179,7 +180,7 @@ final class LiveFaultsTest {
     for (String member : standing.live.fabric().group().members()) {
       Wait.until(
           "the flows of " + member + " do not follow the leader",
-          () -> standing.processes.status(member).flag("flows-pointed"));
+          () -> standing.processes.status(member).flowsPointed());
     }
     Map<String, Set<SwitchFlow>> flows = settledFlows(standing.live);
     return leads(standing, leader) ? flows : flowsLedBy(standing, leader);
@@ -215,7 +216,7 @@ final class LiveFaultsTest {
         to + " does not take over",
         () -> {
           for (Switch each : standing.live.fabric().switches()) {
-            standing.processes.tell(each.name(), Map.of("do", "hand-over", "to", to));
+            standing.processes.tell(each.name(), new SwitchRequest.HandOver(to));
           }
           sleep(200);
           return leads(standing, to);
@@ -223,11 +224,11 @@ final class LiveFaultsTest {
   }
 
   private static boolean leads(TestFabric standing, String switchName) {
-    return instance(standing, switchName).flag("leads");
+    return instance(standing, switchName).leads();
   }
 
-  private static JsonObject instance(TestFabric standing, String switchName) {
-    return standing.processes.status(switchName).objects("instances").getFirst();
+  private static InstanceStatus instance(TestFabric standing, String switchName) {
+    return standing.processes.status(switchName).instance(0);
   }
 
   // ---------------------------------------------------------------- controller
@@ -274,7 +275,7 @@ final class LiveFaultsTest {
 
       Wait.until("S2 does not say so", () -> !refused(standing, "S2").isEmpty());
       assertThat(refused(standing, "S2")).contains("was durable up to byte");
-      assertThat(instance(standing, "S2").number("trusts")).isZero();
+      assertThat(instance(standing, "S2").trusts()).isZero();
 
       standing.processes.kill("S2");
       truncate(files.log(0));
@@ -291,8 +292,7 @@ final class LiveFaultsTest {
 
   private static boolean isWell(TestFabric standing, String switchName) {
     try {
-      return refused(standing, switchName).isEmpty()
-          && instance(standing, switchName).number("trusts") > 0;
+      return refused(standing, switchName).isEmpty() && instance(standing, switchName).trusts() > 0;
     } catch (TopologyException notYet) {
       return false;
     }
@@ -300,7 +300,7 @@ final class LiveFaultsTest {
 
   private static String refused(TestFabric standing, String switchName) {
     try {
-      return instance(standing, switchName).text("refused");
+      return instance(standing, switchName).refused();
     } catch (TopologyException notYet) {
       return "";
     }
@@ -347,7 +347,7 @@ final class LiveFaultsTest {
       LiveRunTest.assertFine(result);
       awaitSaid(standing, "S3", "the disk of node 3 is full");
       awaitSaid(standing, "S3", "the disk has room again: node 3 restarts");
-      assertThat(instance(standing, "S3").flag("disk-full")).isFalse();
+      assertThat(instance(standing, "S3").diskFull()).isFalse();
     } finally {
       run("umount", disk.toString());
     }
@@ -392,7 +392,7 @@ final class LiveFaultsTest {
       } catch (IOException noRoom) {
         sleep(1);
       }
-      full = round % 50 == 0 && instance(standing, "S3").flag("disk-full");
+      full = round % 50 == 0 && instance(standing, "S3").diskFull();
     }
     sleep(500);
     try {
@@ -421,7 +421,7 @@ final class LiveFaultsTest {
               Asked.forSeconds(2));
 
       LiveRunTest.assertFine(result);
-      assertThat(instance(standing, "S2").text("refused")).isEmpty();
+      assertThat(instance(standing, "S2").refused()).isEmpty();
     }
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -19,6 +18,7 @@ import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.GroupSurvivors;
 import io.quorate.ovs.launch.LiveRebuild;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.MappedRegisters;
 import io.quorate.ovs.switchprocess.SwitchFiles;
@@ -275,7 +275,7 @@ final class LiveRebuildTest {
         TestFabric.killable("wan-three-kv.yaml", LinkMode.DIRECT, "S1", "S2", "S3")) {
       standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
       Wait.until("S2 is behind", () -> standing.nextSlot("S2") == standing.nextSlot("S1"));
-      JsonObject before = standing.processes.status("S2").objects("instances").getFirst();
+      InstanceStatus before = standing.processes.status("S2").instance(0);
       for (String each : List.of("S1", "S3")) {
         standing.processes.kill(each);
         new LogDamage(new SwitchFiles(standing.live, each).log(0), new Random(1)).delete();
@@ -288,10 +288,10 @@ final class LiveRebuildTest {
       FabricProcesses processes = new FabricProcesses(now, LaunchOptions.of(now));
       assertThat(now.fabric().group().id()).isEqualTo(2);
       for (String each : List.of("S1", "S2", "S3")) {
-        JsonObject instance = processes.status(each).objects("instances").getFirst();
-        assertThat(instance.number("next-slot")).isGreaterThanOrEqualTo(before.number("next-slot"));
-        assertThat(instance.number("state-digest")).isEqualTo(before.number("state-digest"));
-        assertThat(instance.text("needs-help")).isEmpty();
+        InstanceStatus instance = processes.status(each).instance(0);
+        assertThat(instance.nextSlot()).isGreaterThanOrEqualTo(before.nextSlot());
+        assertThat(instance.stateDigest()).isEqualTo(before.stateDigest());
+        assertThat(instance.needsHelp()).isEmpty();
       }
       assertThat(LiveRebuild.look(now).isNeeded()).isFalse();
     }

@@ -133,8 +133,8 @@ final class LiveRunTest {
       LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
 
       assertFine(result);
-      assertThat(standing.processes.status("S1").number("frames-refused-by-key")).isPositive();
-      assertThat(standing.processes.status("S1").number("frames-authenticated")).isPositive();
+      assertThat(standing.processes.status("S1").framesRefusedByKey()).isPositive();
+      assertThat(standing.processes.status("S1").framesAuthenticated()).isPositive();
     }
   }
 

@@ -118,7 +118,7 @@ public final class TestFabric implements AutoCloseable {
 
   /** The slot that the switch's member will deliver next. */
   long nextSlot(String switchName) {
-    return processes.status(switchName).objects("instances").getFirst().number("next-slot");
+    return processes.status(switchName).instance(0).nextSlot();
   }
 
   /** What the last run's clients drew from. */

@@ -1,0 +1,23 @@
+package io.quorate.ovs.host;
+
+import io.quorate.fabric.client.ClientCounts;
+import java.util.List;
+
+/**
+ * The status of the clients of one host, over all services.
+ *
+ * @param done true if they have made all requests of the workload, and all were answered
+ * @param pending the number of unanswered requests, which {@code pendingRequests} describes
+ * @param unsent datagrams that the host's socket did not take
+ * @param p50Ns like the other latencies, from the first sending to the first answer
+ */
+public record ClientStatus(
+    boolean done,
+    long pending,
+    List<String> pendingRequests,
+    ClientCounts counts,
+    long unsent,
+    long p50Ns,
+    long p90Ns,
+    long p99Ns,
+    long maxNs) {}

@@ -1,0 +1,28 @@
+package io.quorate.ovs.link;
+
+import java.util.List;
+
+/** A request on the control socket of the link process; docs/live.md shows them as JSON. */
+sealed interface LinkRequest {
+
+  /** Begins the one fault in the text of a fault file. */
+  record Begin(String fault) implements LinkRequest {
+    record Answer(long number) {}
+  }
+
+  record End(long number) implements LinkRequest {}
+
+  /** Ends all faults. */
+  record Heal() implements LinkRequest {}
+
+  /** Lists the faults that have begun and not ended. */
+  record Active() implements LinkRequest {
+    record Answer(List<Numbered> faults) {}
+
+    record Numbered(long number, String what) {}
+  }
+
+  record Figures() implements LinkRequest {
+    record Answer(List<LaneFigures> lanes) {}
+  }
+}

@@ -1,0 +1,30 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.base.json.JsonKey;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of a switch process. The counters start with the process.
+ *
+ * @param instances by service index
+ * @param flowRepairs times that the process changed the switch's flows
+ * @param flowsPointed true if the flows point to the leaders that the process trusts
+ * @param framesAuthenticated null, like {@code framesRefusedByKey}, if the fabric has no key
+ */
+public record ProcessStatus(
+    @JsonKey("switch") String switchName,
+    List<InstanceStatus> instances,
+    @JsonKey("flow-repairs") long flowRepairs,
+    @JsonKey("flows-pointed") boolean flowsPointed,
+    @JsonKey("frames-received") long framesReceived,
+    @JsonKey("frames-sent") long framesSent,
+    @JsonKey("frames-dropped-by-kernel") long framesDroppedByKernel,
+    @JsonKey("frames-without-program") long framesWithoutProgram,
+    @JsonKey("frames-authenticated") @Nullable Long framesAuthenticated,
+    @JsonKey("frames-refused-by-key") @Nullable Long framesRefusedByKey) {
+
+  public InstanceStatus instance(int serviceIndex) {
+    return instances.get(serviceIndex);
+  }
+}

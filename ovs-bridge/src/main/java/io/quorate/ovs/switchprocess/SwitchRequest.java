@@ -1,0 +1,40 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.base.json.JsonKey;
+import io.quorate.paxos.Configuration;
+import org.jspecify.annotations.Nullable;
+
+/** A request on the control socket of a switch process. */
+public sealed interface SwitchRequest {
+
+  /** Answered with a {@link ProcessStatus}. */
+  record Status() implements SwitchRequest {}
+
+  /** Each leader in this process hands over to the member at that switch. */
+  record HandOver(String to) implements SwitchRequest {}
+
+  /** Rereads the files of faults and participants. */
+  record Notice() implements SwitchRequest {}
+
+  /** Sets the clock ahead, or back if {@code ticks} is negative. */
+  record ClockJump(int ticks) implements SwitchRequest {}
+
+  /** The member proposes this configuration to its group. */
+  record Reconfigure(@JsonKey("place") int serviceIndex, long sequence, String configuration)
+      implements SwitchRequest {
+    public Reconfigure(int serviceIndex, long sequence, Configuration next) {
+      this(serviceIndex, sequence, ConfigurationText.of(next));
+    }
+  }
+
+  /** Answered with the reason why this configuration cannot follow the member's newest one. */
+  record Objection(@JsonKey("place") int serviceIndex, String configuration)
+      implements SwitchRequest {
+    public Objection(int serviceIndex, Configuration next) {
+      this(serviceIndex, ConfigurationText.of(next));
+    }
+
+    /** The reason is null if the member has no objection. */
+    public record Answer(@JsonKey("objection") @Nullable String reason) {}
+  }
+}
