@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
@@ -15,11 +14,11 @@ import io.quorate.ovs.run.LiveRunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code attach} that decide what is run, checked and kept. */
@@ -58,12 +57,7 @@ final class AttachRunOptions {
       description = "Seed of the built-in clients and the replicas. Default: 1.")
   private long seed = 1;
 
-  @Option(
-      names = "--budget",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description = "Real time for checking the history. Default: 60s.")
-  private long budgetNs = 60_000_000_000L;
+  @Mixin private BudgetOption check = new BudgetOption();
 
   @Option(
       names = "--out",
@@ -86,7 +80,7 @@ final class AttachRunOptions {
 
   /** Checks all that can be checked before the network is known. */
   Function<Fabric, AttachPlan> plan(Console console, boolean ownServers) {
-    Workload asked = workload(ownServers);
+    Workload parsed = workload(ownServers);
     long lengthNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
     ScenarioOptions.requireLongEnough(lengthNs);
     if (faults.equals(ScenarioOptions.RANDOM)) {
@@ -100,11 +94,11 @@ final class AttachRunOptions {
             ? null
             : new ProjectFiles(console.home()).faults(faults);
     Function<List<Datagram>, ObservedTraffic> reader = AttachPlan.reader(model, ownServers);
-    Budget budget = Budget.of(Duration.ofNanos(budgetNs));
+
     return fabric -> {
       FaultSchedule schedule = file == null ? FaultSchedule.NONE : FaultFile.parse(file, fabric);
       ScenarioOptions.warnOfLate(console, schedule, faults, lengthNs);
-      return new AttachPlan(ownServers, asked, lengthNs, schedule, reader, seed, budget);
+      return new AttachPlan(ownServers, parsed, lengthNs, schedule, reader, seed, check.budget());
     };
   }
 
@@ -122,14 +116,14 @@ final class AttachRunOptions {
           "is for your own clients",
           "leave out --duration, or choose the protocol with --workload");
     }
-    Workload asked = Workload.parse(Objects.requireNonNullElse(workload, "kv"));
-    if (asked.protocol() != Protocol.KEY_VALUE && !ownServers) {
+    Workload parsed = Workload.parse(Objects.requireNonNullElse(workload, "kv"));
+    if (parsed.protocol() != Protocol.KEY_VALUE && !ownServers) {
       throw BadFile.whole(
           "--workload " + workload,
           "the built-in servers speak only kv",
           "start your servers and add --own-servers");
     }
-    return asked;
+    return parsed;
   }
 
   /** Without {@code --out}, a read-only working directory is no reason to refuse. */

@@ -3,6 +3,8 @@ package io.quorate.cli;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.Report;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.AttachedRun;
@@ -40,24 +42,15 @@ final class AttachSession implements AutoCloseable {
 
   /** Runs the plan, prints the summary and returns the exit code. */
   int run(Attachment attachment, AttachPlan plan, LiveRunDirectory directory) {
-    AttachedRun.Finished run;
+    Report report;
     try (StatusLine line = new StatusLine(console)) {
-      run = AttachedRun.execute(attachment, plan, directory, new Progress(attachment, line));
+      report = AttachedRun.execute(attachment, plan, directory, new Progress(attachment, line));
     }
     if (!attachment.isPresent()) {
       console.complain("the switches are gone");
     }
-    int code = ExitCode.of(run.result().outcome());
-    violated = code == ExitCode.VIOLATION;
-    console
-        .out()
-        .print(
-            json
-                ? LiveRunDirectory.json(run.heading(), run.result()) + "\n"
-                : LiveRunDirectory.text(run.heading(), run.result())
-                    + "run directory  "
-                    + directory.place()
-                    + "\n");
+    violated = report.outcome() == Outcome.VIOLATION;
+    int code = console.print(report, json);
     // Scripts that only attach expect 0 when Mininet ends, whatever their clients speak.
     return plan.workload() == null && !violated ? ExitCode.FINE : code;
   }
@@ -71,7 +64,7 @@ final class AttachSession implements AutoCloseable {
     }
   }
 
-  /** Never returns after an interruption, whose exit code must stand. */
+  /** Never returns after an interruption, whose exit code must be kept. */
   @Override
   public void close() {
     closed.complete(null);
@@ -89,7 +82,7 @@ final class AttachSession implements AutoCloseable {
       this.line = line;
     }
 
-    /** Scripts wait for these lines, so their words must stay. */
+    /** Scripts wait for the lines that start with "attached" and "Ctrl-C". */
     @Override
     public void ready() {
       Service service = attachment.fabric().service();
@@ -103,10 +96,10 @@ final class AttachSession implements AutoCloseable {
                   hosts(Host.Role.SERVICE)));
       if (!attachment.hostsWithOffloadDisabled().isEmpty()) {
         text.append(
-            "checksums are made by the hosts themselves for now (ethtool tx off): %s%n"
+            "checksum offload is disabled while attached (ethtool tx off): %s%n"
                 .formatted(String.join(", ", attachment.hostsWithOffloadDisabled())));
       }
-      text.append("Ctrl-C takes everything away%n".formatted());
+      text.append("Ctrl-C detaches and cleans up%n".formatted());
       if (json) {
         console.err().print(text);
       } else {

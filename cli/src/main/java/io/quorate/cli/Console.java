@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.text.Printable;
+import io.quorate.fabric.report.Report;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -53,6 +54,16 @@ record Console(
 
   private static int columns(String told) {
     return told.matches("[1-9]\\d{0,3}") ? Integer.parseInt(told) : COLUMNS_DEFAULT;
+  }
+
+  /** Prints a report as text or JSON, and returns its exit code. */
+  int print(Report report, boolean json) {
+    if (json) {
+      out.printJson(report.json());
+    } else {
+      out.print(report.text());
+    }
+    return ExitCode.of(report.outcome());
   }
 
   void complain(String line) {

@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.run.Summary;
+import io.quorate.fabric.run.SimulatedReport;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -34,11 +34,10 @@ final class DemoVerb implements Callable<Integer> {
     Scenarios scenarios = options.read(console, FABRIC, FAULTS, false);
     Scenario scenario = scenarios.bySeed().apply(SEED);
     console.out().print(announcement(scenario));
-    SimulatedRuns.Saved left =
-        new SimulatedRuns(console, options.budget()).runNumbered(scenario, true);
-    console.out().print(Summary.text(scenario, left.result()));
-    console.out().print(ShellText.footer(left.place(), ShellText.replay(console, left.place())));
-    return ExitCode.of(left.result().outcome());
+    SimulatedRuns runs = new SimulatedRuns(console, options.budget());
+    SimulatedRuns.Saved saved = runs.runNumbered(scenario, true);
+    return console.print(
+        SimulatedReport.of(scenario, saved.result()).plus(runs.footer(saved)), false);
   }
 
   private static String announcement(Scenario scenario) {

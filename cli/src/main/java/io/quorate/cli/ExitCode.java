@@ -1,7 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.run.RunResult;
-import io.quorate.ovs.run.LiveResult;
+import io.quorate.fabric.report.Outcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +24,7 @@ final class ExitCode {
 
   private ExitCode() {}
 
-  static int of(RunResult.Outcome outcome) {
-    return switch (outcome) {
-      case FINE -> FINE;
-      case VIOLATION -> VIOLATION;
-      case UNKNOWN -> UNKNOWN;
-    };
-  }
-
-  static int of(LiveResult.Outcome outcome) {
+  static int of(Outcome outcome) {
     return switch (outcome) {
       case FINE -> FINE;
       case VIOLATION -> VIOLATION;

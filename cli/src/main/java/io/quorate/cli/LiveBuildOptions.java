@@ -1,17 +1,11 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.node.log.LogOptions;
-import io.quorate.ovs.auth.GroupKey;
-import io.quorate.ovs.host.DhcpClients;
-import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.launch.UserFlowCheck;
 import io.quorate.ovs.port.PortKind;
-import io.quorate.ovs.run.LiveNetwork;
+import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
@@ -135,8 +129,8 @@ final class LiveBuildOptions {
         .withServers(server, service);
   }
 
-  private static BadFile wrong(String what, String mend) {
-    return BadFile.whole(what, "unknown", mend);
+  private static BadFile wrong(String what, String remedy) {
+    return BadFile.whole(what, "unknown", remedy);
   }
 
   long seed() {
@@ -155,51 +149,18 @@ final class LiveBuildOptions {
     }
   }
 
-  /** Checks up front what would otherwise fail only after the build. */
-  private void requireUsable(Fabric fabric) {
-    DhcpClients.requireProgram(fabric);
-    if (!fabric.hasPaxos() && (key != null || server != null)) {
-      throw BadFile.whole(
-          fabric.name(),
-          "is a plain network, which has no service",
-          "leave out --key and --server");
-    }
-    if (key != null) {
-      var _ = GroupKey.read(key);
-    }
-    boolean served =
-        fabric.perService().stream()
-            .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
-    if (server != null && !served) {
-      throw BadFile.whole(
-          "--server " + server,
-          fabric.name() + " has no service hosts: its service is inside the switches",
-          "leave it out");
-    }
-  }
-
   LiveFabric up(
       Fabric fabric, Path file, FaultSchedule faults, String service, LiveFabricHold hold) {
     LaunchOptions launch = launch(service);
-    requireUsable(fabric);
-    UserFlowCheck.requireSayable(fabric);
+    LiveFabrics.requireSupported(fabric, launch);
     LiveFabric live = hold.take(() -> LiveFabric.up(fabric, file, options()));
-    live.warnings().forEach(each -> hold.say("warning: " + each));
-    if (!fabric.hasPaxos()) {
-      try {
-        new LiveNetwork(live, hold::say).start();
-        return live;
-      } catch (TopologyException e) {
-        hold.leave(false);
-        throw e;
-      }
-    }
-    new RoundTrips(fabric).warnings().forEach(each -> hold.say("warning: " + each));
     try {
-      FabricProcesses.sharing(live, launch, faults).start();
+      LiveFabrics.start(live, launch, faults, hold::say);
+      return live;
     } catch (TopologyException e) {
-      throw new TopologyException(e.getMessage() + "; quorate live down takes it away", e);
+      // A Paxos fabric stays up, so that the logs of its processes can be read.
+      hold.leave(fabric.hasPaxos());
+      throw e;
     }
-    return live;
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.launch.LiveRebuild;
+import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,7 +40,7 @@ final class LiveRebuildVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    LiveFabric live = LiveVerb.told(console, () -> LiveFabric.open(LiveVerb.requireStanding(name)));
+    LiveFabric live = LiveVerb.told(console, () -> LiveFabrics.open(name));
     if (!live.fabric().hasPaxos()) {
       throw BadFile.whole(
           name,

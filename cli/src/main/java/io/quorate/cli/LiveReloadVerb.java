@@ -3,8 +3,8 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.ovs.launch.LiveReload;
+import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -31,7 +31,7 @@ final class LiveReloadVerb implements Callable<Integer> {
   public Integer call() {
     ProjectFiles.Found file = new ProjectFiles(console.home()).foundFabric(fabricName);
     Fabric changed = FabricFile.parse(file.text());
-    Path running = LiveVerb.requireStanding(changed.name());
+    LiveFabric running = LiveVerb.told(console, () -> LiveFabrics.open(changed.name()));
     if (changed.hasPaxos() && changed.sampling() != null) {
       reload(running, changed);
       return ExitCode.FINE;
@@ -48,8 +48,8 @@ final class LiveReloadVerb implements Callable<Integer> {
     return ExitCode.FINE;
   }
 
-  private void reload(Path running, Fabric changed) {
-    LiveVerb.told(console, () -> LiveReload.apply(LiveFabric.open(running), changed))
+  private void reload(LiveFabric running, Fabric changed) {
+    LiveVerb.told(console, () -> LiveReload.apply(running, changed))
         .forEach(line -> console.out().print(line + "\n"));
   }
 }

@@ -1,16 +1,8 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.Service;
-import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.run.LiveNetwork;
-import io.quorate.ovs.run.LiveNetworkResult;
-import io.quorate.ovs.run.LiveResult;
+import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.run.LiveRun;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.LiveScenario;
@@ -102,126 +94,38 @@ final class LiveRunVerb implements Callable<Integer> {
   private Integer run(LiveScenario scenario) {
     LiveRun.refuseMoments(scenario.faults());
     Path place = UpOptions.defaults().runDirectory(scenario.fabric().name());
-    boolean there = LiveFabric.isOne(place);
-    if (there) {
-      requireSame(LiveFabric.open(place), scenario.fabric());
+    boolean running = LiveFabric.isOne(place);
+    if (running) {
+      LiveBuildOptions.requireNone(console, spec.commandLine().getParseResult());
+      LiveFabrics.requireSame(LiveFabric.open(place), scenario.fabric(), fabricName);
     }
     if (scenario.fabric().hasPaxos()) {
-      requireServer(
-          scenario,
-          (there ? LaunchOptions.of(LiveFabric.open(place)) : building.launch(service(scenario)))
-              .server());
+      LaunchOptions launch =
+          running
+              ? LaunchOptions.of(LiveFabric.open(place))
+              : building.launch(scenario.ownService());
+      scenario.requireServer(launch.server());
     }
     Path wanted = out == null ? Path.of("runs", "live-" + scenario.fabric().name()) : out;
     try (LiveFabricHold hold = new LiveFabricHold(console, scenario.fabric().name())) {
       LiveFabric live =
-          there
+          running
               ? hold.take(() -> LiveFabric.open(place))
               : building.up(
                   scenario.fabric(),
                   Path.of(fabricName),
                   scenario.faults(),
-                  service(scenario),
+                  scenario.ownService(),
                   hold);
-      try (LiveFabric.RunLock turn = live.take();
+      try (LiveFabric.RunLock _ = live.take();
           LiveRunDirectory directory = hold.begin(() -> LiveRunDirectory.create(wanted))) {
-        assert turn != null;
+
         Consumer<String> progress = json ? _ -> {} : hold::say;
-        return scenario.fabric().hasPaxos()
-            ? runPaxos(scenario, live, directory, progress)
-            : runNetwork(scenario, live, directory, progress);
+        return console.print(
+            LiveRun.execute(live, scenario, directory, options.budget(), progress), json);
       } finally {
-        hold.leave(there);
+        hold.leave(running);
       }
-    }
-  }
-
-  private Integer runNetwork(
-      LiveScenario scenario,
-      LiveFabric live,
-      LiveRunDirectory directory,
-      Consumer<String> progress) {
-    LiveNetworkResult result =
-        new LiveNetwork(live, progress)
-            .run(scenario.faults(), scenario.durationNs(), directory.draft());
-    directory.finish(scenario.faults(), result.text(), result.json());
-    print(directory, result.text(), result.json());
-    return result.isFine() ? ExitCode.FINE : ExitCode.VIOLATION;
-  }
-
-  private void print(LiveRunDirectory directory, String text, String document) {
-    console
-        .out()
-        .print(json ? document + "\n" : text + "run directory  " + directory.place() + "\n");
-  }
-
-  private Integer runPaxos(
-      LiveScenario scenario,
-      LiveFabric live,
-      LiveRunDirectory directory,
-      Consumer<String> progress) {
-    FabricProcesses processes =
-        FabricProcesses.sharing(live, LaunchOptions.of(live), scenario.faults());
-    if (processes.sharesProcessHitBy(scenario.faults())) {
-      progress.accept("all processes start anew: a fault strikes one that serves several switches");
-      processes.startAnew(service(scenario));
-    } else if (processes.isUsed()) {
-      progress.accept("all processes start anew: they know of clients, values or time from before");
-      processes.startAnew(service(scenario));
-    } else if (!LaunchOptions.of(live).service().equals(service(scenario))) {
-      progress.accept("all processes start anew: the service is another one");
-      processes.startAnew(service(scenario));
-    }
-    LiveResult result =
-        LiveRun.execute(live, processes, scenario, directory.draft(), options.budget(), progress);
-    LiveRunDirectory.Heading heading = LiveRunDirectory.Heading.of(scenario);
-    directory.finish(heading, result);
-    print(
-        directory, LiveRunDirectory.text(heading, result), LiveRunDirectory.json(heading, result));
-    return ExitCode.of(result.outcome());
-  }
-
-  /** The user's service; empty for the built-in one. */
-  private static String service(LiveScenario scenario) {
-
-    if (!(scenario.application() instanceof OwnService own) || own.source() == null) {
-      return "";
-    }
-    if (scenario.fabric().service().delivery() == Service.Delivery.STATE_MACHINE) {
-      throw BadFile.whole(
-          "--service " + own.source().service(),
-          scenario.fabric().name() + " has no service hosts, and live switches run what ships",
-          "take a fabric with `delivery: packets`");
-    }
-    return own.source().fromAnywhere();
-  }
-
-  /** Checks that the running fabric is the requested one. */
-  private void requireSame(LiveFabric live, Fabric wanted) {
-    LiveBuildOptions.requireNone(console, spec.commandLine().getParseResult());
-    if (!FabricFile.write(live.fabric()).equals(FabricFile.write(wanted))) {
-      throw BadFile.whole(
-          fabricName,
-          "is not what stands live",
-          "take that down first: "
-              + ShellText.word(console.command())
-              + " live down; a changed pipeline needs only live reload");
-    }
-  }
-
-  /** Clients and servers must use the same protocol. */
-  private static void requireServer(LiveScenario scenario, @Nullable String standing) {
-    if (scenario.workload().protocol() == Protocol.MEMCACHED && standing == null) {
-      throw BadFile.whole(
-          "workload memcached",
-          "the servers that stand live are ours and do not speak it",
-          "build the fabric with --server 'memcached …' (docs/live.md)");
-    }
-    if (scenario.application() instanceof OwnService && standing != null) {
-      throw BadFile.whole(
-          "--service",
-          "the service hosts run \"" + standing + "\"",
-          "leave --service or --server out");
     }
   }
 }

@@ -3,21 +3,15 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.launch.ControllerProcess;
-import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortException;
-import io.quorate.ovs.run.LiveNetwork;
-import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,16 +62,16 @@ final class LiveVerb implements Runnable {
       return action.get();
     } catch (TopologyException | PortException e) {
       String message = String.valueOf(e.getMessage());
-      int mend = message.indexOf("; ");
-      throw mend < 0
+      int remedy = message.indexOf("; ");
+      throw remedy < 0
           ? BadFile.whole(
               "live",
               message,
               ShellText.asCalled(console, "quorate doctor looks for what is missing here"))
           : BadFile.whole(
               "live",
-              message.substring(0, mend),
-              ShellText.asCalled(console, message.substring(mend + 2)));
+              message.substring(0, remedy),
+              ShellText.asCalled(console, message.substring(remedy + 2)));
     }
   }
 
@@ -148,13 +142,11 @@ final class LiveVerb implements Runnable {
 
     @Override
     public Integer call() {
-      List<String> standing = names();
-      for (String name : names.isEmpty() ? standing : names) {
-        if (told(console, () -> LiveFabric.down(UpOptions.defaults().runDirectory(name)))) {
-          console.out().print("live: %s is gone%n".formatted(name));
-        } else {
-          throw unknown(name, standing);
+      for (String name : names.isEmpty() ? LiveFabrics.running() : names) {
+        if (!told(console, () -> LiveFabric.down(UpOptions.defaults().runDirectory(name)))) {
+          throw LiveFabrics.notRunning(name);
         }
+        console.out().print("live: %s is gone%n".formatted(name));
       }
       return ExitCode.FINE;
     }
@@ -176,57 +168,15 @@ final class LiveVerb implements Runnable {
 
     @Override
     public Integer call() {
-      List<Path> places = standing();
-      if (places.isEmpty()) {
-        console.out().print("live: nothing stands%n".formatted());
+      List<String> names = LiveFabrics.running();
+      if (names.isEmpty()) {
+        console.out().print("live: no fabric is running%n".formatted());
       }
-      for (Path place : places) {
-        LiveFabric live = told(console, () -> LiveFabric.open(place));
-        console.out().print("%s, %s links%n".formatted(live.fabric().name(), live.links()));
-        told(console, () -> describe(live))
-            .forEach(line -> console.out().print("  %s%n".formatted(line)));
+      for (String name : names) {
+        told(console, () -> LiveFabrics.describe(LiveFabrics.open(name)))
+            .forEach(line -> console.out().print(line + "\n"));
       }
       return ExitCode.FINE;
-    }
-  }
-
-  private static List<String> describe(LiveFabric live) {
-    List<String> lines = new ArrayList<>(new ControllerProcess(live).describe());
-    lines.addAll(
-        live.fabric().hasPaxos()
-            ? new FabricProcesses(live, LaunchOptions.of(live)).describe()
-            : new LiveNetwork(live, _ -> {}).describeHosts());
-    return lines;
-  }
-
-  static Path requireStanding(String name) {
-    List<String> standing = names();
-    if (!standing.contains(name)) {
-      throw unknown(name, standing);
-    }
-    return UpOptions.defaults().runDirectory(name);
-  }
-
-  private static BadFile unknown(String name, List<String> standing) {
-    return BadFile.whole(
-        name,
-        "no such fabric stands",
-        standing.isEmpty() ? "nothing does" : "there is " + String.join(", ", standing));
-  }
-
-  private static List<String> names() {
-    return standing().stream().map(each -> String.valueOf(each.getFileName())).toList();
-  }
-
-  private static List<Path> standing() {
-    Path root = UpOptions.defaultRoot();
-    if (!Files.isDirectory(root)) {
-      return List.of();
-    }
-    try (Stream<Path> places = Files.list(root)) {
-      return places.filter(LiveFabric::isOne).sorted().toList();
-    } catch (java.io.IOException e) {
-      throw BadFile.whole(root.toString(), "cannot be read: " + e.getMessage(), "are you root?");
     }
   }
 }

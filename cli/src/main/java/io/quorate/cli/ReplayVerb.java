@@ -1,18 +1,17 @@
 package io.quorate.cli;
 
-import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.run.Summary;
+import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.run.LiveReport;
 import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,12 +42,7 @@ final class ReplayVerb implements Callable<Integer> {
       description = "Leave a directory of the repeated run; must not exist. Default: none.")
   private @Nullable Path out;
 
-  @Option(
-      names = "--budget",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description = "Real time for checking the history. Default: 60s.")
-  private long budgetNs = 60_000_000_000L;
+  @Mixin private BudgetOption check = new BudgetOption();
 
   @Option(names = "--json", description = "Print the summary as JSON, and no progress.")
   private boolean json;
@@ -63,54 +57,21 @@ final class ReplayVerb implements Callable<Integer> {
       return live();
     }
     RunDirectory.Recorded recorded = RunDirectory.read(run);
-    SimulatedRuns recording = new SimulatedRuns(console, Budget.of(Duration.ofNanos(budgetNs)));
+    SimulatedRuns runs = new SimulatedRuns(console, check.budget());
     RunResult result =
         out == null
-            ? recording.run(recorded.scenario(), !json)
-            : recording.run(recorded.scenario(), out, !json).result();
-    boolean same = result.digestText().equals(recorded.digest());
-    if (json) {
-      Map<String, String> more = new LinkedHashMap<>();
-      more.put("recorded-digest", recorded.digest());
-      more.put("recorded-version", recorded.version());
-      more.put("replay", same ? "same" : recorded.isOfThisVersion() ? "different" : "unknown");
-      console.out().printJson(Summary.json(recorded.scenario(), result, more));
-    } else {
-      console.out().print(Summary.text(recorded.scenario(), result));
-      console.out().print("replay         " + verdict(recorded, same) + "\n");
-    }
-    int code = ExitCode.of(result.outcome());
-    return same ? code : ExitCode.worse(code, RunVersions.differs(recorded.version()));
-  }
-
-  private static String verdict(RunDirectory.Recorded recorded, boolean same) {
-    if (same) {
-      return "the same digest as recorded, " + recorded.digest();
-    }
-    return recorded.isOfThisVersion()
-        ? "DIFFERS: recorded was the digest " + recorded.digest()
-        : "unknown: recorded was the digest "
-            + recorded.digest()
-            + ", but "
-            + RunVersions.told(recorded.version());
+            ? runs.run(recorded.scenario(), !json)
+            : runs.run(recorded.scenario(), out, !json).result();
+    return console.print(SimulatedReport.ofReplay(recorded, result), json);
   }
 
   /** Replays every replica of a live run from its recorded inputs. */
-  private Integer live() {
+  private int live() {
     ReplayedRun replayed = LiveRunDirectory.replay(run);
     String version = LiveRunDirectory.version(run);
-    int code =
-        replayed.isFine()
-            ? ExitCode.FINE
-            : replayed.violations().isEmpty() ? RunVersions.differs(version) : ExitCode.VIOLATION;
-    if (json) {
-      console.out().printJson(LiveRunDirectory.json(replayed) + "\n");
-    } else {
-      replayed.instances().forEach(each -> console.out().print(LiveRunDirectory.line(each)));
-      console.out().print("replay         " + LiveRunDirectory.replay(replayed) + "\n");
-    }
+    int code = console.print(LiveReport.ofReplay(replayed, version), json);
     if (code == ExitCode.UNKNOWN) {
-      console.complain("whether that is wrong is unknown: " + RunVersions.told(version));
+      console.complain("the difference may be harmless: " + RunLines.versions(version));
     }
     return code;
   }

@@ -2,13 +2,11 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.run.RunResult;
+import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.run.Summary;
+import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.ovs.sampling.ExportSocket;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -107,32 +105,17 @@ final class RunVerb implements Callable<Integer> {
     }
   }
 
-  private int run(Scenarios scenarios, Scenario scenario, SimulatedRuns recording) {
+  private int run(Scenarios scenarios, Scenario scenario, SimulatedRuns runs) {
     if (where.none) {
-      RunResult result = recording.run(scenario, !json);
-      print(scenario, result, null, scenarios.command(console, seed));
-      return ExitCode.of(result.outcome());
+      Report report = SimulatedReport.of(scenario, runs.run(scenario, !json));
+      return console.print(
+          report.plus(SimulatedRuns.runItAgain(scenarios.command(console, seed))), json);
     }
-    SimulatedRuns.Saved left =
+    SimulatedRuns.Saved saved =
         where.out == null
-            ? recording.runNumbered(scenario, !json)
-            : recording.run(scenario, where.out, !json);
-    print(scenario, left.result(), left.place(), ShellText.replay(console, left.place()));
-    return ExitCode.of(left.result().outcome());
-  }
-
-  private void print(
-      Scenario scenario, RunResult result, @Nullable Path place, String replayCommand) {
-    if (json) {
-      Map<String, String> more = new LinkedHashMap<>();
-      if (place != null) {
-        more.put("directory", place.toString());
-      }
-      more.put("replay-command", replayCommand);
-      console.out().printJson(Summary.json(scenario, result, more));
-    } else {
-      console.out().print(Summary.text(scenario, result));
-      console.out().print(ShellText.footer(place, replayCommand));
-    }
+            ? runs.runNumbered(scenario, !json)
+            : runs.run(scenario, where.out, !json);
+    return console.print(
+        SimulatedReport.of(scenario, saved.result()).plus(runs.footer(saved)), json);
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.report.Outcome;
 import io.quorate.fabric.run.RunDirectory;
-import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
 
@@ -17,11 +17,6 @@ final class RunVersions {
 
   /** The exit code where a run differs from what another version recorded. */
   static int differs(String version) {
-    return version.equals(ProgramVersion.current()) ? ExitCode.VIOLATION : ExitCode.UNKNOWN;
-  }
-
-  /** Names the recording version and the current one. */
-  static String told(String version) {
-    return version + " made the run and this is " + ProgramVersion.current();
+    return ExitCode.of(Outcome.ofDifference(version));
   }
 }

@@ -2,17 +2,19 @@ package io.quorate.cli;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.run.Summary;
+import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
 import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -64,7 +66,7 @@ final class ShrinkVerb implements Callable<Integer> {
       description = "Real time for checking a history. Default: 10s.")
   private long budgetNs = 10_000_000_000L;
 
-  @Option(names = "--json", description = "Print only what is left, as JSON, and no progress.")
+  @Option(names = "--json", description = "Print only what is saved, as JSON, and no progress.")
   private boolean json;
 
   ShrinkVerb(Console console) {
@@ -92,32 +94,35 @@ final class ShrinkVerb implements Callable<Integer> {
       throw BadFile.whole(run.toString(), fine(recorded, result), "give one that did");
     }
     if (!json) {
-      console.out().print(Summary.text(original, result));
+      console.out().print(SimulatedReport.of(original, result).text());
     }
     Shrunk shrunk = shrink(original, result, budget);
-    SimulatedRuns.Saved left =
+    SimulatedRuns.Saved saved =
         out == null
             ? runs.runNumbered(shrunk.scenario(), besideTheOriginal(), !json)
             : runs.run(shrunk.scenario(), out, !json);
-    print(shrunk, left);
+    // The text has shown the original run; the JSON describes the shrunk one.
+    Report report =
+        json
+            ? SimulatedReport.of(shrunk.scenario(), saved.result())
+            : Report.indented(Outcome.VIOLATION, Line.each(null, List.of("")));
+    var _ = console.print(report.plus(lines(shrunk)).plus(runs.footer(saved)), json);
     return ExitCode.VIOLATION;
   }
 
-  private void print(Shrunk shrunk, SimulatedRuns.Saved left) {
-    String replay = ShellText.replay(console, left.place());
-    if (json) {
-      Map<String, String> more = new LinkedHashMap<>();
-      more.put("failure", shrunk.failure().toString());
-      more.put("shrunk-to", shrunk.describe().strip());
-      more.put("fails-with", shrunk.odds().toString());
-      more.put("directory", left.place().toString());
-      more.put("replay-command", replay);
-      console.out().printJson(Summary.json(shrunk.scenario(), left.result(), more));
-    } else {
-      console.out().print("\nshrunk to      " + shrunk.describe());
-      console.out().print(surely(shrunk));
-      console.out().print(ShellText.footer(left.place(), replay));
-    }
+  private static List<Line> lines(Shrunk shrunk) {
+    String more = shrunk.isFinished() ? "" : "; the search is incomplete, --for gives it more time";
+    return List.of(
+        Line.of("shrunk to", shrunk.describe().strip())
+            .with("failure", shrunk.failure().toString())
+            .with("shrunk-to", shrunk.describe().strip()),
+        Line.format(
+                "fails",
+                "with %s seeds and election time-outs; %d runs%s",
+                shrunk.odds(),
+                shrunk.runs(),
+                more)
+            .with("fails-with", shrunk.odds().toString()));
   }
 
   private static String fine(RunDirectory.Recorded recorded, RunResult result) {
@@ -158,13 +163,5 @@ final class ShrinkVerb implements Callable<Integer> {
           Shrinker.RUNS_MAX,
           Budget.of(Duration.ofNanos(limitNs)));
     }
-  }
-
-  private static String surely(Shrunk shrunk) {
-    return "fails          with %s seeds and election time-outs; %d runs%s%n"
-        .formatted(
-            shrunk.odds(),
-            shrunk.runs(),
-            shrunk.isFinished() ? "" : ", and not all was tried: --for gives more time");
   }
 }

@@ -4,6 +4,8 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -12,6 +14,7 @@ import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -38,15 +41,26 @@ final class SimulatedRuns {
     this.budget = budget;
   }
 
-  /** Runs, showing progress; nothing is written. */
-  RunResult run(Scenario scenario, boolean showing) {
-    return run(scenario, Outputs.NONE, showing);
+  /** Runs without writing a directory. */
+  RunResult run(Scenario scenario, boolean showsProgress) {
+    return run(scenario, Outputs.NONE, showsProgress);
   }
 
   record Saved(RunResult result, Path place) {}
 
-  Saved run(Scenario scenario, Path place, boolean showing) {
-    return record(place, () -> RunDirectory.create(place, scenario), scenario, showing);
+  /** The last lines of a report: the run directory, and the command that replays it. */
+  List<Line> footer(Saved saved) {
+    return List.of(
+        RunLines.directory(saved.place()).with("directory", saved.place().toString()),
+        runItAgain(ShellText.replay(console, saved.place())));
+  }
+
+  static Line runItAgain(String command) {
+    return RunLines.runItAgain(command).with("replay-command", command);
+  }
+
+  Saved run(Scenario scenario, Path place, boolean showsProgress) {
+    return record(place, () -> RunDirectory.create(place, scenario), scenario, showsProgress);
   }
 
   /**
@@ -55,13 +69,15 @@ final class SimulatedRuns {
    *
    * @throws BadFile if it cannot be written; then nothing of it is left
    */
-  Saved runNumbered(Scenario scenario, boolean showing) {
-    return runNumbered(scenario, RUNS.resolve(name(scenario) + "-" + scenario.seed()), showing);
+  Saved runNumbered(Scenario scenario, boolean showsProgress) {
+    return runNumbered(
+        scenario, RUNS.resolve(name(scenario) + "-" + scenario.seed()), showsProgress);
   }
 
   /** Appends a number to the directory name if it is taken. */
-  Saved runNumbered(Scenario scenario, Path place, boolean showing) {
-    return record(place, () -> RunDirectory.createNumbered(place, scenario), scenario, showing);
+  Saved runNumbered(Scenario scenario, Path place, boolean showsProgress) {
+    return record(
+        place, () -> RunDirectory.createNumbered(place, scenario), scenario, showsProgress);
   }
 
   /** A run is named after the user's service, or else after its fabric. */
@@ -72,7 +88,7 @@ final class SimulatedRuns {
   }
 
   private Saved record(
-      Path place, Supplier<RunDirectory> creation, Scenario scenario, boolean showing) {
+      Path place, Supplier<RunDirectory> creation, Scenario scenario, boolean showsProgress) {
     AtomicReference<@Nullable RunDirectory> begun = new AtomicReference<>();
     try (ShutdownWork interruption = new ShutdownWork(() -> abandon(begun.get()))) {
       RunDirectory directory =
@@ -83,14 +99,14 @@ final class SimulatedRuns {
                 return created;
               });
       try {
-        RunResult result = run(scenario, directory.outputs(), showing);
+        RunResult result = run(scenario, directory.outputs(), showsProgress);
         interruption.notDuring(() -> directory.finish(result));
         return new Saved(result, directory.place());
       } finally {
         interruption.notDuring(directory::close);
       }
     } catch (UncheckedIOException e) {
-      throw BadFile.whole(place.toString(), reason(e), "give a directory that can be");
+      throw BadFile.whole(place.toString(), reason(e), "choose a writable directory");
     }
   }
 
@@ -100,9 +116,9 @@ final class SimulatedRuns {
     }
   }
 
-  private RunResult run(Scenario scenario, Outputs files, boolean showing) {
+  private RunResult run(Scenario scenario, Outputs files, boolean showsProgress) {
     Outputs outputs = files.exportingTo(collector);
-    if (!showing) {
+    if (!showsProgress) {
       return Run.execute(scenario, outputs, status -> {}, budget);
     }
     try (StatusLine line = new StatusLine(console)) {
@@ -126,19 +142,15 @@ final class SimulatedRuns {
         phase,
         status.answered(),
         hasPaxos
-            ? counted(status.slots(), "slot")
+            ? Line.counted(status.slots(), "slot")
                 + "  "
-                + counted(status.elections(), "election")
+                + Line.counted(status.elections(), "election")
                 + "  "
             : "",
-        counted(status.activeFaults(), "fault"));
+        Line.counted(status.activeFaults(), "fault"));
   }
 
-  private static String counted(long number, String thing) {
-    return number + " " + thing + (number == 1 ? "" : "s");
-  }
-
-  /** Why nothing more could be written, in a few words. */
+  /** Describes a failed write. */
   static String reason(UncheckedIOException e) {
     Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
     return "cannot be written: " + cause.getMessage();

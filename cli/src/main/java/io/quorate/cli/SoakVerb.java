@@ -6,12 +6,13 @@ import io.quorate.fabric.campaign.SoakProgress;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.campaign.SoakSummary;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.Report;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -130,16 +131,10 @@ final class SoakVerb implements Callable<Integer> {
       boolean limited = limitNs != Soak.UNLIMITED;
       SoakReport report =
           run(scenarios, limited ? leftNs / (fabrics.size() - done) : Soak.UNLIMITED);
-      LongFunction<String> command = seed -> scenarios.command(console, seed);
-      if (fabrics.size() > 1 && !json) {
-        console.out().print("fabric         " + fabricNames.get(done) + "\n");
-      }
-      if (json) {
-        console.out().printJson(SoakSummary.json(report, command));
-      } else {
-        console.out().print(SoakSummary.text(report, command));
-      }
-      exitCode = ExitCode.worse(exitCode, ExitCode.of(report.outcome()));
+      Report summary = SoakSummary.of(report, seed -> scenarios.command(console, seed));
+      Line heading = Line.of("fabric", fabricNames.get(done)).when(fabrics.size() > 1);
+      Report titled = Report.indented(summary.outcome(), heading).plus(summary.lines());
+      exitCode = ExitCode.worse(exitCode, console.print(titled, json));
       if (Thread.currentThread().isInterrupted()) {
         return exitCode;
       }

@@ -11,6 +11,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
+import io.quorate.fabric.report.Report;
 import io.quorate.fabric.sampling.SampleCapture;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.fabric.tally.FlowsFile;
@@ -171,8 +172,9 @@ public final class RunDirectory implements AutoCloseable {
         HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
       }
       draft.write(SCENARIO, ScenarioFile.write(scenario, result));
-      draft.write(SUMMARY, Summary.text(scenario, result));
-      draft.write("summary.json", Summary.json(scenario, result));
+      Report report = SimulatedReport.of(scenario, result);
+      draft.write(SUMMARY, report.text());
+      draft.write("summary.json", report.json());
       move();
       finished = true;
     } catch (FileAlreadyExistsException e) {

@@ -165,7 +165,7 @@ final class SoakTest {
     SoakReport report = soak(seed -> calm, "1", 1);
 
     assertThat(report.count(Probe.ELECTION)).isZero();
-    assertThat(SoakSummary.text(report, seed -> "run " + seed))
+    assertThat(SoakSummary.of(report, seed -> "run " + seed).text())
         .contains("never: an election was won");
   }
 

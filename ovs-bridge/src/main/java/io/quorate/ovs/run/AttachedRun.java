@@ -4,6 +4,7 @@ import io.quorate.check.history.History;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.report.Report;
 import io.quorate.ovs.host.PortRecorder;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.replay.ReplayReport;
@@ -50,8 +51,7 @@ public final class AttachedRun {
     boolean isCancelled();
   }
 
-  /** A run whose directory is complete. */
-  public record Finished(LiveRunDirectory.Heading heading, LiveResult result) {}
+  private record Finished(LiveRunDirectory.Heading heading, LiveResult result) {}
 
   private final AttachedFabric attached;
   private final AttachPlan plan;
@@ -90,12 +90,11 @@ public final class AttachedRun {
    * Starts the attachment's processes, runs the plan and finishes the directory. If the run cannot
    * be completed, the directory keeps the logs and recordings.
    */
-  public static Finished execute(
+  public static Report execute(
       Attachment attachment, AttachPlan plan, LiveRunDirectory directory, Observer observer) {
     try {
       Finished finished = record(attachment, plan, observer, directory.draft());
-      directory.finish(finished.heading, finished.result);
-      return finished;
+      return directory.finish(finished.heading, finished.result);
     } catch (RuntimeException | Error e) {
       if (attachment.attached().hasStarted()) {
         keepUnfinished(attachment.attached(), directory, observer);

@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.History;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.report.RunLines;
 import io.quorate.ovs.host.ClientStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Runs a scenario's clients in the simulator's two phases: load with faults, then healing, after
@@ -128,7 +130,7 @@ final class LiveLoad {
       boolean nobodyLeft =
           answeredNs == 0 && looks++ % LOOKS_AT_HOSTS == 0 && progress.isNobodyLeft();
       if (nobodyLeft) {
-        problems.add("all hosts of a service were given up: nobody is left to answer");
+        problems.add("all hosts of a service were given up, so none can answer");
       }
       if (nobodyLeft || System.nanoTime() > until) {
         status.stream()
@@ -136,7 +138,7 @@ final class LiveLoad {
             .forEach(pending -> problems.add("not answered after healing: " + pending));
         operators
             .pending()
-            .forEach(wish -> problems.add("not settled after healing: reconfigure " + wish));
+            .forEach(change -> problems.add("not settled after healing: reconfigure " + change));
         return System.nanoTime();
       }
       operators.goOn();
@@ -187,28 +189,26 @@ final class LiveLoad {
     return unchecked;
   }
 
+  /** The texts of the report's lines about the load, by label. */
   Map<String, String> figures() {
     ClientCounts counts =
         answers.stream().map(ClientStatus::counts).reduce(ClientCounts.NONE, ClientCounts::plus);
     Map<String, String> figures = new LinkedHashMap<>();
-    figures.put(
-        "operations",
-        "%d made, %d answered, %d given up, %d retries, %d answered twice"
-            .formatted(
+    Stream.of(
+            RunLines.operations(
                 counts.requests(),
                 counts.answered(),
                 counts.expired() + counts.givenUp(),
                 counts.retries(),
-                counts.repeatedAnswers()));
-    figures.put(
-        "latency",
-        String.format(
-            Locale.ROOT,
-            "p50 %.2f ms, p90 %.2f, p99 %.2f, max %.2f (real time; of the slowest client host)",
-            most(ClientStatus::p50Ns),
-            most(ClientStatus::p90Ns),
-            most(ClientStatus::p99Ns),
-            most(ClientStatus::maxNs)));
+                counts.repeatedAnswers()),
+            RunLines.latency(
+                most(ClientStatus::p50Ns),
+                most(ClientStatus::p90Ns),
+                most(ClientStatus::p99Ns),
+                null,
+                most(ClientStatus::maxNs),
+                "real time; of the slowest client host"))
+        .forEach(line -> figures.put(line.label(), line.texts().getFirst()));
     figures.put("slots", progress.positions());
     if (!operators.summary().isEmpty()) {
       figures.put("changes", operators.summary());
@@ -221,7 +221,7 @@ final class LiveLoad {
     return figures;
   }
 
-  private double most(ToLongFunction<ClientStatus> figure) {
-    return answers.stream().mapToLong(figure).max().orElse(0) / 1e6;
+  private long most(ToLongFunction<ClientStatus> figure) {
+    return answers.stream().mapToLong(figure).max().orElse(0);
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.ovs.run;
 
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.report.Outcome;
 import io.quorate.ovs.replay.ReplayedRun;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problems unanswered requests, lagging replicas, dead processes
  * @param unchecked what the verdict does not cover, each with the reason
- * @param figures by name, in display order
+ * @param figures the texts of further lines by label, in display order
  */
 public record LiveResult(
     List<ServiceResult> services,
@@ -33,13 +34,6 @@ public record LiveResult(
     boolean isWrong() {
       return verdict instanceof Verdict.Invalid || !hosts.differences().isEmpty();
     }
-  }
-
-  public enum Outcome {
-    FINE,
-    VIOLATION,
-    /** Nothing was found wrong, but the checker's budget ran out or something was not checked. */
-    UNKNOWN
   }
 
   public LiveResult {

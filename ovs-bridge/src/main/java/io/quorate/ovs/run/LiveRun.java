@@ -6,6 +6,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Report;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.sampling.LiveSampling;
@@ -47,13 +48,47 @@ public final class LiveRun {
   }
 
   /**
-   * Runs and checks a scenario; the fabric stays up. After an earlier run call {@link
+   * Runs and checks a scenario on a fabric with or without Paxos, and finishes the directory.
+   * Restarts the fabric's processes first if they have state from before. The fabric stays up.
+   */
+  public static Report execute(
+      LiveFabric live,
+      LiveScenario scenario,
+      LiveRunDirectory directory,
+      Budget budget,
+      Consumer<String> logger) {
+    if (!scenario.fabric().hasPaxos()) {
+      LiveNetworkResult result =
+          new LiveNetwork(live, logger)
+              .run(scenario.faults(), scenario.durationNs(), directory.draft());
+      return directory.finish(scenario.faults(), LiveReport.of(result));
+    }
+    LaunchOptions launch = LaunchOptions.of(live);
+    FabricProcesses processes = FabricProcesses.sharing(live, launch, scenario.faults());
+    String restart = "";
+    if (processes.sharesProcessHitBy(scenario.faults())) {
+      restart = "a fault hits a process that serves several switches";
+    } else if (processes.isUsed()) {
+      restart = "they have state from before this run";
+    } else if (!launch.service().equals(scenario.ownService())) {
+      restart = "the service has changed";
+    }
+    if (!restart.isEmpty()) {
+      logger.accept("restarting all processes: " + restart);
+      processes.startAnew(scenario.ownService());
+    }
+    LiveResult result = execute(live, processes, scenario, directory.draft(), budget, logger);
+    return directory.finish(LiveRunDirectory.Heading.of(scenario), result);
+  }
+
+  /**
+   * Runs and checks a scenario on processes that are running. After an earlier run call {@link
    * FabricProcesses#startAnew} first.
    *
    * @param directory an empty directory for the results
    * @throws BadFile if a fault is not possible live
    */
-  public static LiveResult execute(
+  static LiveResult execute(
       LiveFabric live,
       FabricProcesses processes,
       LiveScenario scenario,
@@ -64,14 +99,14 @@ public final class LiveRun {
     SwitchFaultInjector.check(scenario.faults(), live.links());
     if (processes.sharesProcessHitBy(scenario.faults())) {
       throw new TopologyException(
-          "a fault strikes the process of a switch that others share; start all anew");
+          "a fault hits a process that serves several switches; restart all processes");
     }
     try (LinkFaultInjector links = new LinkFaultInjector(live);
         LiveSampling sampling = LiveSampling.open(live, directory, logger)) {
       RunFaults faults = new RunFaults(live, processes, scenario.seed(), links::apply, logger);
       faults.controller().start();
       faults.controller().awaitSynced();
-      Wait.until("no leader leads", processes::isLed);
+      Wait.until("no leader has been elected", processes::isLed);
       return new LiveRun(live, scenario, directory, logger, faults).run(budget, sampling);
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
@@ -84,7 +119,7 @@ public final class LiveRun {
       if (!timed.isTimed() || timed.until() != null) {
         throw BadFile.whole(
             "fault \"" + timed.describe() + "\"",
-            "cannot be had live: it waits for a moment of the run",
+            "is not supported on live fabrics: it is triggered by an event",
             "give it a time, or run the file in the simulator");
       }
     }

@@ -1,20 +1,25 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.scenario.LivenessBound;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a live run does: the counterpart of the simulator's {@code Scenario}, in real time.
  *
  * @param fabric the switches, hosts and links
- * @param workload what the clients ask for
+ * @param workload what the clients request
  * @param faults what goes wrong, between 0 and {@code durationNs}
  * @param seed of the clients' and the faults' random choices
- * @param durationNs time after which everything is healed and clients ask nothing new
- * @param application what clients ask and what answers them
+ * @param durationNs time after which everything is healed and clients send no new requests
+ * @param application the clients' protocol and the service that answers
  */
 public record LiveScenario(
     Fabric fabric,
@@ -28,6 +33,40 @@ public record LiveScenario(
   public LiveScenario(
       Fabric fabric, Workload workload, FaultSchedule faults, long seed, long durationNs) {
     this(fabric, workload, faults, seed, durationNs, workload.protocol());
+  }
+
+  /** The user's service, as servers are told to load it; empty for the built-in one. */
+  public String ownService() {
+    if (!(application instanceof OwnService own) || own.source() == null) {
+      return "";
+    }
+    if (fabric.service().delivery() == Service.Delivery.STATE_MACHINE) {
+      throw BadFile.whole(
+          "--service " + own.source().service(),
+          fabric.name() + " has no service hosts, and live switches run only the built-in services",
+          "use a fabric with `delivery: packets`");
+    }
+    return own.source().fromAnywhere();
+  }
+
+  /**
+   * Checks that clients and servers use the same protocol.
+   *
+   * @param server the command that service hosts run; null for the built-in server
+   */
+  public void requireServer(@Nullable String server) {
+    if (workload.protocol() == Protocol.MEMCACHED && server == null) {
+      throw BadFile.whole(
+          "workload memcached",
+          "the built-in servers do not support it",
+          "build the fabric with --server 'memcached …' (docs/live.md)");
+    }
+    if (application instanceof OwnService && server != null) {
+      throw BadFile.whole(
+          "--service",
+          "the service hosts run \"" + server + "\"",
+          "leave --service or --server out");
+    }
   }
 
   /** See {@link LivenessBound}. */

@@ -44,7 +44,7 @@ final class LiveNetworkSamplingTest {
           new LiveNetwork(LiveFabric.open(network.live.runDirectory()), _ -> {})
               .run(FaultSchedule.NONE, 1_000_000, directory);
 
-      assertThat(result.isFine()).as(result.text()).isTrue();
+      assertThat(result.isFine()).as(LiveReport.of(result).text()).isTrue();
       assertThat(result.sampling().get("sampler pings"))
           .matches("([1-9]\\d*) samples of 1 in 1; .* \\1 counted");
       assertThat(result.sampling().get("sampler lost")).endsWith(" 0 counted");

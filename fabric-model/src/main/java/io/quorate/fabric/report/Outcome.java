@@ -1,0 +1,20 @@
+package io.quorate.fabric.report;
+
+import io.quorate.fabric.scenario.ProgramVersion;
+
+/** The verdict of a report, in order of severity. */
+public enum Outcome {
+  FINE,
+  /** Nothing was found wrong, but something could not be checked. */
+  UNKNOWN,
+  VIOLATION;
+
+  /** For a run that differs from its recording: another version may legitimately differ. */
+  public static Outcome ofDifference(String recordedVersion) {
+    return recordedVersion.equals(ProgramVersion.current()) ? VIOLATION : UNKNOWN;
+  }
+
+  public Outcome worse(Outcome other) {
+    return compareTo(other) >= 0 ? this : other;
+  }
+}

@@ -1,0 +1,99 @@
+package io.quorate.fabric.report;
+
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.scenario.ProgramVersion;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The lines that reports of different kinds share. A null figure is left out. */
+public final class RunLines {
+
+  private RunLines() {}
+
+  /** The first line: the fabric's name, then how it was run. */
+  public static Line fabric(Fabric fabric, String how) {
+    return Line.of("fabric", fabric.name() + ", " + how).with("fabric", fabric.name());
+  }
+
+  public static Line outcome(Outcome outcome) {
+    return Line.field("outcome", outcome.name().toLowerCase(Locale.ROOT));
+  }
+
+  public static Line operations(
+      long made,
+      long answered,
+      @Nullable Long givenUp,
+      @Nullable Long retries,
+      @Nullable Long answeredTwice) {
+    return Line.of(
+        "operations",
+        (made + " made, " + answered + " answered")
+            + (givenUp == null ? "" : ", " + givenUp + " given up")
+            + (retries == null ? "" : ", " + retries + " retries")
+            + (answeredTwice == null ? "" : ", " + answeredTwice + " answered twice"));
+  }
+
+  /** The latencies of answered requests; {@code clock} says how they were measured. */
+  public static Line latency(
+      long p50Ns, long p90Ns, long p99Ns, @Nullable Long p999Ns, long maxNs, String clock) {
+    String p999 = p999Ns == null ? "" : ", p99.9 " + ms(p999Ns);
+    return Line.format(
+            "latency",
+            "p50 %s ms, p90 %s, p99 %s%s, max %s (%s)",
+            ms(p50Ns),
+            ms(p90Ns),
+            ms(p99Ns),
+            p999,
+            ms(maxNs),
+            clock)
+        .with(
+            "latency-ns",
+            Line.object("p50", p50Ns, "p90", p90Ns, "p99", p99Ns, "p99.9", p999Ns, "max", maxNs));
+  }
+
+  /** Milliseconds with two decimals, without the unit. */
+  public static String ms(long ns) {
+    return String.format(Locale.ROOT, "%.2f", ns / 1e6);
+  }
+
+  public static Line faults(long count) {
+    return Line.of("faults", Long.toString(count));
+  }
+
+  public static Line violations(List<String> texts) {
+    return Line.each("VIOLATION", texts);
+  }
+
+  /** The verdict on a history, which is null if it was not checked, and then {@code details}. */
+  public static Line history(@Nullable Verdict verdict, String details) {
+    String words =
+        switch (verdict) {
+          case null -> "not checked";
+          case Verdict.Valid _ -> "linearizable";
+          case Verdict.Invalid _ -> "NOT linearizable";
+          case Verdict.Unknown _ -> "unknown: the checker's budget was spent";
+        };
+    return Line.of("history", words + details);
+  }
+
+  /** Indented lines that explain the line before them. */
+  public static Line explanation(List<String> texts) {
+    return Line.each(null, texts.stream().map(each -> "  " + each).toList());
+  }
+
+  public static Line directory(Path place) {
+    return Line.of("run directory", place.toString());
+  }
+
+  public static Line runItAgain(String command) {
+    return Line.of("run it again", command);
+  }
+
+  /** Names the version that recorded a run, and this one. */
+  public static String versions(String recorded) {
+    return recorded + " made the run and this is " + ProgramVersion.current();
+  }
+}

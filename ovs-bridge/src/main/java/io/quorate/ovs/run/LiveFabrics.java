@@ -1,0 +1,130 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.plan.RoundTrips;
+import io.quorate.ovs.auth.GroupKey;
+import io.quorate.ovs.host.DhcpClients;
+import io.quorate.ovs.launch.ControllerProcess;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.UserFlowCheck;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.UpOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Finds, starts and describes this machine's live fabrics, with or without Paxos. */
+public final class LiveFabrics {
+
+  private LiveFabrics() {}
+
+  /** The names of the running fabrics, sorted. */
+  public static List<String> running() {
+    Path root = UpOptions.defaultRoot();
+    if (!Files.isDirectory(root)) {
+      return List.of();
+    }
+    try (Stream<Path> places = Files.list(root)) {
+      return places
+          .filter(LiveFabric::isOne)
+          .map(each -> String.valueOf(each.getFileName()))
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw BadFile.whole(root.toString(), "cannot be read: " + e.getMessage(), "are you root?");
+    }
+  }
+
+  /** The running fabric of that name; a {@link BadFile} if there is none. */
+  public static LiveFabric open(String name) {
+    if (!running().contains(name)) {
+      throw notRunning(name);
+    }
+    return LiveFabric.open(UpOptions.defaults().runDirectory(name));
+  }
+
+  /** The error for an unknown name, which lists the known ones. */
+  public static BadFile notRunning(String name) {
+    List<String> running = running();
+    return BadFile.whole(
+        name,
+        "no such fabric is running",
+        running.isEmpty() ? "start one with `live up`" : "running: " + String.join(", ", running));
+  }
+
+  /** Checks up front what would otherwise fail only after the fabric has been built. */
+  public static void requireSupported(Fabric fabric, LaunchOptions launch) {
+    DhcpClients.requireProgram(fabric);
+    if (!fabric.hasPaxos() && (launch.key() != null || launch.server() != null)) {
+      throw BadFile.whole(
+          fabric.name(),
+          "is a plain network, which has no service",
+          "leave out --key and --server");
+    }
+    if (launch.key() != null) {
+      var _ = GroupKey.read(launch.key());
+    }
+    boolean served =
+        fabric.perService().stream()
+            .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
+    if (launch.server() != null && !served) {
+      throw BadFile.whole(
+          "--server " + launch.server(),
+          fabric.name() + " has no service hosts: its service is inside the switches",
+          "leave it out");
+    }
+    UserFlowCheck.requireSayable(fabric);
+  }
+
+  /** Checks that the running fabric is the one that a file describes. */
+  public static void requireSame(LiveFabric live, Fabric wanted, String file) {
+    if (!FabricFile.write(live.fabric()).equals(FabricFile.write(wanted))) {
+      throw BadFile.whole(
+          file,
+          "differs from the running fabric",
+          "run `live down` first, or `live reload` if only the pipeline has changed");
+    }
+  }
+
+  /**
+   * Starts the processes of a fabric that has just been built.
+   *
+   * @param faults those of the first run, which decide which switches may share a process
+   */
+  public static void start(
+      LiveFabric live, LaunchOptions launch, FaultSchedule faults, Consumer<String> logger) {
+    live.warnings().forEach(each -> logger.accept("warning: " + each));
+    if (!live.fabric().hasPaxos()) {
+      new LiveNetwork(live, logger).start();
+      return;
+    }
+    new RoundTrips(live.fabric()).warnings().forEach(each -> logger.accept("warning: " + each));
+    try {
+      FabricProcesses.sharing(live, launch, faults).start();
+    } catch (TopologyException e) {
+      throw new TopologyException(e.getMessage() + "; quorate live down removes the fabric", e);
+    }
+  }
+
+  /** A heading, then a line for each switch, and for each host of a plain network. */
+  public static List<String> describe(LiveFabric live) {
+    List<String> lines = new ArrayList<>(new ControllerProcess(live).describe());
+    lines.addAll(
+        live.fabric().hasPaxos()
+            ? new FabricProcesses(live, LaunchOptions.of(live)).describe()
+            : new LiveNetwork(live, _ -> {}).describeHosts());
+    lines.replaceAll(each -> "  " + each);
+    lines.addFirst(live.fabric().name() + ", " + live.links() + " links");
+    return lines;
+  }
+}

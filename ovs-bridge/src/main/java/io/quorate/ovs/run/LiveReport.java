@@ -1,0 +1,172 @@
+package io.quorate.ovs.run;
+
+import static io.quorate.fabric.report.Line.counted;
+
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.file.Units;
+import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.scenario.ProgramVersion;
+import io.quorate.ovs.replay.ReplayReport;
+import io.quorate.ovs.replay.ReplayedRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The reports of live runs, attached runs and their replays. */
+public final class LiveReport {
+
+  /** The number of the format of {@code live.json}. */
+  private static final int FORMAT = 2;
+
+  private LiveReport() {}
+
+  static Report of(LiveRunDirectory.Heading heading, LiveResult result) {
+    ReplayedRun replayed = result.replayed();
+    List<Line> hosts = new ArrayList<>();
+    result.services().forEach(each -> hosts.addAll(hosts(each.hosts())));
+    return begin(heading.fabric(), heading.kind(), heading.durationNs(), result.outcome())
+        .plus(Line.field("seed", heading.seed()).with("workload", heading.workload()))
+        .plus(labelled(result.figures()))
+        .plus(Line.field("figures", result.figures()))
+        .plus(hosts)
+        .plus(
+            RunLines.violations(result.problems()).with("problems", result.problems()),
+            replay(replayed).with("replay", logs(replayed)),
+            violations(replayed))
+        .plus(result.services().stream().map(LiveReport::history).toList())
+        .plus(
+            Line.field("services", result.services().stream().map(LiveReport::json).toList()),
+            Line.each("not checked", result.unchecked()).with("not-checked", result.unchecked()));
+  }
+
+  static Report of(LiveNetworkResult result) {
+    Fabric fabric = result.fabric();
+    Outcome outcome = result.isFine() ? Outcome.FINE : Outcome.VIOLATION;
+    String expect = result.violations().isEmpty() ? "holds" : "does NOT hold";
+    return Report.compact(
+            outcome, Line.each(null, result.reachability().matrix()), Line.each(null, List.of("")))
+        .plus(begin(fabric, "live", result.durationNs(), outcome).lines())
+        .plus(
+            RunLines.faults(result.faults()).with("faults", result.faults()),
+            Line.of("reachability", result.reachability().summary())
+                .with("probes", result.reachability().documents()))
+        .plus(labelled(result.sampling()))
+        .plus(
+            Line.field("sampling", result.sampling()).when(!result.sampling().isEmpty()),
+            Line.each("APP FAILED", result.appFailures())
+                .with("app-failures", result.appFailures()),
+            RunLines.violations(result.violations()).with("violations", result.violations()),
+            Line.of(
+                "expect", fabric.expect().isEmpty() ? "no rules, nothing was checked" : expect));
+  }
+
+  /** {@code version} is that of the program that recorded the run. */
+  public static Report ofReplay(ReplayedRun replayed, String version) {
+    Outcome outcome =
+        replayed.isFine()
+            ? Outcome.FINE
+            : replayed.violations().isEmpty() ? Outcome.ofDifference(version) : Outcome.VIOLATION;
+    return Report.compact(
+        outcome,
+        Line.each(null, replayed.instances().stream().map(LiveReport::row).toList()),
+        replay(replayed).with("replay", replayed.isFine() ? "same" : "different"),
+        violations(replayed).with("violations", replayed.violations()),
+        Line.field("logs", logs(replayed)));
+  }
+
+  private static Report begin(Fabric fabric, String kind, long durationNs, Outcome outcome) {
+    return Report.compact(
+        outcome,
+        Line.field("format", FORMAT).with("version", ProgramVersion.current()),
+        RunLines.fabric(fabric, kind + ", " + Units.time(durationNs) + " of real time")
+            .with("duration-ns", durationNs),
+        RunLines.outcome(outcome));
+  }
+
+  private static List<Line> labelled(Map<String, String> texts) {
+    return texts.entrySet().stream().map(each -> Line.of(each.getKey(), each.getValue())).toList();
+  }
+
+  private static List<Line> hosts(HostLogs logs) {
+    return List.of(
+        Line.format(
+                "hosts",
+                "%d received %s, %s%s%s",
+                logs.hosts().size(),
+                counted(logs.packets(), "packet"),
+                logs.differences().isEmpty() ? "all the same in the same order" : "not the same",
+                logs.givenUp().isEmpty() ? "" : "; given up: " + logs.givenUp(),
+                logs.notServed().isEmpty() ? "" : "; not served: " + logs.notServed())
+            .when(!logs.hosts().isEmpty()),
+        RunLines.violations(logs.differences().stream().map(each -> "hosts: " + each).toList()));
+  }
+
+  private static Line history(LiveResult.ServiceResult service) {
+    String advice = "; `quorate check` explains it from history.edn in the run directory";
+    return RunLines.history(
+        service.verdict(), service.verdict() instanceof Verdict.Invalid ? advice : "");
+  }
+
+  private static Map<String, Object> json(LiveResult.ServiceResult service) {
+    HostLogs logs = service.hosts();
+    return Line.object(
+        "group", service.group(),
+        "history", history(service).texts().getFirst(),
+        "hosts", logs.hosts(),
+        "packets", logs.packets(),
+        "given-up", logs.givenUp(),
+        "not-served", logs.notServed(),
+        "differences", logs.differences());
+  }
+
+  private static Line replay(ReplayedRun replayed) {
+    List<ReplayReport> logs = replayed.instances();
+    return Line.format(
+        "replay",
+        "%s, %s, %s, %s",
+        counted(logs.size(), "log"),
+        counted(logs.stream().mapToLong(ReplayReport::inputs).sum(), "input"),
+        counted(logs.stream().mapToLong(ReplayReport::digests).sum(), "digest"),
+        replayed.isFine() ? "all the same as recorded" : "DIFFERS");
+  }
+
+  private static Line violations(ReplayedRun replayed) {
+    List<String> texts = new ArrayList<>();
+    replayed.instances().stream()
+        .filter(each -> !each.agrees())
+        .forEach(each -> texts.add(each.instance() + ": " + each.difference()));
+    texts.addAll(replayed.violations());
+    return RunLines.violations(texts);
+  }
+
+  private static String row(ReplayReport log) {
+    return String.format(
+        Locale.ROOT,
+        "%-22s %,12d inputs, digest %016x, next slot %d, state %016x%s",
+        log.instance(),
+        log.inputs(),
+        log.digest(),
+        log.nextSlot(),
+        log.stateDigest(),
+        log.agrees() ? "" : "  DIFFERS");
+  }
+
+  private static List<Map<String, Object>> logs(ReplayedRun replayed) {
+    return replayed.instances().stream().map(LiveReport::json).toList();
+  }
+
+  private static Map<String, Object> json(ReplayReport log) {
+    return Line.object(
+        "log", log.instance(),
+        "inputs", log.inputs(),
+        "digest", "%016x".formatted(log.digest()),
+        "next-slot", log.nextSlot(),
+        "difference", log.difference(),
+        "state-digest", "%016x".formatted(log.stateDigest()));
+  }
+}
