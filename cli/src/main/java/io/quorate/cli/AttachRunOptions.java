@@ -29,7 +29,7 @@ final class AttachRunOptions {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Run built-in clients for so long, then check. Default: record yours until Ctrl-C.")
+          "Run built-in clients for this long, then check. Default: record yours until Ctrl-C.")
   private @Nullable Long durationNs;
 
   @Option(
@@ -67,7 +67,7 @@ final class AttachRunOptions {
 
   @Option(
       names = "--json",
-      description = "Print the summary as JSON, and all else to standard error.")
+      description = "Print the summary as JSON, and everything else to standard error.")
   private boolean json;
 
   long seed() {

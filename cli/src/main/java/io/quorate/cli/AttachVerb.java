@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "attach",
     description = {
       "Adds a port and flows to each named switch, and runs a replica behind it; other traffic is not affected.",
-      "Records your clients until Ctrl-C, or runs its own for --duration. Then checks the run, leaves a run directory and restores the network (docs/attach.md)."
+      "Records your clients until Ctrl-C, or runs its own for --duration. Then checks the run, writes a run directory and restores the network (docs/attach.md)."
     },
     footer = {
       "  sudo ./quorate attach --mininet --switches s1,s2,s3",
@@ -40,27 +40,27 @@ final class AttachVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Option(names = "--mininet", description = "Beside the Mininet that runs on this machine.")
+  @Option(names = "--mininet", description = "Attach to the Mininet that runs on this machine.")
   private boolean mininet;
 
   @Option(
       names = "--switches",
       split = ",",
       paramLabel = "S",
-      description = "Switches that run a replica, with commas between.")
+      description = "Switches that run a replica, separated by commas.")
   private List<String> switches = List.of();
 
   @Option(
       names = "--leader",
       paramLabel = "S",
-      description = "The one of them that leads at first. Default: the first.")
+      description = "The switch of the initial leader. Default: the first.")
   private String leader = "";
 
   @Option(
       names = "--ingress",
       split = ",",
       paramLabel = "S",
-      description = "Further switches, without a replica, at which clients come in.")
+      description = "Further switches, without a replica, to which clients are connected.")
   private List<String> ingress = List.of();
 
   @Option(
@@ -68,8 +68,7 @@ final class AttachVerb implements Callable<Integer> {
       split = ",",
       paramLabel = "H",
       description =
-          "Hosts that may ask the service. Default: those of the --ingress switches, or else the"
-              + " first host.")
+          "Hosts that may send requests. Default: those of the --ingress switches, or else the first host.")
   private List<String> clients = List.of();
 
   @Option(
@@ -82,33 +81,33 @@ final class AttachVerb implements Callable<Integer> {
   @Option(
       names = "--service",
       paramLabel = "IP:PORT",
-      description = "Where clients reach it; a free address. Default: 10.0.0.100:7000.")
+      description = "Address of the service; must be unused. Default: 10.0.0.100:7000.")
   private String service = "10.0.0.100:7000";
 
   @Option(
       names = "--durable",
-      description = "Replicas store what they say while attached. Default: they keep nothing.")
+      description = "Replicas keep their state on disk while attached. Default: in memory only.")
   private boolean durable;
 
   @Option(
       names = "--own-servers",
       description =
-          "Hosts run UDP servers of yours. Default: a key-value server is started on each.")
+          "The service hosts run your own UDP servers. Default: a key-value server is started on each.")
   private boolean ownServers;
 
   @Option(
       names = "--ovs-rundir",
       paramLabel = "DIR",
-      description = "Where Open vSwitch runs. Default: $OVS_RUNDIR, or /var/run/openvswitch.")
+      description = "Open vSwitch's run directory. Default: $OVS_RUNDIR, or /var/run/openvswitch.")
   private @Nullable Path ovsDirectory;
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "What this is called, if there are several. Default: mininet.")
+      description = "Name of this attachment, if there are several. Default: mininet.")
   private String name = "mininet";
 
-  @Option(names = "--clean", description = "Take away what a killed one has left, and do no more.")
+  @Option(names = "--clean", description = "Remove what a killed attachment has left, and exit.")
   private boolean clean;
 
   @Mixin private AttachRunOptions run = new AttachRunOptions();
@@ -131,7 +130,8 @@ final class AttachVerb implements Callable<Integer> {
 
   private Path directory() {
     if (!name.matches("[A-Za-z][A-Za-z0-9_.-]{0,30}")) {
-      throw BadFile.whole("--name " + name, "is no name", "use letters, digits, _ . and -");
+      throw BadFile.whole(
+          "--name " + name, "is not a valid name", "use letters, digits, _ . and -");
     }
     return AttachedFabric.place(UpOptions.defaultRoot(), name);
   }
@@ -150,7 +150,8 @@ final class AttachVerb implements Callable<Integer> {
         || !port.matches("[0-9]{1,5}")
         || Integer.parseInt(port) > PORT_MAX
         || !isAddress(service.substring(0, colon))) {
-      throw BadFile.whole("--service " + service, "is no address", "write 10.0.0.100:7000");
+      throw BadFile.whole(
+          "--service " + service, "is not an address and port", "write 10.0.0.100:7000");
     }
     return new AttachOptions(
         directory(),

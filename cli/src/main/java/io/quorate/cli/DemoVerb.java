@@ -11,9 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "demo",
     description = {
-      "Runs the shipped fabric wan-three through five seconds of crashes, cuts, partitions, loss,"
-          + " duplication, delay and reordering, then heals it and checks what the clients saw."
-          + " Leaves a directory under runs/."
+      "Runs the built-in fabric wan-three through five seconds of crashes, cuts, partitions, loss, duplication, delay and reordering, then heals it and checks what the clients saw. Writes a run directory under runs/."
     },
     footer = {"  ./quorate demo"})
 final class DemoVerb implements Callable<Integer> {

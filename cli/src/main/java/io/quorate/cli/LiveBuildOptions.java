@@ -30,8 +30,7 @@ final class LiveBuildOptions {
       names = "--links",
       paramLabel = "emulated|direct",
       description =
-          "Links with the fabric's latency, bandwidth and loss, by a process of ours; or plain"
-              + " ones. Default: emulated.")
+          "Emulate the fabric's latency, bandwidth and loss, or connect the ports directly. Default: emulated.")
   private String links = "emulated";
 
   @Option(
@@ -43,44 +42,40 @@ final class LiveBuildOptions {
   @Option(
       names = "--raw-port",
       paramLabel = "ffm|pcap4j",
-      description = "How switches' processes read and write frames. Default: ffm.")
+      description = "How switch processes read and write frames. Default: ffm.")
   private String rawPort = "ffm";
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       description =
-          "Seed of what clients draw, and of what links and replicas draw when the fabric is built."
-              + " Default: 1.")
+          "Seed of the clients, and of the links and replicas when the fabric is built. Default: 1.")
   private long seed = 1;
 
   @Option(
       names = "--no-record",
-      description = "Do not record what replicas are driven with; a run cannot be replayed then.")
+      description = "Do not record the replicas' inputs; runs then cannot be replayed.")
   private boolean silent;
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
       description =
-          "Key by which switches' processes authenticate their frames to each other"
-              + " (docs/security.md). Default: none.")
+          "Key with which switch processes authenticate their frames (docs/security.md). Default: none.")
   private @Nullable Path key;
 
   @Option(
       names = "--server",
       paramLabel = "COMMAND",
       description =
-          "What each service host runs, for sh, with $HOST_NAME, $HOST_ADDRESS and $SERVICE_PORT"
-              + " (docs/live.md). Default: a key-value server of ours.")
+          "Shell command that each service host runs, with $HOST_NAME, $HOST_ADDRESS and $SERVICE_PORT (docs/live.md). Default: the built-in key-value server.")
   private @Nullable String server;
 
   @Option(
       names = "--capture",
       paramLabel = "FILE",
       description =
-          "Write every frame on every link into a new pcapng file, until the fabric is taken away;"
-              + " only with emulated links. Default: none.")
+          "Write every frame on every link into a new pcapng file, until the fabric is removed; requires emulated links. Default: none.")
   private @Nullable Path capture;
 
   UpOptions options() {
@@ -104,15 +99,15 @@ final class LiveBuildOptions {
   private static Path newCapture(Path file, LinkMode mode) {
     if (mode != LinkMode.EMULATED) {
       throw BadFile.whole(
-          "--capture " + file, "plain links cannot be captured", "leave --links direct out");
+          "--capture " + file, "direct links cannot be captured", "leave --links direct out");
     }
     Path place = file.toAbsolutePath();
     if (Files.exists(place)) {
-      throw BadFile.whole("--capture " + file, "is there already", "name a new file");
+      throw BadFile.whole("--capture " + file, "already exists", "name a new file");
     }
     Path folder = place.getParent();
     if (folder == null || !Files.isDirectory(folder)) {
-      throw BadFile.whole("--capture " + file, "its directory is not there", "make that first");
+      throw BadFile.whole("--capture " + file, "its directory does not exist", "create it first");
     }
     return place;
   }
@@ -143,8 +138,8 @@ final class LiveBuildOptions {
       if (parsed.hasMatchedOption(option)) {
         throw BadFile.whole(
             option,
-            "the fabric stands already",
-            "take it down first: " + ShellText.word(console.command()) + " live down");
+            "the fabric is already running",
+            "remove it first:  " + ShellText.word(console.command()) + " live down");
       }
     }
   }

@@ -61,13 +61,13 @@ final class LiveFabricHold implements AutoCloseable {
     if (fabric == null) {
       console.complain("interrupted: " + name + " was not built");
     } else {
-      console.complain("interrupted: " + name + " is taken away");
+      console.complain("interrupted: " + name + " is being removed");
       try {
         fabric.down();
       } catch (TopologyException e) {
         console.complain(
             e.getMessage()
-                + ShellText.asCalled(console, "; quorate live down takes away what is left"));
+                + ShellText.asCalled(console, "; quorate live down removes what is left"));
       }
     }
     if (directory != null) {

@@ -12,12 +12,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "rebuild",
-    header = "Makes a new group of what is left when a quorum is lost for good.",
+    header = "Forms a new group from the remaining members after a quorum is permanently lost.",
     description = {
-      "For a group of which so many members have lost their disks that the others may never go on by"
-          + " themselves. Says what each member has, and what is lost; changes nothing before"
-          + " --accept-loss is given. Where a quorum has its disks, processes"
-          + " are only started again if nobody leads, and nothing is lost (docs/replication.md)."
+      "Use it when so many members have lost their disks that the others cannot form a quorum. Shows what each member has and what would be lost, and changes nothing without --accept-loss. If a quorum still has its disks, nothing is lost: the processes are only restarted if there is no leader (docs/replication.md)."
     },
     footer = {
       "  sudo ./quorate live rebuild wan-three-kv",
@@ -26,12 +23,12 @@ import picocli.CommandLine.Parameters;
 final class LiveRebuildVerb implements Callable<Integer> {
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of a fabric that stands.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of a running fabric.")
   private String name = "";
 
   @Option(
       names = "--accept-loss",
-      description = "Do it: writes that only the lost members had are given up for good.")
+      description = "Rebuild, permanently losing the writes that only the lost members had.")
   private boolean acceptLoss;
 
   LiveRebuildVerb(Console console) {
@@ -55,7 +52,7 @@ final class LiveRebuildVerb implements Callable<Integer> {
       console.out().print(outcome(live, now));
     } else if (seen.isNeeded()) {
       throw BadFile.whole(
-          name, "nothing was changed", "add --accept-loss to give that up and go on");
+          name, "nothing was changed", "add --accept-loss to rebuild and lose those writes");
     }
     return ExitCode.FINE;
   }
@@ -64,7 +61,7 @@ final class LiveRebuildVerb implements Callable<Integer> {
     List<Integer> ids = ids(now);
     return ids.equals(ids(before))
         ? "live: there is a leader, and nothing was lost%n".formatted()
-        : "live: %s goes on; its paxos group is now %s, as %s says%n"
+        : "live: %s is rebuilt; its paxos group is now %s, as %s says%n"
             .formatted(
                 now.fabric().name(),
                 String.join(", ", ids.stream().map(String::valueOf).toList()),

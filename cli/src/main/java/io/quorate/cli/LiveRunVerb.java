@@ -24,15 +24,13 @@ import picocli.CommandLine.Spec;
     name = "run",
     header = "Runs a workload on a live fabric with real faults, and checks the result.",
     description = {
-      "Uses the fabric that `live up` built, and restarts replicas that have served requests."
-          + " If it is not up, builds it and removes it afterwards.",
+      "Uses the fabric that `live up` built, and restarts replicas that have served requests. If it is not up, builds it and removes it afterwards.",
       "In a plain network, hosts probe each other and `expect` must hold (docs/live.md)."
     },
     footer = {
       "  sudo ./quorate live run fabrics/wan-three.yaml --duration 10s",
       "  sudo ./quorate live run fabrics/campus.yaml",
-      "  sudo ./quorate live run fabrics/wan-three.yaml --duration 30s --faults"
-          + " faults/leader-dies.yaml"
+      "  sudo ./quorate live run fabrics/wan-three.yaml --duration 30s --faults faults/leader-dies.yaml"
     })
 final class LiveRunVerb implements Callable<Integer> {
   private final Console console;
@@ -44,17 +42,16 @@ final class LiveRunVerb implements Callable<Integer> {
       names = "--faults",
       paramLabel = "FILE|random|none",
       description =
-          "What goes wrong: a fault file (docs/fault-file.md); random is for plain networks."
-              + " Default: none.")
+          "Faults to inject: a fault file (docs/fault-file.md); random is for plain networks. Default: none.")
   private String faultsName = ScenarioOptions.NONE;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Directory to leave. Default: runs/live-FABRIC, with a number if taken.")
+      description = "Run directory. Default: runs/live-FABRIC, with a number if taken.")
   private @Nullable Path out;
 
-  @Option(names = "--json", description = "Print the summary as JSON, and no progress.")
+  @Option(names = "--json", description = "Print the summary as JSON, without progress.")
   private boolean json;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -75,8 +72,7 @@ final class LiveRunVerb implements Callable<Integer> {
           "a random schedule may take down more members than a Paxos group can lose",
           ShellText.asCalled(
               console,
-              "write a fault file; `quorate run --faults random --out DIR` leaves one to begin"
-                  + " with"));
+              "write a fault file; `quorate run --faults random --out DIR` writes one to start from"));
     }
     return LiveVerb.told(console, () -> run(live(scenario)));
   }

@@ -24,14 +24,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "live",
     description = {
-      "The same fabric files, flows, programs and replicas as in the simulator, on bridges in"
-          + " network namespaces of their own. Needs root, Open vSwitch and /dev/net/tun;"
-          + " `./quorate doctor` says what is missing (docs/live.md)."
+      "Runs the same fabric files, flows, programs and replicas as in the simulator, on bridges in network namespaces of their own. Needs root, Open vSwitch and /dev/net/tun; `./quorate doctor` says what is missing (docs/live.md)."
     },
     footer = {
       "  sudo ./quorate live up fabrics/wan-three.yaml",
-      "  sudo ./quorate live run fabrics/wan-three.yaml --duration 30s --faults"
-          + " faults/leader-dies.yaml",
+      "  sudo ./quorate live run fabrics/wan-three.yaml --duration 30s --faults faults/leader-dies.yaml",
       "  sudo ./quorate live status",
       "  sudo ./quorate live down"
     })
@@ -53,7 +50,8 @@ final class LiveVerb implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "no command given; there are up, run, reload, status, rebuild, down");
+        spec.commandLine(),
+        "no command given; the commands are up, run, reload, status, rebuild, down");
   }
 
   /** Turns failures into one-line errors; the remedy follows a semicolon in the message. */
@@ -67,7 +65,7 @@ final class LiveVerb implements Runnable {
           ? BadFile.whole(
               "live",
               message,
-              ShellText.asCalled(console, "quorate doctor looks for what is missing here"))
+              ShellText.asCalled(console, "quorate doctor checks what this machine lacks"))
           : BadFile.whole(
               "live",
               message.substring(0, remedy),
@@ -79,7 +77,7 @@ final class LiveVerb implements Runnable {
       name = "up",
       header = "Builds a fabric on real Open vSwitch and starts everything in it.",
       description = {
-        "Bridges, namespaces, links, flows, replicas and servers; they stay until `live down`."
+        "Creates bridges, namespaces, links, flows, replicas and servers, which stay until `live down`."
       },
       footer = {
         "  sudo ./quorate live up fabrics/wan-three.yaml",
@@ -110,11 +108,11 @@ final class LiveVerb implements Runnable {
       console
           .out()
           .print(
-              "live: %s stands in %s; %s%n"
+              "live: %s is running in %s; %s%n"
                   .formatted(
                       fabric.name(),
                       live.runDirectory(),
-                      ShellText.asCalled(console, "quorate live down takes it away")));
+                      ShellText.asCalled(console, "quorate live down removes it")));
       return ExitCode.FINE;
     }
   }
@@ -123,8 +121,7 @@ final class LiveVerb implements Runnable {
       name = "down",
       header = "Removes live fabrics.",
       description = {
-        "Ends their processes and removes their bridges, namespaces and files, including the"
-            + " leftovers of a killed run. An unknown name is an error."
+        "Ends their processes and removes their bridges, namespaces and files, including the leftovers of a killed run. An unknown name is an error."
       },
       footer = {"  sudo ./quorate live down", "  sudo ./quorate live down wan-three"})
   static final class Down implements Callable<Integer> {
@@ -156,7 +153,7 @@ final class LiveVerb implements Runnable {
       name = "status",
       header = "Lists the running fabrics and the state of their switches.",
       description = {
-        "One line for each switch of each live fabric, and for each host of a plain network."
+        "Prints one line for each switch of each live fabric, and for each host of a plain network."
       },
       footer = {"  sudo ./quorate live status"})
   static final class Status implements Callable<Integer> {

@@ -19,11 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Takes the fabric, faults, workload and seed from the directory of a"
-          + " run, runs it again and compares the digests. Exit code 1 if they differ, or if the run shows a violation;"
-          + " 3 if another version of the program made the run and it differs.",
-      "Of a live run it executes every replica again, from what that was driven with, and compares"
-          + " the digests of all effects."
+      "Reads the fabric, faults, workload and seed from a run directory, repeats the run and compares the digests. Exits with 1 if they differ or the run has a violation, and with 3 if a run recorded by another version differs.",
+      "For a live run, replays each replica from its recorded inputs and compares the digests of all effects."
     },
     footer = {
       "  ./quorate replay runs/wan-three-1",
@@ -33,18 +30,18 @@ final class ReplayVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "RUN", description = "Directory that a run left.")
+  @Parameters(index = "0", paramLabel = "RUN", description = "Run directory.")
   private Path run = Path.of("");
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Leave a directory of the repeated run; must not exist. Default: none.")
+      description = "Write the repeated run to this directory; must not exist. Default: none.")
   private @Nullable Path out;
 
   @Mixin private BudgetOption check = new BudgetOption();
 
-  @Option(names = "--json", description = "Print the summary as JSON, and no progress.")
+  @Option(names = "--json", description = "Print the summary as JSON, without progress.")
   private boolean json;
 
   ReplayVerb(Console console) {

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "run",
     description = {
-      "Clients ask while faults do what they like, then everything is healed and every request must"
-          + " be answered. The same fabric, options and seed give the same run, to the last bit.",
+      "Clients send requests while faults are injected. Then all faults are healed, and every request must be answered. The same fabric, options and seed give exactly the same run.",
       "In a plain network, hosts probe each other and `expect` must hold (docs/networks.md)."
     },
     footer = {
@@ -43,29 +42,27 @@ final class RunVerb implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Seed of every random choice; not drawn, so that runs repeat. Default: 1.")
+      description = "Seed of all random choices. Default: 1.")
   private long seed = 1;
 
   @Option(
       names = "--faults",
       paramLabel = "FILE|random|none",
       description =
-          "What goes wrong: a fault file (docs/fault-file.md), drawn from the seed, or nothing."
-              + " Default: none.")
+          "Faults to inject: a fault file (docs/fault-file.md), random ones from the seed, or none. Default: none.")
   private String faultsName = ScenarioOptions.NONE;
 
   @Option(
       names = "--knobs",
       description =
-          "Draw the group's constants, the load and the run's length from the seed too, as soak"
-              + " does. Only with --faults random.")
+          "Also randomize the group's settings, the load and the duration, as soak does. Requires --faults random.")
   private boolean knobs;
 
   @Mixin private ScenarioOptions options = new ScenarioOptions();
 
   @ArgGroup private Place where = new Place();
 
-  @Option(names = "--json", description = "Print the summary as JSON, and no progress.")
+  @Option(names = "--json", description = "Print the summary as JSON, without progress.")
   private boolean json;
 
   /** A directory, or none. */
@@ -73,10 +70,10 @@ final class RunVerb implements Callable<Integer> {
     @Option(
         names = "--out",
         paramLabel = "DIR",
-        description = "Directory to leave; must not exist. Default: runs/FABRIC-SEED.")
+        description = "Run directory to create; must not exist. Default: runs/FABRIC-SEED.")
     @Nullable Path out;
 
-    @Option(names = "--no-out", description = "Leave no directory.")
+    @Option(names = "--no-out", description = "Do not write a run directory.")
     boolean none;
   }
 
@@ -88,13 +85,15 @@ final class RunVerb implements Callable<Integer> {
   public Integer call() {
     if (knobs && !faultsName.equals(ScenarioOptions.RANDOM)) {
       throw BadFile.whole(
-          "--knobs", "the length of a run is drawn, and faults must fit it", "add --faults random");
+          "--knobs",
+          "randomizes the duration, which fixed faults may not fit",
+          "add --faults random");
     }
     Scenarios scenarios = options.read(console, fabricName, faultsName, knobs);
     if (knobs && !scenarios.fabric().hasPaxos()) {
       throw BadFile.whole(
           "--knobs",
-          fabricName + " is a plain network, with no Paxos constants to draw",
+          fabricName + " is a plain network, with no Paxos settings to randomize",
           "leave it out");
     }
     Scenario scenario = scenarios.bySeed().apply(seed);

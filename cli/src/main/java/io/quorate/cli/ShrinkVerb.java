@@ -29,9 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shrink",
     description = {
-      "Runs a failed run again, prints it, and looks for the fewest faults, the least load and time"
-          + " and the smallest fabric with which the same still goes wrong. Leaves a directory of"
-          + " what it found, and prints the command that repeats it."
+      "Repeats a failed run, then reduces its faults, load, duration and fabric as far as the same failure still occurs. Writes the result to a run directory, and prints the command that repeats it."
     },
     footer = {
       "  ./quorate shrink runs/wan-three-4711",
@@ -43,30 +41,31 @@ final class ShrinkVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "RUN", description = "Directory that a failed run left.")
+  @Parameters(index = "0", paramLabel = "RUN", description = "Directory of a failed run.")
   private Path run = Path.of("");
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Real time for the search; then it ends with the best so far. Default: 60s.")
+      description =
+          "Real-time limit for the search, which then returns the best result so far. Default: 60s.")
   private long limitNs = 60_000_000_000L;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Directory to leave; must not exist. Default: RUN-shrunk.")
+      description = "Run directory to create; must not exist. Default: RUN-shrunk.")
   private @Nullable Path out;
 
   @Option(
       names = "--budget",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Real time for checking a history. Default: 10s.")
+      description = "Real-time limit for checking a history. Default: 10s.")
   private long budgetNs = 10_000_000_000L;
 
-  @Option(names = "--json", description = "Print only what is saved, as JSON, and no progress.")
+  @Option(names = "--json", description = "Print only the shrunk run, as JSON, without progress.")
   private boolean json;
 
   ShrinkVerb(Console console) {
@@ -77,7 +76,7 @@ final class ShrinkVerb implements Callable<Integer> {
   public Integer call() {
     if (LiveRunDirectory.isOne(run)) {
       throw BadFile.whole(
-          run.toString(), "is a live run, which cannot be run again", "give a simulated one");
+          run.toString(), "is a live run, which cannot be repeated", "name a simulated run");
     }
     RunDirectory.Recorded recorded = RunDirectory.read(run);
     Scenario original = recorded.scenario();
@@ -85,13 +84,13 @@ final class ShrinkVerb implements Callable<Integer> {
       throw BadFile.whole(
           run.toString(),
           "is a run of a plain network, and shrink is for Paxos fabrics",
-          "remove lines from a copy of its faults.yaml, and give that to run --faults");
+          "remove lines from a copy of its faults.yaml, and pass that to run --faults");
     }
     Budget budget = Budget.of(Duration.ofNanos(budgetNs));
     SimulatedRuns runs = new SimulatedRuns(console, budget);
     RunResult result = runs.run(original, !json);
     if (result.outcome() != RunResult.Outcome.VIOLATION) {
-      throw BadFile.whole(run.toString(), fine(recorded, result), "give one that did");
+      throw BadFile.whole(run.toString(), fine(recorded, result), "name a failed run");
     }
     if (!json) {
       console.out().print(SimulatedReport.of(original, result).text());

@@ -24,10 +24,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "soak",
     description = {
-      "Every seed is a run as `./quorate run FABRIC --seed N --faults random --knobs` makes it:"
-          + " faults, the group's constants, the load and the run's length are drawn. Stops at the"
-          + " first violation, the one with the lowest seed, and prints the command that runs it"
-          + " again. Tells too which situations the campaign never got into."
+      "Runs each seed like `./quorate run FABRIC --seed N --faults random --knobs`: the faults, the group's settings, the load and the duration are random. Stops at the failing run with the lowest seed, and prints the command that repeats it. Also lists the situations that no run reached."
     },
     footer = {
       "  ./quorate soak --seeds 0..2000",
@@ -50,8 +47,7 @@ final class SoakVerb implements Callable<Integer> {
       arity = "0..*",
       paramLabel = "FABRIC",
       description =
-          "Fabric files (docs/fabric-file.md), one after the other. Default:"
-              + " fabrics/wan-three.yaml.")
+          "Fabric files (docs/fabric-file.md), one after the other. Default: fabrics/wan-three.yaml.")
   private List<String> fabricNames = List.of(DemoVerb.FABRIC);
 
   @Option(
@@ -67,32 +63,30 @@ final class SoakVerb implements Callable<Integer> {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Real time after which no further run is begun; several fabrics share it. Default: until"
-              + " all seeds are done.")
+          "Real time after which no new run starts; several fabrics share it. Default: until all seeds are done.")
   private long limitNs = Soak.UNLIMITED;
 
   @Option(
       names = "--jobs",
       paramLabel = "N",
-      description = "Runs at the same time. Default: as many as there are processors.")
+      description = "Number of parallel runs. Default: the number of processors.")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(
       names = "--faults",
       paramLabel = "random|FILE|none",
-      description = "What goes wrong, as for run. Default: random, drawn from each seed.")
+      description = "Faults to inject, as for run. Default: random.")
   private String faultsName = ScenarioOptions.RANDOM;
 
   @Option(
       names = "--as-written",
       description =
-          "Leave the fabric's constants, the load and the length as they are. Otherwise, with"
-              + " random faults, they are drawn from each seed.")
+          "Keep the group's settings, the load and the duration as written. With random faults they are otherwise random too.")
   private boolean asWritten;
 
   @Mixin private ScenarioOptions options = new ScenarioOptions();
 
-  @Option(names = "--json", description = "Print the report as JSON, and no progress.")
+  @Option(names = "--json", description = "Print the report as JSON, without progress.")
   private boolean json;
 
   SoakVerb(Console console) {

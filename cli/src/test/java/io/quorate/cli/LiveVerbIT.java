@@ -68,15 +68,15 @@ final class LiveVerbIT {
       Invocation result = live("run", file(), "--duration", "1s");
       assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
       assertThat(result.field("history")).isEqualTo("linearizable");
-      assertThat(result.err().contains("start anew")).isEqualTo(run > 0);
+      assertThat(result.err().contains("restarting all processes")).isEqualTo(run > 0);
     }
     assertThat(live("run", file(), "--links", "direct").err())
-        .contains("--links: the fabric stands already");
+        .contains("--links: the fabric is already running");
     Path log = root.resolve("live/" + FABRIC + "/logs/switch-S1.log");
     assertThat(log).content().doesNotContain("stays root");
     assertThat(Invocation.of(root, command("doctor")).out()).doesNotContain(root.toString());
 
-    assertThat(live("down", "wan-thre").err()).contains("there is " + FABRIC);
+    assertThat(live("down", "wan-thre").err()).contains("running: " + FABRIC);
     assertThat(live("down").out()).isEqualTo("live: " + FABRIC + " is gone\n");
     assertThat(root.resolve("live/" + FABRIC)).doesNotExist();
   }
@@ -123,9 +123,9 @@ final class LiveVerbIT {
     run.destroy();
     assertThat(run.waitFor()).isEqualTo(128 + 15);
     assertThat(Files.readAllLines(root.resolve("said")))
-        .as("what fails because all is taken away is not told")
+        .as("failures caused by the removal are not reported")
         .last()
-        .isEqualTo("quorate: interrupted: " + FABRIC + " is taken away");
+        .isEqualTo("quorate: interrupted: " + FABRIC + " is being removed");
     assertThat(root.resolve("live/" + FABRIC)).doesNotExist();
     assertThat(root.resolve("runs").toFile().list()).as("none, or nothing in it").isNullOrEmpty();
   }

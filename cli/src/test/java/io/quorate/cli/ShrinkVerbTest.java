@@ -56,11 +56,11 @@ final class ShrinkVerbTest {
 
     assertThat(shrink.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(shrink.out()).isEmpty();
-    assertThat(shrink.err()).isEqualTo("quorate: " + fine + ": did not fail; give one that did\n");
+    assertThat(shrink.err()).isEqualTo("quorate: " + fine + ": did not fail; name a failed run\n");
   }
 
   @Test
   void whatIsNoRunIsTold() {
-    assertThat(Invocation.of("shrink", temp).err()).contains("is not a run's directory");
+    assertThat(Invocation.of("shrink", temp).err()).contains("is not a run directory");
   }
 }

@@ -28,13 +28,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run leaves behind, and all that is needed to run it again:
+ * The files that a run writes, with all that is needed to repeat it:
  *
  * <pre>
  *   scenario.yaml    version, seed, duration, workload, and the digest that came out
  *   fabric.yaml      the fabric as it was
  *   faults.yaml      the fault schedule, whether written or drawn
- *   history.edn      what clients asked and were told, as Jepsen's tools read it
+ *   history.edn      the clients' requests and answers, as Jepsen's tools read it
  *   history.jsonl    the same, a JSON object a line; history-2.edn and so on of a further group
  *   trace.pcapng     every frame, on every port
  *   samples.pcapng   sFlow and IPFIX datagrams, if the fabric has sampling
@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  *   summary.json     the same for programs
  * </pre>
  *
- * <p>The directory is written under another name beside its place and moved there when it is whole:
- * a run that is interrupted leaves nothing that looks finished.
+ * <p>The directory is written under a temporary name and renamed when it is complete, so an
+ * interrupted run leaves nothing that looks finished.
  */
 public final class RunDirectory implements AutoCloseable {
 
@@ -130,12 +130,12 @@ public final class RunDirectory implements AutoCloseable {
 
   private static BadFile taken(Path place) {
     return BadFile.whole(
-        place.toString(), "already exists", "give another directory, or remove it");
+        place.toString(), "already exists", "choose another directory, or remove it");
   }
 
   private static BadFile unwritable(Path place, Exception e) {
     return BadFile.whole(
-        place.toString(), "cannot be written: " + reason(e), "give a directory that can be");
+        place.toString(), "cannot be written: " + reason(e), "choose a writable directory");
   }
 
   private static String reason(Exception e) {
@@ -312,12 +312,12 @@ public final class RunDirectory implements AutoCloseable {
   private static void check(Path directory) {
     String wrong =
         !Files.isDirectory(directory)
-            ? "is no directory"
+            ? "is not a directory"
             : !Files.exists(directory.resolve(SCENARIO))
-                ? "is not a run's directory (no " + SCENARIO + ")"
+                ? "is not a run directory (no " + SCENARIO + ")"
                 : "";
     if (!wrong.isEmpty()) {
-      throw BadFile.whole(directory.toString(), wrong, "give the directory that a run left");
+      throw BadFile.whole(directory.toString(), wrong, "name a directory that a run has written");
     }
   }
 }

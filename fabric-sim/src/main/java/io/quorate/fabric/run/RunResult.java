@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What came of a run.
+ * The result of a run.
  *
  * @param digest of everything that could be observed; equal digests mean equal runs
  * @param violations invariants that did not hold, in the order in which they were noticed; of many
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *     plain network, which has no {@link #verdict} and no {@link #history}
  * @param counts figures, by name; see {@link Figure}
  * @param latency of answered requests, in virtual time
- * @param failOvers for how long nobody was served when a leader was lost
+ * @param failOvers the times without service after a leader was lost
  * @param drops packets and frames that programs did not pass on, by reason
  * @param flows what each flow entry has counted since the first frame that a client sent
  * @param troubles what needs an operator, a sentence each: stuck members, or apps' warnings
@@ -152,7 +152,7 @@ public record RunResult(
     return worst;
   }
 
-  /** What clients asked the first service and were told. */
+  /** The clients' requests to the first service, and their answers. */
   public History history() {
     return services.getFirst().history();
   }

@@ -242,9 +242,9 @@ class RunDirectoryTest {
   void whatIsNoRunsDirectoryIsNotRead() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "x");
 
-    assertOneLine(() -> RunDirectory.read(directory.resolve("none")), "is no directory");
-    assertOneLine(() -> RunDirectory.read(file), "is no directory");
-    assertOneLine(() -> RunDirectory.read(directory), "is not a run's directory");
+    assertOneLine(() -> RunDirectory.read(directory.resolve("none")), "is not a directory");
+    assertOneLine(() -> RunDirectory.read(file), "is not a directory");
+    assertOneLine(() -> RunDirectory.read(directory), "is not a run directory");
   }
 
   @ParameterizedTest

@@ -30,7 +30,7 @@ public final class Attachment implements AutoCloseable {
     this.processes = FabricProcesses.separate(attached, options);
   }
 
-  /** Finds the switches and adds our ports to them; nothing runs yet. */
+  /** Finds the switches and adds Quorate's ports to them; nothing runs yet. */
   public static Attachment begin(AttachOptions options, LaunchOptions processes) {
     return new Attachment(AttachedFabric.up(options), processes);
   }
@@ -43,7 +43,7 @@ public final class Attachment implements AutoCloseable {
     processes.startNewSwitches();
     Wait.until("no leader has been elected", this::isLed);
     transferLeadershipTo(attached.fabric().group().leader());
-    Wait.until("nobody leads after a leader handed over", this::isLed);
+    Wait.until("no leader has been elected after the hand-over", this::isLed);
   }
 
   /** Servers come first, because what is delivered before they listen is lost. */
@@ -55,7 +55,7 @@ public final class Attachment implements AutoCloseable {
               .formatted(taken.getFirst(), fabric().service().udpPort()));
     }
     processes.serve();
-    Wait.until("a server does not start", () -> isRunning() && serviceHosts(false).isEmpty());
+    Wait.until("a server failed to start", () -> isRunning() && serviceHosts(false).isEmpty());
   }
 
   /** The service hosts on which a server listens, or those on which none does. */
@@ -89,7 +89,7 @@ public final class Attachment implements AutoCloseable {
   private boolean isRunning() {
     String said = attached.exitMessage();
     if (!said.isEmpty()) {
-      throw new TopologyException("the replicas do not come up: " + said);
+      throw new TopologyException("the replicas failed to start: " + said);
     }
     return true;
   }

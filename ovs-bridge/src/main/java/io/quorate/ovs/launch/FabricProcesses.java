@@ -97,7 +97,7 @@ public final class FabricProcesses {
     startNewSwitches();
     Servers servers = new Servers(live, launch.server(), launch.service());
     servers.start();
-    Wait.until(SERVERS_TIMEOUT, "a server does not take datagrams", servers::areReady);
+    Wait.until(SERVERS_TIMEOUT, "a server is not listening", servers::areReady);
     Wait.until("no leader has been elected", this::isLed);
     launch.write(live.runDirectory());
   }
@@ -168,7 +168,7 @@ public final class FabricProcesses {
     try (Stream<Path> files = Files.list(inputs)) {
       return files.mapToLong(each -> each.toFile().length()).sum();
     } catch (IOException e) {
-      throw new TopologyException("cannot look into " + inputs + ": " + e.getMessage(), e);
+      throw new TopologyException("cannot list " + inputs + ": " + e.getMessage(), e);
     }
   }
 

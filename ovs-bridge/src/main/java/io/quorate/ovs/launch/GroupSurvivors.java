@@ -139,8 +139,8 @@ public final class GroupSurvivors {
                 group(),
                 String.join(", ", serviceFabric.group().members()),
                 isVolatile()
-                    ? "keeps nothing that a new group could begin with"
-                    : isLost ? "has lost its quorum" : "can go on: nothing need be lost"));
+                    ? "has no disks from which a new group could start"
+                    : isLost ? "has lost its quorum" : "can continue without loss"));
     for (Member each : members) {
       lines.add("  " + each.switchName() + ": " + describe(each));
     }

@@ -58,9 +58,11 @@ public final class LiveRebuild {
     List<String> lines = new ArrayList<>();
     groups.forEach(each -> lines.addAll(each.describe()));
     if (isNeeded()) {
-      lines.add("a new group can go on with what is left. Lost for good is, or may be:");
-      lines.add("  every write that none of these members has heard of, though it was answered;");
-      lines.add("  nobody can tell how many there were, and a later one may be kept");
+      lines.add(
+          "a new group can continue with what is left. These writes are or may be permanently lost:");
+      lines.add(
+          "  every write that none of these members has received, even if it was acknowledged;");
+      lines.add("  their number is unknown, and later writes may survive");
     }
     return lines;
   }
@@ -101,7 +103,7 @@ public final class LiveRebuild {
         throw BadFile.whole(
             fabric.name(),
             "nothing is left of group " + each.group(),
-            "build the fabric anew: quorate live down, quorate live up");
+            "recreate the fabric: quorate live down, quorate live up");
       }
       if (each.isLost()) {
         for (String edge : each.edges()) {
@@ -117,8 +119,10 @@ public final class LiveRebuild {
       if (each.isVolatile()) {
         throw BadFile.whole(
             fabric.name(),
-            "the members of group " + each.group() + " keep nothing, and are not started again",
-            "build the fabric anew: quorate live down, quorate live up");
+            "the members of group "
+                + each.group()
+                + " have no disks, so a restart would erase their state",
+            "recreate the fabric: quorate live down, quorate live up");
       }
     }
   }
@@ -146,7 +150,9 @@ public final class LiveRebuild {
 
   private static BadFile failed(Exception e) {
     return BadFile.whole(
-        "live rebuild", "cannot write: " + e.getMessage(), "nothing has changed; make room");
+        "live rebuild",
+        "cannot write: " + e.getMessage(),
+        "nothing has changed; free some disk space");
   }
 
   /** An id that was never used, because members of older groups may still exist. */

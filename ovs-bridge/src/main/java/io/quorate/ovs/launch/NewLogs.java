@@ -59,7 +59,9 @@ public final class NewLogs {
         WriteAheadLog.open(folder, identity, options, Runnable::run, _ -> {})) {
       if (!log.append(RecordCodec.encode(first, 0, log.salt()))) {
         throw BadFile.whole(
-            folder.toString(), "there is no room for the log", "make room; nothing has changed");
+            folder.toString(),
+            "there is no room for the log",
+            "free some disk space; nothing has changed");
       }
     }
     LogImage written = LogImage.of(folder, identity);
@@ -67,7 +69,7 @@ public final class NewLogs {
             instanceof LogReader.Intact intact)
         || !intact.recovered().records().equals(List.of(first))) {
       throw BadFile.whole(
-          folder.toString(), "the log does not hold what was written", "is the disk well?");
+          folder.toString(), "the log does not hold what was written", "check the disk for errors");
     }
   }
 }

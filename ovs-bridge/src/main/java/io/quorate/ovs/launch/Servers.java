@@ -122,7 +122,7 @@ final class Servers {
     Path log = RunFile.LOGS.in(live.runDirectory()).resolve(name(host) + ".log");
     try {
       List<String> lines = Files.readAllLines(log);
-      return lines.size() < 2 ? "it said nothing" : lines.get(lines.size() - 2).strip();
+      return lines.size() < 2 ? "it printed nothing" : lines.get(lines.size() - 2).strip();
     } catch (IOException unreadable) {
       return log + " tells why";
     }

@@ -32,7 +32,7 @@ final class LinkFaultInjector implements AutoCloseable {
       if (links == LinkMode.DIRECT && needsLinks.test(timed.fault())) {
         throw BadFile.whole(
             "fault \"" + timed.describe() + "\"",
-            "cannot be had live: this fabric was built with direct links",
+            "is not supported: this fabric was built with direct links",
             "leave it out, or run the file in the simulator");
       }
     }
@@ -40,7 +40,7 @@ final class LinkFaultInjector implements AutoCloseable {
 
   void apply(Fault fault, boolean on) {
     if (control == null) {
-      throw new IllegalArgumentException("direct links cannot have " + fault);
+      throw new IllegalArgumentException("direct links do not support " + fault);
     }
     ArrayDeque<Long> numbers = active.computeIfAbsent(fault, key -> new ArrayDeque<>());
     if (on) {

@@ -98,7 +98,7 @@ final class OutsideFaults implements AutoCloseable {
       if (++looks % LOOKS_AT_PROCESSES == 0) {
         for (String each : revive.get()) {
           ended.add(new Seen(new Fault.Reboot(each), presentNs, presentNs));
-          logger.accept("the process of " + each + " had died and is started again");
+          logger.accept("the process of " + each + " has died and is being restarted");
         }
       }
     } catch (TopologyException changing) {

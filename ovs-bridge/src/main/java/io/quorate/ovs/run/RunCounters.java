@@ -42,7 +42,7 @@ final class RunCounters {
   /** The switch may have just been restarted. */
   private static final int TRIES_MAX = 3;
 
-  private static final String UNREADABLE = "what flows count could not be read: ";
+  private static final String UNREADABLE = "the flow counters could not be read: ";
   private static final Comparator<CountedFlow> AS_TABLES_ARE_READ =
       Comparator.<CountedFlow>comparingInt(each -> each.flow().table())
           .thenComparingInt(each -> -each.flow().priority())

@@ -263,7 +263,7 @@ final class LiveRebuildTest {
 
     assertThat(seen.isNeeded()).isFalse();
     assertThat(seen.describe())
-        .containsExactly("group 1 of S1, S2, S3 keeps nothing that a new group could begin with");
+        .containsExactly("group 1 of S1, S2, S3 has no disks from which a new group could start");
   }
 
   /** Two of three have lost their disks, and nobody would ever lead again. */

@@ -192,7 +192,7 @@ final class LiveRunTest {
     SwitchFaultInjector.check(faults, LinkMode.EMULATED);
     assertThatThrownBy(() -> SwitchFaultInjector.check(faults, LinkMode.DIRECT))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("cannot be had live: this fabric was built with direct links");
+        .hasMessageContaining("is not supported: this fabric was built with direct links");
 
     Moment decided = new Moment.Decided(Moment.FIRST_GROUP, 40);
     FaultSchedule waiting =
@@ -200,7 +200,7 @@ final class LiveRunTest {
     assertThatThrownBy(() -> LiveRun.refuseMoments(waiting))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining("when slot 40 is decided pause S1 for 1ns")
-        .hasMessageContaining("cannot be had live: it waits for a moment of the run");
+        .hasMessageContaining("is not supported on live fabrics: it is triggered by an event");
   }
 
   /** What the hosts of the fabric's first service received. */
