@@ -19,6 +19,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>paxos-node</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
@@ -77,6 +82,13 @@
         <dependency>
           <groupId>io.quorate</groupId>
           <artifactId>fabric-model</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>paxos-node</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -66,6 +66,14 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- For the simulated tests of nodes, which are in fabric-sim. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

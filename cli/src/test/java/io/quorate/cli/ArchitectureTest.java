@@ -67,10 +67,26 @@ final class ArchitectureTest {
           .and(DescribedPredicate.not(resideInAPackage("io.quorate.fabric.campaign..")))
           .as("classes of the core and the simulator");
 
+  /**
+   * The types by which nodes take tasks and give results. A simulation uses them on its own thread.
+   */
+  private static final DescribedPredicate<JavaClass> CALLBACKS =
+      named(
+          "java.util.concurrent.Executor",
+          "java.util.concurrent.CompletableFuture",
+          "java.util.concurrent.CompletionException");
+
   /** The compiler names the static type in a call, so a subtype of the declaring one counts too. */
   private static final DescribedPredicate<JavaAccess<?>> PARALLEL_STREAMS =
       callsOnAny("java.util.Collection", "parallelStream")
           .or(callsOnAny("java.util.stream.BaseStream", "parallel"));
+
+  private static final DescribedPredicate<JavaAccess<?>> ASYNCHRONOUS_STAGES =
+      DescribedPredicate.describe(
+          "a stage of a future on another thread",
+          access ->
+              access.getTargetOwner().getName().equals("java.util.concurrent.CompletableFuture")
+                  && access.getName().matches(".*(Async|Timeout|Executor)"));
 
   private static final DescribedPredicate<JavaAccess<?>> ACCIDENTAL_ORDER =
       calls(
@@ -379,8 +395,8 @@ final class ArchitectureTest {
                 "java.time.ZonedDateTime",
                 "java.util.concurrent.ThreadLocalRandom"))
         .orShould()
-        .dependOnClassesThat()
-        .resideInAPackage("java.util.concurrent..")
+        .dependOnClassesThat(
+            resideInAPackage("java.util.concurrent..").and(DescribedPredicate.not(CALLBACKS)))
         .orShould()
         .accessTargetWhere(
             calls(
@@ -389,7 +405,7 @@ final class ArchitectureTest {
                 "java.lang.System.identityHashCode",
                 "java.lang.Math.random"))
         .orShould()
-        .accessTargetWhere(PARALLEL_STREAMS)
+        .accessTargetWhere(PARALLEL_STREAMS.or(ASYNCHRONOUS_STAGES))
         .check(OURS);
   }
 
@@ -413,7 +429,7 @@ final class ArchitectureTest {
   void aNodeReachesClocksThreadsAndRandomnessOnlyThroughItsEnvironment() {
     noClasses()
         .that()
-        .resideInAnyPackage("io.quorate.node", "io.quorate.node.sim")
+        .resideInAPackage("io.quorate.node")
         .and()
         .haveNameNotMatching(".*[.](Node|SystemEnvironment|TrunkTransport|WorkerPool)")
         .should()

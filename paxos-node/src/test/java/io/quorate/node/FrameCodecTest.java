@@ -2,8 +2,6 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
@@ -30,7 +28,7 @@ final class FrameCodecTest {
               new Command.Remove(5),
               new Command.Upgrade(2)));
 
-  private static final List<NodeFrame> FRAMES =
+  static final List<NodeFrame> FRAMES =
       List.of(
           new NodeFrame.Paxos(
               new Envelope(1, 7, 3, 1, new Message.Chosen(5, Value.of(1, 2, new byte[3])))),
@@ -50,9 +48,9 @@ final class FrameCodecTest {
           new NodeFrame.SnapshotDamaged(8),
           new NodeFrame.Absent());
 
-  private static byte[] encode(NodeFrame frame) {
+  static byte[] encode(NodeFrame frame) {
     ByteWriter out = new ByteWriter();
-    FrameCodec.encode(GroupName.of(VirtualCluster.GROUP).key(), 7, frame, out);
+    FrameCodec.encode(GroupName.of("stock").key(), 7, frame, out);
     return out.toByteArray();
   }
 
@@ -95,26 +93,5 @@ final class FrameCodecTest {
     }
 
     assertThat(refused).isBetween(2_500, 9_000);
-  }
-
-  @Test
-  void aNodeCountsBadFramesIgnoresThoseOfAnotherClusterAndGoesOn() {
-    VirtualCluster cluster = new VirtualCluster();
-    cluster.found();
-    MeterRegistry registry = new SimpleMeterRegistry();
-    cluster.node(1).bindTo(registry);
-    byte[] tooNew = encode(new NodeFrame.Describe());
-    tooNew[0] = Formats.NEWEST + 1;
-    byte[] foreign =
-        new Batch(new RequestId(1, 0, 0), List.of(), List.of(new Command.Apply(new byte[1])))
-            .encode();
-
-    cluster.inject(2, 1, tooNew);
-    cluster.inject(2, 1, encode(new NodeFrame.Forward(new byte[5])));
-    cluster.inject(2, 1, encode(FRAMES.getFirst()));
-    cluster.inject(2, 1, encode(new NodeFrame.Forward(foreign)));
-
-    assertThat(cluster.propose(2, "a")).isEqualTo("1");
-    assertThat(registry.get("quorate.frames.refused").functionCounter().count()).isEqualTo(3);
   }
 }

@@ -11,6 +11,7 @@ import io.quorate.fabric.trace.TraceLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class DeterminismCheck {
 
   private static final String CAUSES =
-      "What is tried must depend on nothing but what it is given. The usual causes: a clock, random"
+      "The code under test must depend only on its input. The usual causes: a clock, random"
           + " numbers of its own, threads, static state that copies share, the order of a HashMap or"
           + " HashSet whose elements have no hashCode.";
 
@@ -44,12 +45,19 @@ final class DeterminismCheck {
                 : "";
     if (once.digest() != again.digest() || !difference.isEmpty()) {
       throw new AssertionError(
-          "Seed %d does not repeat: run twice, %s.%n%s"
+          "Seed %d does not repeat: run twice, %s.%n%s%s"
               .formatted(
                   scenario.seed(),
                   difference.isEmpty() ? "its frames were not the same" : difference,
+                  problems(once),
                   CAUSES));
     }
+  }
+
+  private static String problems(RunResult result) {
+    return result.violations().stream()
+        .map(each -> "The first run also failed: " + each.what() + "\n")
+        .collect(Collectors.joining());
   }
 
   private static RunResult run(Scenario scenario, TraceLog events) {

@@ -1,7 +1,6 @@
 package io.quorate.testkit;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -15,17 +14,15 @@ import java.nio.file.Path;
 /** Saves, shrinks and reports a failed run. */
 final class FailedRun {
 
-  private final Trial trial;
-  private final OwnService application;
+  private final TrialSettings<?> trial;
   private final SavedRuns saved;
   private final Scenario scenario;
   private final Budget budget;
   private final FirstException thrown = new FirstException();
 
-  FailedRun(
-      Trial trial, OwnService application, SavedRuns saved, Scenario scenario, Budget budget) {
+  FailedRun(TrialSettings<?> trial, SavedRuns saved, Scenario scenario, Budget budget) {
     this.trial = trial;
-    this.application = application;
+
     this.saved = saved;
     this.scenario = scenario;
     this.budget = budget;
@@ -34,24 +31,28 @@ final class FailedRun {
   /** Reports a saved run that still fails. */
   AssertionError again(Path place) {
     RunResult result =
-        Run.execute(scenario.with(thrown.watch(application)), Outputs.NONE, Progress.NONE, budget);
+        Run.execute(
+            scenario.with(thrown.watch(scenario.application())),
+            Outputs.NONE,
+            Progress.NONE,
+            budget);
     return error(
         """
         %s still fails as in %s:
           %s
-        Without that directory other runs are tried."""
+        Delete that directory to try other seeds."""
             .formatted(trial.name, place, problems(result)));
   }
 
   /** Reports a new failure, followed by its shrunk form. */
   AssertionError found() {
     Path place = saved.place(scenario.seed(), "");
-    RunResult result = keep(scenario.with(thrown.watch(application)), place);
+    RunResult result = keep(scenario.with(thrown.watch(scenario.application())), place);
     String original =
         """
         %s on %s failed with seed %d:
           %s
-        Run it alone by -D%s=%d; it is kept in %s."""
+        Run it alone with -D%s=%d; it is saved in %s."""
             .formatted(
                 trial.name,
                 scenario.fabric().name(),
@@ -77,15 +78,17 @@ final class FailedRun {
     return error(
         """
         %s
-        Less is enough: %s
+        Shrunk to %s
           %s
-        kept in %s.%s"""
+        saved in %s.%s"""
             .formatted(
                 original,
                 shrunk.describe().strip().replace("\n", "\n  "),
                 problems(left),
                 smaller,
-                TrialSettings.shrinkingNote(shrunk.isFinished())));
+                shrunk.isFinished()
+                    ? ""
+                    : "\nShrinking ran out of time; shrinking(Duration) gives it more."));
   }
 
   private static String problems(RunResult result) {

@@ -1,6 +1,9 @@
 package io.quorate.testkit;
 
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.spi.TextService;
@@ -17,8 +20,16 @@ final class FirstException {
     return first;
   }
 
-  /** Wraps the service and protocol to capture their exceptions. */
-  OwnService watch(OwnService tried) {
+  /** The same application, with its exceptions captured. */
+  Application watch(Application tried) {
+    return switch (tried) {
+      case OwnService service -> watch(service);
+      case OwnMachine machine -> machine.reportingTo(this::note);
+      case Protocol shipped -> shipped;
+    };
+  }
+
+  private OwnService watch(OwnService tried) {
     Supplier<? extends OrderingProtocol> protocol = tried.protocol();
     return new OwnService(
         () -> watch(tried.copies().get()),

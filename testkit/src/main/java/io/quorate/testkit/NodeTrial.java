@@ -2,33 +2,39 @@ package io.quorate.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.campaign.SoakReport;
+import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.paxos.machine.StateMachine;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs your state machine in the nodes of {@code paxos-node}, on simulated computers, disks and
- * networks. Each run has other faults. The trial checks the replies, the members' states and their
+ * Runs your state machine in the nodes of {@code paxos-node}, on the hosts of a simulated fabric.
+ * Each run has different faults. The trial checks the replies, the members' states and their
  * snapshots:
  *
  * <pre>{@code
  * NodeTrial.of(Stock::new).commands(random -> "add " + random.nextInt(9)).check();
  * }</pre>
  *
- * <p>Every setting but the commands has a default. A trial is not thread-safe, and runs everything
- * on the calling thread. {@link Trial#SEED_PROPERTY} restricts it to one seed.
+ * <p>Every setting but the commands has a default. A trial is not thread-safe. Machines and
+ * generators are called on several threads, each machine on one at a time, so they must not share
+ * mutable state. {@link Trial#SEED_PROPERTY} restricts it to one seed.
  */
 public final class NodeTrial extends TrialSettings<NodeTrial> {
 
   private static final int NODES_MAX = 9;
 
-  final Supplier<? extends StateMachine> copies;
-  int nodes = 3;
-  @Nullable Function<? super RandomGenerator, byte[]> commands;
-  @Nullable Function<? super RandomGenerator, byte[]> questions;
-  boolean binary;
+  private final Supplier<? extends StateMachine> copies;
+  private int nodes = 3;
+  private @Nullable Function<? super RandomGenerator, byte[]> commands;
+  private @Nullable Function<? super RandomGenerator, byte[]> questions;
+  private boolean binary;
 
   private NodeTrial(Supplier<? extends StateMachine> copies) {
     this.copies = copies;
@@ -86,7 +92,22 @@ public final class NodeTrial extends TrialSettings<NodeTrial> {
    * @throws IllegalStateException if no commands were set
    */
   public NodeTrialReport check() {
-    return new NodeTrialCheck(this).check();
+    if (commands == null) {
+      throw new IllegalStateException("a trial of nodes needs commands(...) to propose");
+    }
+    OwnMachine machine = new OwnMachine(copies, commands, questions, model, binary, _ -> {});
+    NodeScenarios scenarios = new NodeScenarios(machine, nodes, longestRun.toNanos());
+    LongFunction<Scenario> ofSeed =
+        !faults
+            ? scenarios::withoutFaults
+            : schedule == null ? scenarios::drawn : scenarios.following(schedule);
+    SoakReport report = new TrialCheck(this, machine, ofSeed).check();
+    return new NodeTrialReport(
+        report.done(),
+        report.total(Figure.ANSWERED),
+        report.total(Figure.FAULTS),
+        report.total(Figure.RESTORES),
+        report.total(Figure.SNAPSHOTS));
   }
 
   @Override

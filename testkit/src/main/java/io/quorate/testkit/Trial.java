@@ -1,7 +1,19 @@
 package io.quorate.testkit;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.campaign.Knobs;
+import io.quorate.fabric.campaign.SoakReport;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.spi.OrderingProtocol;
+import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,10 +36,10 @@ public final class Trial extends TrialSettings<Trial> {
   /** The system property that restricts every trial to one seed: {@code -Dquorate.seed=4711}. */
   public static final String SEED_PROPERTY = "quorate.seed";
 
-  @Nullable Supplier<? extends TextService> copies;
-  @Nullable Supplier<? extends OrderingProtocol> protocol;
-  Fabric fabric = ShippedFabrics.read("wan-three");
-  @Nullable Function<? super RandomGenerator, String> requests;
+  private @Nullable Supplier<? extends TextService> copies;
+  private @Nullable Supplier<? extends OrderingProtocol> protocol;
+  private Fabric fabric = ShippedFabrics.read("wan-three");
+  private @Nullable Function<? super RandomGenerator, String> requests;
 
   private Trial() {}
 
@@ -97,7 +109,55 @@ public final class Trial extends TrialSettings<Trial> {
    *     if the trial is inconclusive, for example because no request was answered
    */
   public TrialReport check() {
-    return new TrialCheck(this).check();
+    OwnService application = application();
+    SoakReport report =
+        new TrialCheck(this, application, seed -> scenario(seed, application)).check();
+    return new TrialReport(
+        report.done(), report.total(Figure.ANSWERED), report.total(Figure.FAULTS));
+  }
+
+  private OwnService application() {
+    if (protocol != null && fabric.service().delivery() != Service.Delivery.PACKETS) {
+      throw new IllegalArgumentException(
+          "fabric %s has no service hosts, which execute what a protocol orders: use one with"
+                  .formatted(fabric.name())
+              + " delivery: packets, such as wan-three");
+    }
+    ServiceModel<?> specification = model;
+    Supplier<? extends TextService> services =
+        copies != null
+            ? copies
+            : specification == null ? RequestCounter::new : () -> new ModelService<>(specification);
+    TextService first = services.get();
+    return new OwnService(
+        services, requests == null ? first::request : requests, specification, protocol, null);
+  }
+
+  private Scenario scenario(long seed, OwnService application) {
+    if (schedule != null && faults) {
+      return new Scenario(
+          fabric,
+          Workload.DEFAULT,
+          FaultFile.read(schedule, fabric),
+          seed,
+          longestRun.toNanos(),
+          application);
+    }
+    Scenario drawn = Knobs.drawn(fabric, Workload.DEFAULT, seed, longestRun.toNanos(), application);
+    return drawn.with(
+        new FaultSchedule(drawn.faults().faults().stream().filter(this::isAllowed).toList()));
+  }
+
+  /**
+   * Filters random faults. A user's protocol has no interface for reconfiguration or leadership
+   * transfer, and cannot survive data loss unless it was designed to.
+   */
+  private boolean isAllowed(TimedFault timed) {
+    return switch (timed.fault()) {
+      case Fault.Reconfigure _, Fault.HandOver _ -> faults && protocol == null;
+      case Fault.DiskLost _, Fault.DiskSetBack _, Fault.LogLost _ -> faults && protocol == null;
+      default -> faults;
+    };
   }
 
   @Override

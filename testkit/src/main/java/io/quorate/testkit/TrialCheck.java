@@ -1,67 +1,38 @@
 package io.quorate.testkit;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.Service;
-import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.campaign.Knobs;
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
-import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.fault.FaultFile;
-import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.spi.ServiceModel;
-import io.quorate.spi.TextService;
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Executes a {@link Trial}. */
+/** Executes a trial of any kind: its saved failures first, then its seeds on all cores. */
 final class TrialCheck {
 
   /** The checker's budget per run. */
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(60));
 
-  private final Trial trial;
-  private final OwnService application;
+  private final TrialSettings<?> trial;
+  private final LongFunction<Scenario> scenarios;
   private final SavedRuns saved;
 
-  TrialCheck(Trial trial) {
+  /** {@code scenarios} gives the scenario of a seed, on several threads at once. */
+  TrialCheck(TrialSettings<?> trial, Application application, LongFunction<Scenario> scenarios) {
     this.trial = trial;
-    this.application = application(trial);
+    this.scenarios = scenarios;
     this.saved = new SavedRuns(trial.directory, trial.name, application);
   }
 
-  private static OwnService application(Trial trial) {
-    if (trial.protocol != null && trial.fabric.service().delivery() != Service.Delivery.PACKETS) {
-      throw new IllegalArgumentException(
-          "fabric %s has no service hosts, which execute what a protocol orders: take one with"
-                  .formatted(trial.fabric.name())
-              + " delivery: packets, such as wan-three");
-    }
-    ServiceModel<?> model = trial.model;
-    Supplier<? extends TextService> copies =
-        trial.copies != null
-            ? trial.copies
-            : model == null ? RequestCounter::new : () -> new ModelService<>(model);
-    TextService first = copies.get();
-    return new OwnService(
-        copies,
-        trial.requests == null ? first::request : trial.requests,
-        model,
-        trial.protocol,
-        null);
-  }
-
-  TrialReport check() {
+  SoakReport check() {
     Long only = onlySeed();
     SeedRange seeds =
         only == null
@@ -70,58 +41,30 @@ final class TrialCheck {
     if (only == null) {
       saved.all().forEach(this::rerun);
     }
-    DeterminismCheck.check(scenario(seeds.first()));
+    DeterminismCheck.check(scenarios.apply(seeds.first()));
     SoakReport report =
         Soak.run(
-            this::scenario,
+            scenarios,
             seeds,
             Runtime.getRuntime().availableProcessors(),
             BUDGET,
             Soak.UNLIMITED,
             status -> {});
     if (report.failure() != null) {
-      throw failed(scenario(report.failure().seed())).found();
+      throw failed(scenarios.apply(report.failure().seed())).found();
     }
-    return passed(report);
+    requireConclusive(report, only == null);
+    return report;
   }
 
-  static @Nullable Long onlySeed() {
+  private static @Nullable Long onlySeed() {
     String text = System.getProperty(Trial.SEED_PROPERTY, "");
     try {
       return text.isEmpty() ? null : Long.valueOf(text.strip());
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "-D%s=%s is no whole number".formatted(Trial.SEED_PROPERTY, text), e);
+          "-D%s=%s is not a whole number".formatted(Trial.SEED_PROPERTY, text), e);
     }
-  }
-
-  private Scenario scenario(long seed) {
-    if (trial.schedule != null && trial.faults) {
-      return new Scenario(
-          trial.fabric,
-          Workload.DEFAULT,
-          FaultFile.read(trial.schedule, trial.fabric),
-          seed,
-          trial.longestRun.toNanos(),
-          application);
-    }
-    Scenario drawn =
-        Knobs.drawn(trial.fabric, Workload.DEFAULT, seed, trial.longestRun.toNanos(), application);
-    return drawn.with(
-        new FaultSchedule(drawn.faults().faults().stream().filter(this::isAllowed).toList()));
-  }
-
-  /**
-   * Filters random faults. A user's protocol has no interface for reconfiguration or leadership
-   * transfer, and cannot survive data loss unless it was designed to.
-   */
-  private boolean isAllowed(TimedFault timed) {
-    return switch (timed.fault()) {
-      case Fault.Reconfigure _, Fault.HandOver _ -> trial.faults && trial.protocol == null;
-      case Fault.DiskLost _, Fault.DiskSetBack _, Fault.LogLost _ ->
-          trial.faults && trial.protocol == null;
-      default -> trial.faults;
-    };
   }
 
   /** Reruns a saved failure, so that it is reported before new seeds are tried. */
@@ -133,27 +76,26 @@ final class TrialCheck {
   }
 
   private FailedRun failed(Scenario scenario) {
-    return new FailedRun(trial, application, saved, scenario, BUDGET);
+    return new FailedRun(trial, saved, scenario, BUDGET);
   }
 
-  /** Rejects an inconclusive trial: one with an unknown verdict, no replies or no faults. */
-  private TrialReport passed(SoakReport report) {
-    TrialReport passed =
-        new TrialReport(report.done(), report.total(Figure.ANSWERED), report.total(Figure.FAULTS));
+  /**
+   * Rejects a trial with an unknown verdict, no replies or, unless it was cut to one seed, no
+   * faults.
+   */
+  private void requireConclusive(SoakReport report, boolean hasAllSeeds) {
     String why =
         report.count(RunResult.Outcome.UNKNOWN) > 0
-            ? "nobody knows whether the answers of seed "
+            ? "the checker ran out of time on the history of seed "
                 + report.unknown().getFirst()
-                + " are right: the search took too long; a model whose part() tells independent"
-                + " requests apart is checked faster"
-            : passed.answered() == 0
+                + "; a model whose part() separates independent requests is checked faster"
+            : report.total(Figure.ANSWERED) == 0
                 ? "no request was answered"
-                : trial.faults && passed.faults() == 0
-                    ? "no fault struck; more runs, or longer ones, have some"
+                : trial.faults && hasAllSeeds && report.total(Figure.FAULTS) == 0
+                    ? "no fault was injected; use more runs, or longer ones"
                     : "";
     if (!why.isEmpty()) {
-      throw new AssertionError("The trial of " + trial.name + " shows nothing: " + why);
+      throw new AssertionError("The trial of " + trial.name + " is inconclusive: " + why);
     }
-    return passed;
   }
 }

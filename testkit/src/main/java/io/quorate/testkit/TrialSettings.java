@@ -111,9 +111,4 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
     directory = newDirectory;
     return self();
   }
-
-  /** The end of a failure's message. */
-  static String shrinkingNote(boolean isFinished) {
-    return isFinished ? "" : "\nShrinking ran out of time; shrinking(Duration) gives it more.";
-  }
 }

@@ -5,7 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.run.Outputs;
+import io.quorate.fabric.run.Progress;
+import io.quorate.fabric.run.Run;
+import io.quorate.fabric.run.RunDirectory;
+import io.quorate.fabric.run.RunResult;
+import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.shrink.Shrinker;
+import io.quorate.fabric.shrink.Shrunk;
 import io.quorate.node.StreamingStateMachine;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.PiecewiseStateMachine;
@@ -124,7 +136,7 @@ class NodeTrialTest {
 
   @Test
   void aViewOrPieceThatFollowsLaterCommandsIsFound() {
-    assertThat(failure(trial(() -> new StreamedStock(false))))
+    assertThat(failure(trial(() -> new StreamedStock(false)).named("view")))
         .hasMessageContaining("restored the snapshot");
     assertThat(failure(trial(LatePieces::new))).hasMessageContaining("restored the snapshot");
   }
@@ -142,17 +154,23 @@ class NodeTrialTest {
         failure(trial(Forgetful::new).named(name).seed(7).shrinking(Duration.ofHours(1)));
 
     assertThat(error)
-        .hasMessageStartingWith(name + " failed with seed 7:")
+        .hasMessageStartingWith(name + " on nodes failed with seed 7:")
         .hasMessageContaining("does a snapshot hold the whole state")
         .hasMessageContaining("-Dquorate.seed=7")
-        .hasMessageContaining("0 faults, 1 client, healed after 0")
+        .hasMessageContainingAll("Shrunk to no fault, ", "by 1 client")
         .hasMessageNotContaining("ran out of time");
     assertThat(failure(trial(Forgetful::new).seed(7).shrinking(Duration.ofNanos(1))))
         .hasMessageContaining("Shrinking ran out of time");
-    assertThat(runs.resolve(name + "-7-shrunk/timeline.txt"))
+    assertThat(runs.resolve(name + "-7-shrunk/timeline.jsonl"))
         .content()
         .contains("restored the snapshot");
     assertThat(runs.resolve(name + "-7/history.edn")).content().contains("propose ");
+    assertThat(runs.resolve(name + "-7/summary.txt"))
+        .content()
+        .contains("restored copies are equal");
+    assertThat(failure(trial(Forgetful::new).named(name).seed(99)))
+        .hasMessageStartingWith(name + " still fails as in " + runs.resolve(name + "-7-shrunk"));
+    trial(Stock::new).named(name).runs(1).check();
     System.setProperty(Trial.SEED_PROPERTY, "7");
     try {
       assertThat(error)
@@ -174,7 +192,7 @@ class NodeTrialTest {
       }
     }
     assertThat(failure(trial(Numbering::new).withoutFaults().runs(1)))
-        .hasMessageStartingWith("NodeTrialTest.trial failed")
+        .hasMessageStartingWith("NodeTrialTest.trial on nodes failed")
         .hasMessageContainingAll("but a single copy with", "does a snapshot hold the whole state");
   }
 
@@ -201,7 +219,7 @@ class NodeTrialTest {
     }
     assertThat(failure(trial(Erratic::new)))
         .hasMessageContainingAll(
-            "another digest than a single copy after command 1,", "state that copies share");
+            "differs from a single copy's after command 1,", "state that copies share");
   }
 
   @Test
@@ -227,7 +245,7 @@ class NodeTrialTest {
         throw new UnsupportedOperationException();
       }
     }
-    assertThat(failure(trial(WithoutSnapshots::new)))
+    assertThat(failure(trial(WithoutSnapshots::new).named("snapshots")))
         .hasCauseInstanceOf(UnsupportedOperationException.class);
   }
 
@@ -261,7 +279,7 @@ class NodeTrialTest {
     AtomicInteger shared = new AtomicInteger();
 
     assertThat(failure(trial(Stock::new).commands(_ -> "" + shared.incrementAndGet())))
-        .hasMessageContainingAll("two runs of seed 1 differ", "propose 1 at");
+        .hasMessageContainingAll("Seed 1 does not repeat", "propose 1\"");
   }
 
   @Test
@@ -275,21 +293,30 @@ class NodeTrialTest {
             - {at: 3ms, reboot: S3}
             - {at: 3ms, disk-lost: S2}
             """);
-    NodeTrial trial = trial(Stock::new).faults(lost).shrinking(Duration.ofHours(1));
+    NodeTrial trial =
+        trial(Stock::new).faults(lost).named("down").longestRun(Duration.ofMillis(50));
+    assertThat(failure(trial))
+        .hasMessageContainingAll("after healing, within 10s", "has lost its disk");
 
-    assertThat(failure(trial.longestRun(Duration.ofMillis(50))))
-        .hasMessageContainingAll(
-            "after healing, within 10s",
-            "has lost its disk",
-            "2 faults, 1 client, healed after 4ms\n    at 3ms disk-lost S1\n    at 3ms disk-lost S2\n");
+    // Each failing run waits for the liveness bound, so the search gets few of them.
+    OwnMachine stock =
+        new OwnMachine(Stock::new, _ -> new byte[] {'1'}, null, null, false, _ -> {});
+    Scenario saved = RunDirectory.read(runs.resolve("down-1"), stock).scenario();
+    Budget unlimited = Budget.unlimitedTime();
+    RunResult result = Run.execute(saved, Outputs.NONE, Progress.NONE, unlimited);
+    Shrunk shrunk =
+        Shrinker.shrink(saved, result, Shrinker.simulator(result, unlimited), 28, unlimited);
+    assertThat(shrunk.scenario().faults().faults())
+        .map(TimedFault::fault)
+        .containsExactly(new Fault.DiskLost("S1"), new Fault.DiskLost("S2"));
   }
 
   @Test
-  void aTrialWithoutAFaultShowsNothing() throws IOException {
+  void aTrialWithoutAFaultIsInconclusive() throws IOException {
     Path never = faults("- {at: when slot 999999 is decided, crash: S1}");
 
     assertThat(failure(trial(Stock::new).faults(never).runs(1).longestRun(Duration.ofMillis(50))))
-        .hasMessageContaining("shows nothing: no fault struck");
+        .hasMessageContaining("is inconclusive: no fault was injected");
   }
 
   @ParameterizedTest
@@ -303,7 +330,7 @@ class NodeTrialTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"flow-wipe: S1", "disk-set-back: S2", "crash: WAN0", "reconfigure: {learn: S4}"})
+      strings = {"log-lost: S1", "disk-set-back: S2", "crash: WAN0", "reconfigure: {learn: S4}"})
   void aFaultThatNodesCannotHaveIsRefused(String fault) throws IOException {
     NodeTrial trial = trial(Stock::new).faults(faults("- {at: 1ms, " + fault + "}"));
 

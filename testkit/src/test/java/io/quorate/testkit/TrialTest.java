@@ -92,7 +92,7 @@ class TrialTest {
         .hasMessageContaining("not linearizable")
         .hasMessageContaining("refused in this state: the right answer is \"")
         .hasMessageContaining("-Dquorate.seed=")
-        .hasMessageContaining("Less is enough: no fault, ")
+        .hasMessageContaining("Shrunk to no fault,  ")
         .hasMessageNotContaining("ran out of time");
   }
 
@@ -189,7 +189,7 @@ class TrialTest {
             quick(Trial.service(Tickets::new)).seed(2).runs(1).longestRun(Duration.ofMillis(1))
                 ::check)
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("shows nothing: no request was answered");
+        .hasMessageContaining("is inconclusive: no request was answered");
     assertThat(quick(Trial.service(Tickets::new)).withoutFaults().check().faults()).isZero();
   }
 

@@ -2,6 +2,7 @@ package io.quorate.fabric.client;
 
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
@@ -47,6 +48,7 @@ public final class ClientProcesses {
             case Protocol _ ->
                 new KeyValueRequests(name, workload, onlyReads, own.split("requests"));
             case OwnService service -> service.requests(own.split("requests"));
+            case OwnMachine machine -> machine.asService().requests(own.split("requests"));
           };
       processes.add(
           new ClosedLoopClient(

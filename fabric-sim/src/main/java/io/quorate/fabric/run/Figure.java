@@ -95,7 +95,7 @@ public enum Figure {
   DRAIN_NS("virtual time from healing to the last answer (ns)"),
   /** Virtual time from the last answer until all replicas had caught up, nanoseconds. */
   CATCH_UP_NS("virtual time from the last answer until all have caught up (ns)"),
-  /** This and the following figures are counted in plain networks only. */
+  /** The figures from here to {@link #RECONNECTS} are counted in plain networks only. */
   PROBES("probes before healing that expect does not forbid"),
   PROBES_ANSWERED("of these, probes answered"),
   EXPECTATIONS("probes that expect judges"),
@@ -104,7 +104,9 @@ public enum Figure {
   PACKET_INS("packet-ins"),
   PACKET_OUTS("packet-outs"),
   BUNDLES("bundles of flow changes"),
-  RECONNECTS("reconnects of switches");
+  RECONNECTS("reconnects of switches"),
+  /** Snapshots that nodes restored, at a start or to catch up; counted in runs of nodes only. */
+  RESTORES("snapshots restored by nodes");
 
   private final String meaning;
 

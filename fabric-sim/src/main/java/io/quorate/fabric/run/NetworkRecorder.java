@@ -4,7 +4,6 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.flow.PacketText;
 import io.quorate.fabric.link.DropReason;
-import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.ControllerListener;
@@ -12,6 +11,8 @@ import io.quorate.fabric.sim.ControllerListener.Message;
 import io.quorate.fabric.sim.FabricNode;
 import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.Lane;
+import io.quorate.fabric.sim.SimulatedController;
+import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.Tap;
 import io.quorate.fabric.trace.PcapngWriter;
@@ -21,7 +22,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Writes a plain network's frames, faults and controller messages to the run's records. */
+/** Records the frames, faults and controller messages of a fabric whose switches only forward. */
 final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
 
   private final Simulator simulator;
@@ -30,16 +31,20 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
   private final Map<Message, Long> messages = new EnumMap<>(Message.class);
   private final int faultInterface;
 
-  NetworkRecorder(Network network, Outputs outputs) {
-    this.simulator = network.simulator();
+  NetworkRecorder(
+      Simulator simulator,
+      SimulatedFabric fabric,
+      SimulatedController controller,
+      Outputs outputs) {
+    this.simulator = simulator;
     this.outputs = outputs;
     PcapngWriter capture = outputs.capture();
-    LaneRecorder.attach(network.fabric().cables(), simulator, digest, capture);
+    LaneRecorder.attach(fabric.cables(), simulator, digest, capture);
     this.faultInterface =
         capture == null ? 0 : capture.addTextInterface("faults", "faults that begin and end");
-    network.channels().watch(this);
+    controller.watch(this);
     if (outputs.timeline().isOn()) {
-      for (Cable cable : network.fabric().cables()) {
+      for (Cable cable : fabric.cables()) {
         cable.forth().addWatcher(this);
         cable.back().addWatcher(this);
       }
@@ -90,6 +95,11 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
     if (capture != null) {
       capture.text(faultInterface, simulator.nowNs(), prefix + fault.describe());
     }
+  }
+
+  /** Adds a command of the nodes on its hosts to the digest. */
+  void applied(long position, byte[] command) {
+    digest.add(RecordKind.DELIVERED, 0, simulator.nowNs(), position, command);
   }
 
   void violated(Violation violation) {

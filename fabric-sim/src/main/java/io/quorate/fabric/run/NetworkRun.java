@@ -50,7 +50,8 @@ final class NetworkRun {
     this.probes = ReachProbe.all(scenario.fabric());
     this.expected = Reachability.expected(scenario.fabric());
     this.network = new Network(scenario.fabric(), scenario.seed());
-    this.recorder = new NetworkRecorder(network, outputs);
+    this.recorder =
+        new NetworkRecorder(network.simulator(), network.fabric(), network.channels(), outputs);
     this.faults =
         new FaultInjection(
             network.simulator(), network.fabric().cables(), network.fabric().switches(), recorder);

@@ -1,16 +1,19 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.client.ClientProcesses;
 import java.io.UncheckedIOException;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * One run of a scenario, in two phases: first clients ask while faults do what they like; then
- * everything is healed, clients ask nothing new, and every pending request must be answered and
- * every replica catch up. Safety is watched throughout, liveness demanded at the end.
+ * One run of a scenario, in two phases. First clients send requests while faults are injected. Then
+ * everything is healed, clients send nothing new, every pending request must be answered, and every
+ * replica must catch up. Safety is checked throughout, and liveness at the end.
  *
- * <p>A plain network is probed and judged by its {@code expect} instead.
+ * <p>A plain network is probed and checked against its {@code expect} instead. A state machine for
+ * nodes runs on the fabric's hosts, and the switches only forward.
  *
  * <p>Runs on the calling thread; runs on several threads do not disturb each other.
  */
@@ -36,8 +39,8 @@ public final class Run {
   }
 
   /**
-   * Runs the scenario to its end, or to its first violation, and judges it. What is thrown while it
-   * runs is a violation too, for the run's evidence to be kept.
+   * Runs the scenario to its end, or to its first violation, and checks it. An exception during the
+   * run is a violation too, so that the run's records are kept.
    *
    * @param budget for the check of the history
    * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
@@ -54,15 +57,23 @@ public final class Run {
     if (!scenario.fabric().hasPaxos()) {
       return new NetworkRun(scenario, outputs, progress).execute();
     }
+    if (scenario.application() instanceof OwnMachine machine) {
+      return new NodeRun(scenario, machine, outputs, progress, endNs).execute(budget);
+    }
     Run run = new Run(new RunContext(scenario, outputs), progress, endNs);
+    reportingExceptions(run::simulate, run.context::violated);
+    return new RunEvaluator(run.context, run.drainedNs, run.caughtUpNs).judge(budget);
+  }
+
+  /** Reports what a simulation throws as a violation: the invariant, and what happened. */
+  static void reportingExceptions(Runnable simulation, BiConsumer<String, String> violated) {
     try {
-      run.simulate();
+      simulation.run();
     } catch (UncheckedIOException unwritable) {
       throw unwritable;
     } catch (AssertionError | RuntimeException broken) {
-      run.context.violated("no assertion fails, nothing is thrown", whatAndWhere(broken));
+      violated.accept("no assertion fails, nothing is thrown", whatAndWhere(broken));
     }
-    return new RunEvaluator(run.context, run.drainedNs, run.caughtUpNs).judge(budget);
   }
 
   private static String whatAndWhere(Throwable broken) {

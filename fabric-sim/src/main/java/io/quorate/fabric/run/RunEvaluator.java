@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.HdrHistogram.Histogram;
 
 /** Judges a run that is over: checks the history that it recorded, and counts what happened. */
 final class RunEvaluator {
@@ -52,18 +53,22 @@ final class RunEvaluator {
         context.violations,
         verdicts,
         figures(verdicts),
-        new RunResult.Latencies(
-            context.latencies.getValueAtPercentile(50),
-            context.latencies.getValueAtPercentile(90),
-            context.latencies.getValueAtPercentile(99),
-            context.latencies.getValueAtPercentile(99.9),
-            context.latencies.getMaxValue()),
+        percentiles(context.latencies),
         failOvers(verdicts),
         drops(),
         context.tallies.counted(),
         context.serviceRuns.stream().flatMap(ServiceRun::troubles).toList(),
         context.faults.moments(),
         context.sampling == null ? List.of() : context.sampling.finish());
+  }
+
+  static RunResult.Latencies percentiles(Histogram latenciesNs) {
+    return new RunResult.Latencies(
+        latenciesNs.getValueAtPercentile(50),
+        latenciesNs.getValueAtPercentile(90),
+        latenciesNs.getValueAtPercentile(99),
+        latenciesNs.getValueAtPercentile(99.9),
+        latenciesNs.getMaxValue());
   }
 
   private FailOvers failOvers(List<ServiceVerdict> verdicts) {

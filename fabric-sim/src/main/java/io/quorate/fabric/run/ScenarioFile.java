@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
@@ -64,6 +65,7 @@ final class ScenarioFile {
     return switch (application) {
       case Protocol _ -> "";
       case OwnService own -> sourceText(own.source());
+      case OwnMachine _ -> sourceText(null);
     };
   }
 

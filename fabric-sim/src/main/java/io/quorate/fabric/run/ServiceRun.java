@@ -6,6 +6,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Reads;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
@@ -187,7 +188,7 @@ final class ServiceRun {
     Application application = context.scenario.application();
     return switch (application) {
       case Protocol shipped -> shipped.service();
-      case OwnService own -> equalAnswers.compared(host, own.service());
+      case OwnService _, OwnMachine _ -> equalAnswers.compared(host, application.service());
     };
   }
 

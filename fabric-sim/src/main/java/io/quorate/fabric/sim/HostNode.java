@@ -93,6 +93,11 @@ public final class HostNode implements FabricNode, ClientHost {
     return config.address();
   }
 
+  /** The longest UDP payload that its link takes. */
+  public int payloadBytesMax() {
+    return payloadBytesMax;
+  }
+
   public IpConfig config() {
     return config;
   }

@@ -5,135 +5,143 @@ import io.quorate.fabric.link.LatencyDraw;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.time.EventTarget;
+import io.quorate.node.log.Disk;
+import io.quorate.node.log.MemoryDisk;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of one replica. It outlives crashes of its switch; what was not synced may outlive them
- * too, up to any byte, or not.
+ * The disk of a switch's replica or of a node: a {@link MemoryDisk} whose syncs take virtual time,
+ * and on which faults act. A replica uses it as a {@link LogDisk}, a node through {@link #content}.
  */
-final class SimulatedDisk implements LogDisk, EventTarget {
+public final class SimulatedDisk implements LogDisk, EventTarget {
 
-  /** Of several faults together. */
+  /** The limit for several faults together. */
   private static final long SLOWNESS_MAX = 1_000_000;
 
-  /** What a disk writes whole or not at all, and in any order. */
-  private static final int SECTOR_BYTES = 512;
+  private static final long NOTHING_LOST = Long.MAX_VALUE;
+
+  private record Sync(long dueNs, Runnable completion) {}
 
   private final Simulator simulator;
   private final DiskModel model;
   private final SeededRandom random;
   private final LatencyDraw latency;
-  private byte[] bytes = new byte[1 << 12];
-  private long start;
-  private long end;
+  private final Executor completions;
+  private MemoryDisk content = new MemoryDisk(this::beginSync);
+  private @Nullable DiskOwner owner;
 
-  /** All below is durable. */
-  private long durable;
+  /** The owner knows that all below this offset is durable. */
+  private long reported;
 
-  /** Faults that act: how many fill it, and by how much each of the others slows it down. */
+  /** The active faults: how many fill the disk, and by how much each of the others slows it. */
   private int fills;
 
   private final List<Integer> slowed = new ArrayList<>();
   private long slowness = 1;
 
-  /** The one under way; null if there is none. */
+  /** The sync in progress. */
   private @Nullable Sync sync;
 
-  /** Times that one was begun, or put off, or hastened: only the last counts. */
+  /** Counts the times that a sync was scheduled; only the last event is valid. */
   private long dues;
 
-  private @Nullable DiskOwner owner;
+  /** The offset from which durable bytes are missing until they are put back. */
+  private long lostFrom = NOTHING_LOST;
 
-  /** What was there before some of it was lost that was durable; null if none is. */
-  private byte @Nullable [] whole;
-
-  /** What is to be put back, from an offset on; null if nothing is. */
-  private byte @Nullable [] image;
-
-  private long imageStart;
+  private @Nullable MemoryDisk image;
 
   SimulatedDisk(Simulator simulator, DiskModel model, SeededRandom random) {
+    this(simulator, model, random, Runnable::run);
+  }
+
+  /** A sync takes effect when its time is over and {@code completions} has run it. */
+  public SimulatedDisk(
+      Simulator simulator, DiskModel model, SeededRandom random, Executor completions) {
     this.simulator = simulator;
     this.model = model;
     this.random = random;
     this.latency = LatencyDraw.of(model.sync(), random);
+    this.completions = completions;
   }
 
   void attach(DiskOwner whom) {
     owner = whom;
   }
 
-  /** What will be done at a time, if nothing changes until then. */
-  private record Sync(long dueNs, long until, Runnable done) {}
+  /** The disk as a node uses it; another object after the disk was replaced. */
+  public Disk content() {
+    return content;
+  }
 
   @Override
   public long start() {
-    return start;
+    return content.start();
+  }
+
+  private long end() {
+    return Math.min(content.end(), lostFrom);
   }
 
   @Override
   public byte[] read() {
-    return Arrays.copyOf(bytes, (int) (end - start));
+    return content.read(start(), end());
   }
 
-  /**
-   * What a node finds when it starts it makes durable before it goes on; that takes no time here.
-   */
+  /** A starting replica makes what it keeps durable, which takes no time here. */
   @Override
   public void cut(long at) {
-    assert at >= start && at <= end : "cut at " + at + " of " + start + ".." + end;
-    end = at;
-    advance(at);
+    assert at >= start() && at <= end() : "cut at " + at + " of " + start() + ".." + end();
+    content.cut(Math.max(at, durable()));
+    reportDurable();
   }
 
   @Override
   public long durable() {
-    return durable;
+    return content.durable();
   }
 
-  private void advance(long until) {
-    if (until > durable && owner != null) {
-      int from = (int) (durable - start);
-      owner.durable(durable, Arrays.copyOfRange(bytes, from, (int) (until - start)));
+  private void reportDurable() {
+    if (durable() > reported && owner != null) {
+      owner.durable(reported, content.read(reported, durable()));
     }
-    durable = Math.max(durable, until);
+    reported = durable();
   }
 
   @Override
   public void trim(long below) {
-    assert below <= durable : "trimmed to " + below + ", durable below " + durable;
-    System.arraycopy(bytes, (int) (below - start), bytes, 0, (int) (end - below));
-    start = below;
+    assert below <= durable() : "trimmed to " + below + ", durable below " + durable();
+    content.trim(below);
   }
 
   @Override
   public boolean append(byte[] more) {
-    if (!hasRoom(more.length)) {
-      return false;
-    }
-    int used = (int) (end - start);
-    if (used + more.length > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(used + more.length, 2 * bytes.length));
-    }
-    System.arraycopy(more, 0, bytes, used, more.length);
-    end += more.length;
-    return true;
+    return hasRoom(more.length) && content.append(more, more.length);
   }
 
   @Override
   public boolean hasRoom(long more) {
-    return fills == 0 && end - start + more <= model.capacityBytes();
+    return !isFull() && end() - start() + more <= model.capacityBytes();
   }
 
   @Override
   public void sync(Runnable done) {
-    due(new Sync(simulator.nowNs() + latency.nextNs() * slowness, end, done));
+    content.sync(
+        () -> {
+          reportDurable();
+          if (owner != null) {
+            owner.synced(done);
+          }
+        });
   }
 
-  private void due(Sync next) {
+  private void beginSync(Runnable completion) {
+    schedule(new Sync(simulator.nowNs() + latency.nextNs() * slowness, completion));
+  }
+
+  private void schedule(Sync next) {
     sync = next;
     dues++;
     simulator.at(next.dueNs(), this, dues, null);
@@ -142,102 +150,81 @@ final class SimulatedDisk implements LogDisk, EventTarget {
   @Override
   public void act(long code, @Nullable Object payload) {
     Sync now = sync;
-    if (now != null && code == dues && owner != null) {
+    if (now != null && code == dues) {
       sync = null;
-      advance(now.until());
-      owner.synced(now.done());
+      completions.execute(now.completion());
     }
   }
 
   // ---------------------------------------------------------------- faults
 
-  /**
-   * The switch stops. Of what was not durable all is lost, or nothing, or all from some byte on, or
-   * one sector whose turn had not come when later ones were written.
-   */
-  void crash() {
+  /** Cuts the power; see {@link MemoryDisk#crash}. */
+  public void crash() {
     sync = null;
-    if (whole != null) {
-      return; // Nobody has written since.
-    }
-    switch (random.nextInt(4)) {
-      case 0 -> end = durable;
-      case 1 -> {}
-      case 2 -> end = random.nextLong(durable, end + 1);
-      default -> loseSector();
+    if (lostFrom == NOTHING_LOST) {
+      content.crash(random);
     }
   }
 
-  /** The program that writes here stops: a part of what was not durable is gone. */
-  void tear() {
+  /** Stops the writer; see {@link MemoryDisk#tear}. */
+  public void tear() {
     sync = null;
-    if (whole == null) {
-      end = random.nextLong(durable, end + 1);
+    if (lostFrom == NOTHING_LOST) {
+      content.tear(random);
     }
   }
 
-  /** A part of what was durable is gone, until it is put back. The switch has stopped. */
+  /** Hides some of the durable bytes until {@link #putBack}. The writer has stopped. */
   void lose() {
-    whole = Arrays.copyOf(bytes, (int) (durable - start));
-    end = durable == start ? start : random.nextLong(start, durable);
+    content.cut(durable());
+    lostFrom = durable() == start() ? NOTHING_LOST : random.nextLong(start(), durable());
   }
 
-  /** All that was durable is there again. */
   void putBack() {
-    byte[] before = whole;
-    if (before != null) {
-      System.arraycopy(before, 0, bytes, 0, before.length);
-      end = start + before.length;
-      whole = null;
-    }
+    lostFrom = NOTHING_LOST;
   }
 
-  /** An empty disk is in its place; it has the same owner, and the same faults. */
-  void clear() {
-    hold(0, new byte[0]);
+  /** Replaces the disk with an empty one, which has the same owner and the same faults. */
+  public void clear() {
+    replace(new MemoryDisk(this::beginSync));
   }
 
-  /** Notes what is durable now. */
+  /** Remembers what is durable. */
   void takeImage() {
-    image = Arrays.copyOf(bytes, (int) (durable - start));
-    imageStart = start;
+    image = content.copy();
   }
 
-  /** Holds what was noted, and nothing that was written since. The switch has stopped. */
+  /** Goes back to the image. The writer has stopped. */
   void putImageBack() {
-    byte[] kept = image;
-    if (kept != null) {
-      hold(imageStart, kept);
+    if (image != null) {
+      replace(image);
       image = null;
     }
   }
 
-  private void hold(long from, byte[] content) {
+  private void replace(MemoryDisk other) {
     sync = null;
-    whole = null;
-    bytes = Arrays.copyOf(content, Math.max(content.length, 1 << 12));
-    start = from;
-    end = from + content.length;
-    durable = end;
+    lostFrom = NOTHING_LOST;
+    content.close();
+    content = other;
+    reported = durable();
+    content.fill(isFull());
   }
 
-  private void loseSector() {
-    if (end > durable) {
-      long sector = random.nextLong(durable, end) / SECTOR_BYTES * SECTOR_BYTES;
-      long from = Math.max(sector, durable);
-      long to = Math.min(sector + SECTOR_BYTES, end);
-      Arrays.fill(bytes, (int) (from - start), (int) (to - start), (byte) 0);
-    }
-  }
-
-  /** There is no room any more, or again: fills are counted. */
-  void fill(int change) {
+  /** Begins (1) or ends (-1) a fault that fills the disk. */
+  public void fill(int change) {
     fills += change;
     assert fills >= 0 : "a disk has room again once";
+    content.fill(isFull());
   }
 
-  /** A sync takes so many times as long from now on, or no more; also the one under way. */
-  void slow(int times, boolean on) {
+  /** True while a fault fills the disk. */
+  public boolean isFull() {
+    return fills > 0;
+  }
+
+  /** Begins or ends a fault that makes syncs so many times as slow, the one in progress too. */
+  public void slow(int times, boolean on) {
     if (on) {
       slowed.add(times);
     } else {
@@ -247,7 +234,7 @@ final class SimulatedDisk implements LogDisk, EventTarget {
     slowness = slowed.stream().mapToLong(Integer::longValue).reduce(1, SimulatedDisk::slower);
     if (sync != null && slowness != before) {
       long leftNs = (sync.dueNs() - simulator.nowNs()) / before * slowness;
-      due(new Sync(simulator.nowNs() + leftNs, sync.until(), sync.done()));
+      schedule(new Sync(simulator.nowNs() + leftNs, sync.completion()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.time.Agenda;
 import io.quorate.fabric.time.EventTarget;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,23 @@ public final class Simulator implements Agenda {
   /** Schedules something that happens once; for set-up and tests, where ease is worth an object. */
   public void at(long timeNs, Runnable action) {
     at(timeNs, (code, payload) -> action.run(), 0, null);
+  }
+
+  /** As {@link #at(long, Runnable)}, {@code delayNs} from now. */
+  public void after(long delayNs, Runnable action) {
+    at(Math.addExact(nowNs, delayNs), action);
+  }
+
+  /** Runs events until the condition holds. Returns false if {@code untilNs} comes first. */
+  public boolean runUntil(BooleanSupplier condition, long untilNs) {
+    while (!condition.getAsBoolean()) {
+      if (queue.earliestNs() > untilNs) {
+        nowNs = Math.max(nowNs, untilNs);
+        return false;
+      }
+      step();
+    }
+    return true;
   }
 
   /**

@@ -1,10 +1,9 @@
 /**
- * The simulator: virtual time, one event queue, a seeded generator split per component, links,
- * hosts with a small network stack, services and the workload that clients offer.
+ * The simulator: virtual time and one event queue; links, switches, hosts with a small network
+ * stack, and disks; and the injection of a schedule's faults into them.
  *
  * <p>Everything here runs on one thread and depends on the scenario and the seed alone. Wall
- * clocks, threads, identity hashing and containers without a defined order may not enter; nor may
- * anything that knows Paxos: hosts are ordinary hosts, links are ordinary links.
+ * clocks, threads, identity hashing and containers without a defined order may not enter.
  *
  * <p>Internal: may change in any version.
  */

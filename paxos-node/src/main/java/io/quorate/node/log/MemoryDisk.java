@@ -37,12 +37,26 @@ public final class MemoryDisk implements Disk {
   /** Cuts the power. Of the unsynced bytes this loses all, none, the last ones or one sector. */
   public void crash(RandomGenerator random) {
     epoch++;
-    long at = random.nextLong(durable, end + 1);
     switch (random.nextInt(4)) {
       case 0 -> end = durable;
-      case 1 -> end = at;
-      case 2 -> Arrays.fill(bytes, index(at), index(Math.min(end, at + SECTOR_BYTES)), (byte) 0);
-      default -> {}
+      case 1 -> {}
+      case 2 -> tear(random);
+      default -> loseSector(random);
+    }
+  }
+
+  /** Stops the writer at any byte: the unsynced bytes from there on are lost. */
+  public void tear(RandomGenerator random) {
+    epoch++;
+    end = random.nextLong(durable, end + 1);
+  }
+
+  /** A disk writes sectors in any order, so one may be missing while later ones are there. */
+  private void loseSector(RandomGenerator random) {
+    if (end > durable) {
+      long sector = random.nextLong(durable, end) / SECTOR_BYTES * SECTOR_BYTES;
+      long to = Math.min(sector + SECTOR_BYTES, end);
+      Arrays.fill(bytes, index(Math.max(sector, durable)), index(to), (byte) 0);
     }
   }
 
@@ -123,7 +137,7 @@ public final class MemoryDisk implements Disk {
     completions.execute(
         () -> {
           if (begunIn == epoch) {
-            durable = until;
+            durable = Math.max(durable, until);
             done.run();
           }
         });

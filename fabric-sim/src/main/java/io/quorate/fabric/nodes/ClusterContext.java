@@ -1,0 +1,66 @@
+package io.quorate.fabric.nodes;
+
+import io.quorate.check.history.HistoryRecorder;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.sim.HostNode;
+import io.quorate.fabric.sim.Simulator;
+import io.quorate.fabric.trace.TraceEvent;
+import java.util.function.Supplier;
+
+/**
+ * What the parts of a {@link NodeCluster} share.
+ *
+ * @param description the fabric with its group, whose members and timing the nodes take
+ * @param random the run's generator; every component splits its own from it
+ */
+public record ClusterContext(
+    NodeNetwork network,
+    Fabric description,
+    Workload workload,
+    OwnMachine machine,
+    SeededRandom random,
+    HistoryRecorder history,
+    ClusterWatcher watcher) {
+
+  /** Draws from {@code least} to that times 2 to the {@code scales}, each scale equally often. */
+  public static long anyScale(SeededRandom random, long least, int scales) {
+    long scale = least << random.nextInt(scales);
+    return scale + random.nextLong(scale);
+  }
+
+  Simulator simulator() {
+    return network.simulator();
+  }
+
+  PaxosGroup group() {
+    return description.group();
+  }
+
+  /** The host of a member's node: the first service host of its switch. */
+  HostNode host(int id) {
+    String member = group().members().get(id - 1);
+    return network.fabric().hosts().values().stream()
+        .filter(each -> description.serves(each.host()) && each.host().attachedTo().equals(member))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalArgumentException(member + " has no service host to run its node"));
+  }
+
+  String address(int id) {
+    return host(id).host().ip() + ":" + NodeNetwork.PORT;
+  }
+
+  void log(String node, TraceEvent.Kind kind, Supplier<String> text) {
+    if (watcher.timeline().isOn()) {
+      watcher.timeline().log(TraceEvent.at(simulator().nowNs(), node, kind, text.get()));
+    }
+  }
+
+  void violated(NodeInvariant invariant, String what) {
+    watcher.violated(invariant.text, what);
+  }
+}

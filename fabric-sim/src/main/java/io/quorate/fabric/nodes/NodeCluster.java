@@ -1,0 +1,156 @@
+package io.quorate.fabric.nodes;
+
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.sim.SwitchFaults;
+import io.quorate.node.Group;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * A user's state machine in a node for each member of the fabric's group, with clients and an
+ * operator. The group's acceptors are the founders; the other nodes wait to be added.
+ */
+public final class NodeCluster {
+
+  /** Advances virtual time. */
+  public interface Waiting {
+
+    /** Runs until the condition holds. Returns false if the run has ended first, or fails now. */
+    boolean until(BooleanSupplier condition, String otherwise);
+  }
+
+  private final ClusterContext context;
+  private final Ledger ledger;
+  private final List<Computer> computers;
+  private final NodeOperator operator;
+  private final List<NodeClient> clients = new ArrayList<>();
+
+  /** The nodes that have returned a command's result in the current step. */
+  private final Set<Computer> serving = new LinkedHashSet<>();
+
+  /**
+   * Builds the cluster. Nothing runs before {@link #start}.
+   *
+   * @throws IllegalArgumentException if a member's switch has no service host
+   */
+  public NodeCluster(ClusterContext context) {
+    this.context = context;
+    this.ledger = new Ledger(context);
+    this.computers =
+        context.group().members().stream()
+            .map(name -> new Computer(name, context, ledger))
+            .toList();
+    this.operator = new NodeOperator(context, computers);
+    for (int process = 0; process < context.workload().processesPerClient(); process++) {
+      clients.add(new NodeClient(process, context, operator, ledger, serving::add));
+    }
+  }
+
+  /** What faults act on, by the names of the switches. */
+  public Map<String, SwitchFaults> faultTargets() {
+    Map<String, SwitchFaults> targets = new LinkedHashMap<>(context.network().fabric().switches());
+    computers.forEach(each -> targets.put(each.toString(), each));
+    return targets;
+  }
+
+  public void reconfigure(Fault.Reconfigure requested) {
+    operator.change(requested.change());
+  }
+
+  /** Starts nodes and clients. The group's configured leader takes over as soon as it can. */
+  public void start() {
+    computers.forEach(Computer::powerOn);
+    operator.pollLater();
+    int leader = context.group().node(context.group().leader());
+    repeat(computers.get(leader - 1), group -> group.transferLeadership(leader), () -> {});
+    clients.forEach(NodeClient::start);
+  }
+
+  /**
+   * After healing: requires that every member serves, restarts all of them from snapshots that were
+   * written under load, requires the same again, and waits until all have caught up.
+   */
+  public void requireRecovery(Waiting waiting) {
+    clients.forEach(NodeClient::goOn);
+    if (serves(waiting, "healing")
+        && restartsFromSnapshots(waiting)
+        && serves(waiting, "the restart from snapshots")) {
+      clients.forEach(NodeClient::stop);
+      var _ =
+          waiting.until(
+                  () -> clients.stream().allMatch(NodeClient::isIdle), "a request did not end")
+              && waiting.until(
+                  () -> operator.wanted().stream().allMatch(Computer::isCaughtUp),
+                  "a member did not catch up");
+    }
+  }
+
+  private boolean serves(Waiting waiting, String after) {
+    if (!waiting.until(operator::isSettled, "the members did not all vote after " + after)) {
+      return false;
+    }
+    serving.clear();
+    return waiting.until(
+        () -> serving.containsAll(operator.wanted()),
+        "not every member answered a command after " + after);
+  }
+
+  private boolean restartsFromSnapshots(Waiting waiting) {
+    List<Computer> left = new ArrayList<>(operator.wanted());
+    operator.wanted().forEach(each -> repeat(each, Group::snapshot, () -> left.remove(each)));
+    boolean written = waiting.until(left::isEmpty, "not every member wrote a snapshot");
+    if (written) {
+      operator.wanted().forEach(Computer::reboot);
+    }
+    return written;
+  }
+
+  /** Repeats a request at a node until it succeeds there. */
+  private void repeat(
+      Computer node, Function<Group, CompletableFuture<Void>> request, Runnable onSuccess) {
+    Runnable later =
+        () ->
+            context
+                .simulator()
+                .after(context.group().tickNs(), () -> repeat(node, request, onSuccess));
+    if (node.isUp()) {
+      node.request(request, (_, failure) -> (failure == null ? onSuccess : later).run());
+    } else {
+      later.run();
+    }
+  }
+
+  /** What each member reports, on indented lines. */
+  public String describe() {
+    return operator.describe();
+  }
+
+  public long answered() {
+    return clients.stream().mapToLong(NodeClient::answered).sum();
+  }
+
+  public long retries() {
+    return clients.stream().mapToLong(NodeClient::retries).sum();
+  }
+
+  public long commands() {
+    return ledger.size();
+  }
+
+  /** Snapshots that members have restored. */
+  public long restores() {
+    return ledger.restores();
+  }
+
+  /** Those of the restores that replaced the older state of a member that lagged. */
+  public long catchUps() {
+    return ledger.catchUps();
+  }
+}

@@ -1,0 +1,234 @@
+package io.quorate.fabric.nodes;
+
+import io.quorate.fabric.sim.HostNode;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.spi.Transport;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.PeerConfig;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections of one start of a node, as packets from and to its host. They behave like a
+ * trunk's: two nodes connect when both know each other's id and one has the other's address; frames
+ * arrive once and in order while a connection lasts; and it closes when the peer's process ends, or
+ * has been silent for three election timeouts. A paused loop is silent.
+ */
+public final class SimulatedTransport implements Transport {
+
+  private static final int TICKS_PER_ELECTION = 10;
+  private static final int DEAD_AFTER_TICKS = 3 * TICKS_PER_ELECTION;
+
+  private final NodeNetwork network;
+  private final HostNode host;
+  private final Address address;
+  private final NodeConfig config;
+  private final SimulatedLoop loop;
+  private final Map<Integer, Remote> remotes = new TreeMap<>();
+  private @Nullable Listener listener;
+  private boolean isFlushDue;
+
+  SimulatedTransport(
+      NodeNetwork network, HostNode host, Address address, NodeConfig config, SimulatedLoop loop) {
+    this.network = network;
+    this.host = host;
+    this.address = address;
+    this.config = config;
+    this.loop = loop;
+    for (PeerConfig peer : config.trunk().peers()) {
+      remotes.put(peer.id(), new Remote(peer.id(), Objects.requireNonNull(peer.address())));
+    }
+    loop.onClose(() -> remotes.values().forEach(Remote::reset));
+  }
+
+  /** The addresses at which the node looks for its peers. */
+  public Map<Integer, Address> peers() {
+    Map<Integer, Address> addresses = new TreeMap<>();
+    remotes.forEach((id, remote) -> addresses.put(id, remote.dialed));
+    return addresses;
+  }
+
+  @Override
+  public void start(Listener started) {
+    listener = started;
+    tick();
+  }
+
+  private void tick() {
+    remotes.values().forEach(Remote::tick);
+    loop.after(config.electionTimeout().toNanos() / TICKS_PER_ELECTION, this::tick);
+  }
+
+  void receive(int sourceIp, byte[] datagram) {
+    loop.runWhenAble(
+        () -> {
+          StreamPacket packet = StreamPacket.decode(datagram);
+          Remote remote = remotes.get(packet.from());
+          if (listener != null && remote != null && packet.to() == config.id()) {
+            remote.receive(sourceIp, packet);
+          }
+        });
+  }
+
+  private void tell(Consumer<Listener> news) {
+    loop.execute(() -> news.accept(Objects.requireNonNull(listener)));
+  }
+
+  @Override
+  public Address address() {
+    return address;
+  }
+
+  @Override
+  public void send(int peer, byte[] frame, int length) {
+    FrameStream stream = stream(peer);
+    if (stream != null && stream.queuedBytes() < config.trunk().limits().queueBytes()) {
+      stream.queue(frame, length);
+      if (!isFlushDue) {
+        isFlushDue = true;
+        loop.execute(this::flush);
+      }
+    }
+  }
+
+  @Override
+  public void flush() {
+    isFlushDue = false;
+    for (Remote remote : remotes.values()) {
+      if (remote.stream != null) {
+        remote.stream.transmit();
+      }
+    }
+  }
+
+  @Override
+  public boolean isWritable(int peer) {
+    FrameStream stream = stream(peer);
+    return stream != null && stream.queuedBytes() < config.trunk().limits().highWaterBytes();
+  }
+
+  private @Nullable FrameStream stream(int peer) {
+    Remote remote = remotes.get(peer);
+    return remote == null ? null : remote.stream;
+  }
+
+  @Override
+  public void putPeer(int peer, Address where) {
+    Remote remote = remotes.computeIfAbsent(peer, _ -> new Remote(peer, where));
+    remote.dialed = where;
+    if (listener != null && remote.stream == null) {
+      remote.dial();
+    }
+  }
+
+  @Override
+  public void removePeer(int peer) {
+    Remote remote = remotes.remove(peer);
+    if (remote != null) {
+      remote.reset();
+    }
+  }
+
+  /** A peer. The connection to it is open once it has sent this end's token back. */
+  private final class Remote {
+    final int id;
+    Address dialed;
+    @Nullable FrameStream stream;
+
+    /** Where its packets come from, which need not be where it is dialed. */
+    private int ip;
+
+    private int token = network.newToken();
+    private int peerToken;
+    private int silentTicks;
+
+    Remote(int id, Address dialed) {
+      this.id = id;
+      this.dialed = dialed;
+    }
+
+    void tick() {
+      if (stream == null) {
+        dial();
+      } else if (++silentTicks >= DEAD_AFTER_TICKS) {
+        reset();
+      } else {
+        stream.tick();
+      }
+    }
+
+    void dial() {
+      ip = network.resolve(dialed);
+      signal(StreamPacket.OPEN);
+    }
+
+    void receive(int sourceIp, StreamPacket packet) {
+      if (packet.token() < peerToken) {
+        return;
+      }
+      if (packet.token() > peerToken || packet.has(StreamPacket.RESET)) {
+        close();
+        peerToken = packet.token();
+      }
+      if (packet.has(StreamPacket.RESET)) {
+        return;
+      }
+      ip = sourceIp;
+      if (packet.peerToken() != token) {
+        signal(stream == null ? StreamPacket.OPEN : 0);
+        return;
+      }
+      if (stream == null) {
+        int dataBytesMax = host.payloadBytesMax() - StreamPacket.HEADER_BYTES;
+        stream = new FrameStream(this::send, this::deliver, dataBytesMax);
+        tell(target -> target.up(id, Math.min(config.format(), packet.format())));
+      }
+      silentTicks = 0;
+      stream.receive(packet);
+    }
+
+    private void deliver(byte[] frame) {
+      tell(target -> target.received(id, frame));
+    }
+
+    /** Closes the connection, and tells the peer. */
+    void reset() {
+      if (stream != null) {
+        signal(StreamPacket.RESET);
+        close();
+      }
+    }
+
+    private void close() {
+      if (stream != null) {
+        stream = null;
+        token = network.newToken();
+        tell(target -> target.down(id));
+      }
+    }
+
+    private void signal(int flags) {
+      send(flags, 0, 0, StreamPacket.NO_DATA);
+    }
+
+    private void send(int flags, int sequence, int acknowledged, byte[] data) {
+      if (ip != 0) {
+        StreamPacket packet =
+            new StreamPacket(
+                flags,
+                config.format(),
+                config.id(),
+                id,
+                token,
+                peerToken,
+                sequence,
+                acknowledged,
+                data);
+        host.send(NodeNetwork.PORT, ip, NodeNetwork.PORT, packet.encode());
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.quorate.fabric.nodes;
+
+import io.quorate.node.StreamingStateMachine;
+import io.quorate.paxos.machine.PiecewiseStateMachine;
+import io.quorate.paxos.machine.StateMachine;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * Stands between a node and the user's machine, and tells the {@link Ledger} of every call. To know
+ * where a copy is, it takes the operation's number from the front of each request, and puts its
+ * count of commands in front of each snapshot.
+ */
+sealed class WatchedMachine implements StateMachine permits WatchedPieces, WatchedStream {
+
+  private final String name;
+  private final StateMachine machine;
+  private final Ledger ledger;
+  private int commands;
+  private boolean restored;
+  private boolean saving;
+
+  WatchedMachine(String name, StateMachine machine, Ledger ledger) {
+    this.name = name;
+    this.machine = machine;
+    this.ledger = ledger;
+  }
+
+  /** Keeps the machine's kind, which decides how the node takes its snapshots. */
+  static WatchedMachine of(String name, StateMachine machine, Ledger ledger) {
+    return switch (machine) {
+      case StreamingStateMachine streaming -> new WatchedStream(name, streaming, ledger);
+      case PiecewiseStateMachine piecewise -> new WatchedPieces(name, piecewise, ledger);
+      default -> new WatchedMachine(name, machine, ledger);
+    };
+  }
+
+  static byte[] numbered(int number, byte[] bytes) {
+    return ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(number).put(bytes).array();
+  }
+
+  private static int number(byte[] numbered) {
+    return ByteBuffer.wrap(numbered).getInt();
+  }
+
+  private static byte[] rest(byte[] numbered) {
+    return Arrays.copyOfRange(numbered, Integer.BYTES, numbered.length);
+  }
+
+  /** The commands that have led to this state. */
+  final int commands() {
+    return commands;
+  }
+
+  final boolean wasRestored() {
+    return restored;
+  }
+
+  final boolean isSaving() {
+    return saving;
+  }
+
+  @Override
+  public final byte[] apply(byte[] request) {
+    byte[] result = reply("apply", request, () -> machine.apply(rest(request)));
+    commands++;
+    ledger.applied(this, number(request), rest(request), result);
+    return result;
+  }
+
+  @Override
+  public final byte[] query(byte[] request) {
+    byte[] answer = reply("query", request, () -> machine.query(rest(request)));
+    ledger.answered(this, number(request), rest(request), answer);
+    return answer;
+  }
+
+  private byte[] reply(String method, byte[] request, Supplier<byte[]> code) {
+    return ledger.call(
+        () -> "%s(%s) at %s".formatted(method, ledger.show(rest(request)), name),
+        () -> Objects.requireNonNull(code.get(), "it returned null"));
+  }
+
+  @Override
+  public final long digest() {
+    return call("digest", machine::digest);
+  }
+
+  @Override
+  public byte[] snapshot() {
+    byte[] snapshot = call("snapshot", () -> numbered(commands, machine.snapshot()));
+    endSave();
+    return snapshot;
+  }
+
+  @Override
+  public void restore(byte[] snapshot) {
+    run("restore", () -> machine.restore(rest(snapshot)));
+    restoredTo(number(snapshot));
+  }
+
+  final void beginSave() {
+    saving = true;
+  }
+
+  final void endSave() {
+    saving = false;
+    ledger.saved(this);
+  }
+
+  final void restoredTo(int count) {
+    boolean overOlderState = commands > 0;
+    commands = count;
+    restored = true;
+    ledger.restored(this, overOlderState);
+  }
+
+  final <T> T call(String method, Supplier<T> code) {
+    return ledger.call(() -> method + "() at " + name, code);
+  }
+
+  final void run(String method, Runnable code) {
+    call(
+        method,
+        () -> {
+          code.run();
+          return true;
+        });
+  }
+
+  @Override
+  public final String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,215 @@
+package io.quorate.fabric.run;
+
+import io.quorate.check.Checker;
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryRecorder;
+import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.fault.Moment;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.file.Units;
+import io.quorate.fabric.nodes.ClusterContext;
+import io.quorate.fabric.nodes.ClusterWatcher;
+import io.quorate.fabric.nodes.NodeCluster;
+import io.quorate.fabric.nodes.NodeNetwork;
+import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.sim.FaultInjection;
+import io.quorate.fabric.sim.FaultWatcher;
+import io.quorate.fabric.sim.Simulator;
+import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.fabric.trace.TraceLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
+
+/**
+ * One run of a state machine in nodes on the fabric's hosts: load and faults until the scenario's
+ * duration, then healing and the cluster's recovery.
+ */
+final class NodeRun implements ClusterWatcher, FaultWatcher {
+
+  private final Scenario scenario;
+  private final Outputs outputs;
+  private final Progress progress;
+  private final long endNs;
+  private final Simulator simulator = new Simulator();
+  private final HistoryRecorder history = new HistoryRecorder();
+  private final Histogram latencies = new Histogram(2);
+  private final List<Violation> violations = new ArrayList<>();
+  private final List<Long> leaderLossesNs = new ArrayList<>();
+  private final NodeNetwork network;
+  private final NetworkRecorder recorder;
+  private final NodeCluster cluster;
+  private final FaultInjection faults;
+  private long elections;
+
+  NodeRun(Scenario scenario, OwnMachine machine, Outputs outputs, Progress progress, long endNs) {
+    this.scenario = scenario;
+    this.outputs = outputs;
+    this.progress = progress;
+    this.endNs = endNs;
+    SeededRandom random = new SeededRandom(scenario.seed());
+    this.network = new NodeNetwork(simulator, random, scenario.fabric());
+    this.recorder = new NetworkRecorder(simulator, network.fabric(), network.controller(), outputs);
+    this.cluster =
+        new NodeCluster(
+            new ClusterContext(
+                network, scenario.fabric(), scenario.workload(), machine, random, history, this));
+    this.faults =
+        new FaultInjection(
+            simulator,
+            network.fabric().cables(),
+            cluster.faultTargets(),
+            cluster::reconfigure,
+            this);
+  }
+
+  RunResult execute(Budget budget) {
+    Run.reportingExceptions(this::simulate, this::violated);
+    History recorded = history.history();
+    Verdict verdict = Checker.check(recorded, scenario.application().model(), budget);
+    int group = scenario.fabric().group().id();
+    return new RunResult(
+        recorder.digest(),
+        violations,
+        List.of(
+            new ServiceVerdict(group, verdict, recorded, cluster.answered(), cluster.commands())),
+        figures(recorded),
+        RunEvaluator.percentiles(latencies),
+        FailOvers.of(leaderLossesNs, recorded),
+        new TreeMap<>(),
+        new FlowTallies(network.fabric()).counted(),
+        List.of(),
+        faults.moments());
+  }
+
+  private void simulate() {
+    network.fabric().powerOn();
+    faults.schedule(scenario.faults());
+    cluster.start();
+    runUntil(() -> false, scenario.durationNs());
+    if (goesOn()) {
+      faults.healAll();
+      outputs.timeline().log(TraceEvent.at(nowNs(), "", TraceEvent.Kind.FAULT, "healed"));
+      cluster.requireRecovery(this::await);
+    }
+  }
+
+  private boolean await(BooleanSupplier condition, String otherwise) {
+    long patienceNs = scenario.patienceNs();
+    runUntil(condition, nowNs() + patienceNs);
+    if (goesOn() && !condition.getAsBoolean()) {
+      violated(
+          "liveness",
+          "%s, within %s:%s".formatted(otherwise, Units.time(patienceNs), cluster.describe()));
+    }
+    return goesOn();
+  }
+
+  /** Tests the condition once a tick. */
+  private void runUntil(BooleanSupplier condition, long limitNs) {
+    while (goesOn() && nowNs() < limitNs && !condition.getAsBoolean()) {
+      simulator.runUntil(Math.min(limitNs, nowNs() + scenario.fabric().group().tickNs()));
+    }
+    progress.show(
+        new Progress.Status(
+            nowNs(),
+            scenario.durationNs(),
+            cluster.answered(),
+            cluster.commands(),
+            (int) elections,
+            faults.active().size()));
+  }
+
+  private boolean goesOn() {
+    return violations.isEmpty() && nowNs() < endNs;
+  }
+
+  private long nowNs() {
+    return simulator.nowNs();
+  }
+
+  private Map<Figure, Long> figures(History recorded) {
+    long operations = recorded.size();
+    long pending =
+        IntStream.range(0, scenario.workload().processesPerClient())
+            .filter(history::isPending)
+            .count();
+    Map<Figure, Long> figures = new TreeMap<>();
+    figures.put(Figure.OPERATIONS, operations);
+    figures.put(Figure.ANSWERED, cluster.answered());
+    figures.put(Figure.GIVEN_UP, operations - cluster.answered() - pending);
+    figures.put(Figure.RETRIES, cluster.retries());
+    figures.put(Figure.SENT, operations + cluster.retries());
+    figures.put(Figure.ELECTIONS, elections);
+    figures.put(Figure.SNAPSHOTS, cluster.catchUps());
+    figures.put(Figure.RESTORES, cluster.restores());
+    figures.put(Figure.FAULTS, faults.begunCount());
+    figures.put(Figure.SLOTS, cluster.commands());
+    figures.put(Figure.EVENTS, simulator.eventCount());
+    figures.put(Figure.END_NS, nowNs());
+    figures.put(Figure.DRAIN_NS, Math.max(0, nowNs() - scenario.durationNs()));
+    return figures;
+  }
+
+  @Override
+  public TraceLog timeline() {
+    return outputs.timeline();
+  }
+
+  /** Whoever leads before the configured leader has taken over does not count. */
+  @Override
+  public void led(String member) {
+    if (elections > 0
+        || faults.begunCount() > 0
+        || member.equals(scenario.fabric().group().leader())) {
+      elections++;
+      faults.led(Moment.FIRST_GROUP, member);
+    }
+  }
+
+  @Override
+  public void leaderLost() {
+    leaderLossesNs.add(nowNs());
+  }
+
+  /** A node hides its slots, so commands count as slots. */
+  @Override
+  public void applied(long position, byte[] command) {
+    recorder.applied(position, command);
+    faults.decided(Moment.FIRST_GROUP, position);
+  }
+
+  @Override
+  public void answered(long latencyNs) {
+    latencies.recordValue(latencyNs);
+  }
+
+  /** Keeps only the first violation, since later ones follow from it. */
+  @Override
+  public void violated(String invariant, String what) {
+    if (violations.isEmpty()) {
+      violations.add(new Violation(invariant, nowNs(), what));
+      recorder.violated(violations.getFirst());
+      simulator.stop();
+    }
+  }
+
+  @Override
+  public void began(TimedFault fault) {
+    recorder.began(fault);
+    history.fault("start", fault.fault().describe(), nowNs());
+  }
+
+  @Override
+  public void ended(TimedFault fault) {
+    recorder.ended(fault);
+    history.fault("stop", fault.fault().describe(), nowNs());
+  }
+}

@@ -1,0 +1,252 @@
+package io.quorate.testkit;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricBuilder;
+import io.quorate.fabric.Latency;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.Change;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.nodes.ClusterContext;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.swarm.Swarm;
+import io.quorate.paxos.Durability;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Makes the scenarios of a {@link NodeTrial}. Each node has a switch of its own, and a link joins
+ * any two switches.
+ */
+final class NodeScenarios {
+
+  private static final int SPARES = 2;
+  private static final int CLIENTS_MAX = 6;
+  private static final int LENGTH_SCALES = 4;
+  private static final int CHANGES_ONE_IN = 3;
+
+  /** The tick of the shipped fabrics, so that the times in their fault files mean the same here. */
+  private static final long TICK_NS = 1_000_000;
+
+  private static final int ELECTION_TICKS = 50;
+
+  /** Faults begin this late, when the group exists and the first node leads it. */
+  static final long START_NS = 20 * TICK_NS;
+
+  private static final long LATENCY_NS_LEAST = 10_000;
+  private static final int LATENCY_SCALES = 6;
+
+  /**
+   * A fabric must have a client and its switch. They take no part: callers are in the nodes'
+   * processes.
+   */
+  private static final String EDGE = "WAN0";
+
+  private static final String CLIENT = "c1";
+
+  private final OwnMachine machine;
+  private final int founders;
+  private final long longestNs;
+  private final Fabric fixed;
+  private final Fabric changing;
+
+  NodeScenarios(OwnMachine machine, int founders, long longestNs) {
+    this.machine = machine;
+    this.founders = founders;
+    this.longestNs = longestNs;
+    this.fixed = mesh(0);
+    this.changing = mesh(SPARES);
+  }
+
+  private Fabric mesh(int spares) {
+    String[] names = names(1, founders + spares);
+    FabricBuilder mesh =
+        Fabric.builder("nodes")
+            .switches(names)
+            .switches(EDGE)
+            .clients(EDGE, CLIENT)
+            .link(EDGE, names[0]);
+    for (int one = 0; one < names.length; one++) {
+      mesh.serviceHosts(names[one], "h" + (one + 1));
+      for (int other = one + 1; other < names.length; other++) {
+        mesh.link(names[one], names[other]);
+      }
+    }
+
+    return mesh.group(
+            group -> {
+              group
+                  .members(names)
+                  .leader(names[0])
+                  .tick(Duration.ofNanos(TICK_NS))
+                  .electionTicks(ELECTION_TICKS, 2 * ELECTION_TICKS)
+                  .durability(Durability.DURABLE);
+              if (spares > 0) {
+                group.standby(names(founders + 1, names.length));
+              }
+            })
+        .build();
+  }
+
+  private static String[] names(int first, int last) {
+    return IntStream.rangeClosed(first, last).mapToObj(id -> "S" + id).toArray(String[]::new);
+  }
+
+  Scenario withoutFaults(long seed) {
+    return scenario(seed, fixed, FaultSchedule.NONE, endNs(seed));
+  }
+
+  private long endNs(long seed) {
+    int halvings = 1 + random(seed, "length").nextInt(LENGTH_SCALES);
+    return START_NS + (longestNs >> halvings);
+  }
+
+  /** Some runs have spare nodes and changes of members; the others may lose a disk. */
+  Scenario drawn(long seed) {
+    Fabric fabric = random(seed, "changes").nextInt(CHANGES_ONE_IN) == 0 ? changing : fixed;
+    List<TimedFault> faults =
+        Swarm.draw(fabric, random(seed, "faults"), START_NS, endNs(seed)).faults().stream()
+            .map(each -> each.with(withMajorities(withoutEdge(each.fault()))))
+            .filter(each -> appliesToNodes(each.fault()))
+            .toList();
+    return scenario(seed, fabric, FaultSchedule.keeping(faults), endNs(seed));
+  }
+
+  /**
+   * The scenarios with the faults of a file, whose times count from {@link #START_NS}. A run lasts
+   * at least until the last fault with a fixed time has begun and ended.
+   *
+   * @throws BadFile if the file is invalid, or has a fault that nodes cannot have
+   */
+  LongFunction<Scenario> following(Path file) {
+    FaultSchedule schedule =
+        new FaultSchedule(
+            read(file).faults().stream()
+                .map(each -> each.isTimed() ? each.at(START_NS + each.atNs()) : each)
+                .toList());
+    long endNs =
+        schedule.faults().stream()
+            .mapToLong(
+                each ->
+                    TICK_NS
+                        + (each.endNs() == TimedFault.UNTIL_HEALED ? each.atNs() : each.endNs()))
+            .reduce(START_NS + longestNs, Math::max);
+    return seed -> scenario(seed, changing, schedule, endNs);
+  }
+
+  /** The workload's timeout only sets the liveness bound; a node has its own timeouts. */
+  private Scenario scenario(long seed, Fabric fabric, FaultSchedule faults, long endNs) {
+    int clients = 1 + random(seed, "clients").nextInt(CLIENTS_MAX);
+    Workload workload =
+        Workload.parse("kv:reads=33,think=8ms,timeout-max=800ms,clients=" + clients);
+    return new Scenario(
+        withLatencies(fabric, random(seed, "latencies")), workload, faults, seed, endNs, machine);
+  }
+
+  private static SeededRandom random(long seed, String purpose) {
+    return new SeededRandom(seed).split(purpose);
+  }
+
+  private static Fabric withLatencies(Fabric fabric, SeededRandom random) {
+    List<Link> between = fabric.switchLinks();
+    List<Link> links = new ArrayList<>();
+    for (Link link : fabric.links()) {
+      long delayNs =
+          between.contains(link)
+              ? ClusterContext.anyScale(random, LATENCY_NS_LEAST, LATENCY_SCALES)
+              : LATENCY_NS_LEAST;
+      links.add(
+          new Link(
+              link.name(),
+              link.a(),
+              link.b(),
+              new Latency.Constant(delayNs),
+              link.bitsPerSecond(),
+              link.queueFrames(),
+              link.loss(),
+              link.backup()));
+    }
+    return new Fabric(
+        fabric.name(),
+        fabric.mtuBytes(),
+        fabric.service(),
+        fabric.switches(),
+        fabric.hosts(),
+        links,
+        fabric.group(),
+        fabric.flows());
+  }
+
+  private FaultSchedule read(Path file) {
+    FaultSchedule schedule = FaultFile.read(file, changing);
+    for (TimedFault each : schedule.faults()) {
+      if (!appliesToNodes(withoutEdge(each.fault()))) {
+        throw BadFile.whole(
+            file.toString(),
+            "\"" + each.describe() + "\" does not apply to nodes",
+            "remove it; docs/testkit.md lists their faults");
+      }
+    }
+    return schedule;
+  }
+
+  private static boolean appliesToNodes(Fault fault) {
+    return switch (fault) {
+      case Fault.OfSwitch strike when !isNode(strike.node()) -> false;
+      case Fault.Crash _, Fault.Reboot _, Fault.Pause _, Fault.HandOver _, Fault.ClockRate _ ->
+          true;
+      case Fault.DiskFull _, Fault.SlowDisk _, Fault.LogTorn _, Fault.DiskLost _ -> true;
+      case Fault.ClockJump jump -> jump.ticks() > 0;
+      case Fault.OfLink link -> !link.link().contains(EDGE);
+      case Fault.Partition sides -> !sides.from().isEmpty() && !sides.to().isEmpty();
+      case Fault.Reconfigure(int _, Change.Steps steps) -> steps.learn().isEmpty();
+      case Fault.Reconfigure(int _, Change.Whole whole) ->
+          whole.phase1() == Change.DEFAULT
+              && whole.phase2() == Change.DEFAULT
+              && whole.acceptors().containsAll(whole.learners());
+      case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
+      case Fault.ControllerDelay _, Fault.LogLost _, Fault.DiskSetBack _ -> false;
+    };
+  }
+
+  private static boolean isNode(String name) {
+    return !name.equals(EDGE) && !name.equals(CLIENT);
+  }
+
+  private static Fault withoutEdge(Fault fault) {
+    return fault instanceof Fault.Partition(List<String> from, List<String> to, boolean oneWay)
+        ? new Fault.Partition(
+            from.stream().filter(NodeScenarios::isNode).toList(),
+            to.stream().filter(NodeScenarios::isNode).toList(),
+            oneWay)
+        : fault;
+  }
+
+  /** A group of nodes has neither lasting learners nor other quorums than majorities. */
+  private static Fault withMajorities(Fault fault) {
+    return switch (fault) {
+      case Fault.Reconfigure(int group, Change.Steps steps) -> {
+        List<String> leaving =
+            Stream.concat(steps.remove().stream(), steps.learn().stream()).toList();
+        yield new Fault.Reconfigure(group, new Change.Steps(leaving, steps.add(), List.of()));
+      }
+      case Fault.Reconfigure(int group, Change.Whole whole) ->
+          new Fault.Reconfigure(
+              group,
+              new Change.Whole(
+                  whole.acceptors(), whole.acceptors(), Change.DEFAULT, Change.DEFAULT));
+      default -> fault;
+    };
+  }
+}
