@@ -165,7 +165,7 @@ final class BadInputTest {
           run WAN --knobs                                     | add --faults random
           soak WAN                                            | --seeds
           soak WAN --seeds 5..1                               | no seeds from 5 to 1
-          soak WAN --seeds all                                | 'all' is no range of seeds
+          soak WAN --seeds all                                | 'all' is not a range of seeds
           soak WAN --seeds 0..1 --jobs 0                      | --jobs 0: out of range
           soak @flow.yaml --seeds 0..1                        | flow.yaml
           soak @none.yaml --seeds 0..1                        | none.yaml: no such file

@@ -203,7 +203,7 @@ final class NodeScenarios {
 
   private static boolean appliesToNodes(Fault fault) {
     return switch (fault) {
-      case Fault.OfSwitch strike when !isNode(strike.node()) -> false;
+      case Fault.OfSwitch target when !isNode(target.node()) -> false;
       case Fault.Crash _, Fault.Reboot _, Fault.Pause _, Fault.HandOver _, Fault.ClockRate _ ->
           true;
       case Fault.DiskFull _, Fault.SlowDisk _, Fault.LogTorn _, Fault.DiskLost _ -> true;

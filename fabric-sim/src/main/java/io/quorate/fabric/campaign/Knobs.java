@@ -52,7 +52,7 @@ public final class Knobs {
   private static final int IN_FLIGHT_SCALES = 4;
   private static final int BATCH_SCALES = 6;
 
-  /** A drawn length is between a 64th and an eighth of the length that was asked for. */
+  /** A drawn length is between a 64th and an eighth of the length that was requested. */
   private static final int SHORTEST_SHIFT = 6;
 
   private static final int LENGTH_SCALES = 3;
@@ -60,7 +60,7 @@ public final class Knobs {
   /** Of the fabric's intervals and window; the other knobs have streams of their own. */
   private final SeededRandom random;
 
-  /** Of runs in which so much is asked that many slots are open at once, or a small window full. */
+  /** For runs with so much load that many slots are open at once, or a small window is full. */
   private final SeededRandom crowd;
 
   private final boolean isCrowded;
@@ -74,7 +74,7 @@ public final class Knobs {
   /**
    * The scenario of a seed: its constants, its load, its length and its faults are drawn.
    *
-   * @param workload if it is the default, the pace is drawn; any other was asked for, and stays
+   * @param workload if it is the default, the pace is drawn; any other is kept
    * @param durationNs how long the longest run may be; most are much shorter
    */
   public static Scenario drawn(Fabric fabric, Workload workload, long seed, long durationNs) {
@@ -103,8 +103,8 @@ public final class Knobs {
   }
 
   /**
-   * All intervals shrink alike, to a quarter at most, and not so far that members who stand far
-   * apart could not end an election; retransmission by itself.
+   * All intervals shrink alike, to a quarter at most, and not so far that distant members could not
+   * finish an election. The retransmission interval is drawn separately.
    */
   private PaxosGroup group(PaxosGroup written, RoundTrips far) {
     int quarters = 1 + random.nextInt(4);
@@ -177,8 +177,8 @@ public final class Knobs {
   }
 
   /**
-   * Any size in phase 2, and the least in phase 1 that meets it; where members keep nothing, only
-   * such as leave enough others to ask.
+   * Any size in phase 2, and the least in phase 1 that meets it; in a volatile group, only sizes
+   * that leave enough other members to recover from.
    */
   private Quorums quorums(PaxosGroup written) {
     SeededRandom random = this.random.split("quorums");

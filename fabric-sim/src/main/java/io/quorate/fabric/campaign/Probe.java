@@ -5,32 +5,32 @@ import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import java.util.Locale;
 
 /**
- * Situations that a campaign should have got into: one that never did says little about them. (The
+ * Situations that a campaign should reach; it says little about those that it never reached. (The
  * idea is FoundationDB's: Zhou and others, "FoundationDB: a distributed unbundled transactional
  * key-value store", SIGMOD 2021, section 4.)
  */
 public enum Probe {
   ELECTION("an election was won"),
-  CONTEST("a candidate lost, or stood again"),
+  CONTEST("a candidate lost, or tried again"),
   HAND_OVER("a leader handed over"),
   HAND_OVER_GIVEN_UP("a leader could not hand over in time and went on"),
-  LINK_POLL("a follower asked at once because its link to the leader was down"),
+  LINK_POLL("a follower began a pre-vote because its link to the leader was down"),
   VOTES_FOUND("a candidate was told of votes"),
   NOOP("a gap was filled with a no-op"),
   ACCEPT_REPEATED("a leader proposed again what was not chosen in time"),
-  REPAIR("a learner asked for a value that it had missed"),
-  SNAPSHOT("a replica went on with a snapshot"),
+  REPAIR("a learner requested a value that it had missed"),
+  SNAPSHOT("a replica installed a snapshot"),
   BATCH("several values shared a slot"),
   SESSION_EXPIRED("a session was evicted and its client told"),
   READ("a leader answered a read without a slot"),
   READ_SHARED("several reads shared a round"),
   READ_BY_LEASE("a leader answered a read from its lease"),
-  READ_ABANDONED("a read was refused because its leader led no more"),
-  HELD_BY_PLEDGE("a pledge held an election back"),
-  CLOCK("a clock ran at another pace, or jumped"),
+  READ_ABANDONED("a read was refused because its leader had stepped down"),
+  HELD_BY_PLEDGE("a lease delayed an election"),
+  CLOCK("a clock drifted or jumped"),
   RETRY("a client sent a request again"),
   PACKET_LOST("a request packet was lost on the way in"),
-  DUPLICATE("a packet that the network had doubled was stopped"),
+  DUPLICATE("a packet that the network had duplicated was dropped"),
   REPEATED_REQUEST("a request was ordered twice and executed once"),
   REPEATED_REPLY("an answer was held back because the client had it"),
   DAMAGED("a damaged message was refused"),
@@ -44,12 +44,12 @@ public enum Probe {
   DISK_FULL("a disk was full"),
   SLOW_DISK("a disk was slow"),
   CHANGE("a change of the group came into force"),
-  CHANGE_REFUSED("a change of the group was asked for that cannot be"),
+  CHANGE_REFUSED("an impossible change of the group was requested"),
   CHANGE_UNDER_WAY("the leader was lost while a change was under way"),
-  CHANGE_VOTE_FOUND("a leader found votes in slots of a configuration to come"),
+  CHANGE_VOTE_FOUND("a leader found votes in slots of a future configuration"),
   REBOOT("a member started without memory"),
-  RECOVERY("a member won its memory back"),
-  MEMORY_LOST("too many lost their memory at once, and said so"),
+  RECOVERY("a member recovered its state"),
+  MEMORY_LOST("too many lost their memory at once, and reported it"),
   DISK_LOST("a member lost its disk"),
   DISK_SET_BACK("a member was given an older copy of its disk");
 

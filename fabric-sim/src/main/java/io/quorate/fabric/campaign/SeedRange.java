@@ -28,7 +28,7 @@ public record SeedRange(long first, long last) {
   public static SeedRange parse(String text) {
     Matcher matcher = TEXT.matcher(text.strip());
     if (!matcher.matches()) {
-      throw new IllegalArgumentException("'" + text + "' is no range of seeds like 0..2000");
+      throw new IllegalArgumentException("'" + text + "' is not a range of seeds like 0..2000");
     }
     long first = seed(matcher.group(1));
     String last = matcher.group(2);

@@ -12,10 +12,10 @@ import java.util.TreeMap;
 /**
  * What a campaign keeps of one run: figures, and no history.
  *
- * @param outcome what the run was judged to be
+ * @param outcome of its checks
  * @param problems why it was not fine, a line each; empty if it was
  * @param figures what was counted
- * @param failOvers for how long nobody was served when a leader was lost
+ * @param failOvers how long no client was served after a leader was lost
  * @param drops what programs did not pass on, by reason
  * @param faults faults in the schedule, by kind
  * @param elapsedNs by the machine's clock
@@ -50,7 +50,7 @@ record SeedReport(
     return new SeedReport(
         seed,
         RunResult.Outcome.VIOLATION,
-        List.of("the run broke off: " + cause + place),
+        List.of("the run was aborted: " + cause + place),
         new TreeMap<>(),
         FailOvers.NONE,
         new TreeMap<>(),

@@ -68,7 +68,7 @@ public final class Soak {
       long limitNs,
       SoakProgress progress) {
     if (jobs < 1 || jobs > JOBS_MAX) {
-      throw new IllegalArgumentException("no " + jobs + " jobs; from 1 to " + JOBS_MAX);
+      throw new IllegalArgumentException("jobs must be from 1 to " + JOBS_MAX + ", not " + jobs);
     }
     this.scenarios = scenarios;
     this.seeds = seeds;
@@ -164,7 +164,7 @@ public final class Soak {
     }
   }
 
-  /** A run that throws has failed, whatever it throws; a bad fabric file is no run's fault. */
+  /** A run that throws has failed, whatever it throws; a bad fabric file is not a run's fault. */
   private static SeedReport report(Ended run) throws InterruptedException {
     try {
       return run.task().get();

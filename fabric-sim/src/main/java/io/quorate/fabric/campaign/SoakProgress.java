@@ -8,7 +8,7 @@ public interface SoakProgress {
    * How far the campaign is.
    *
    * @param done seeds that are finished and counted, without a gap
-   * @param total seeds asked for
+   * @param total seeds requested
    * @param elapsedNs by the machine's clock
    * @param running runs that go on now
    */

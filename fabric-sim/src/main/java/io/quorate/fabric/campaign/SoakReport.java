@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a campaign. All but the times is the same whatever the machine and the number of
+ * The result of a campaign. All but the times is the same whatever the machine and the number of
  * jobs: it covers the seeds from the first up to the last, or to the lowest that failed.
  *
- * @param seeds that were asked for
+ * @param seeds that were requested
  * @param done how many were run and are counted here
- * @param outcomes runs by what they were judged to be
+ * @param outcomes the number of runs with each outcome
  * @param unknown the first seeds whose verdict is unknown, at most {@link #UNKNOWN_LISTED_MAX}
  * @param totals figures, summed
  * @param faults faults in the schedules, by kind
  * @param probes in how many runs each situation came about
- * @param failOvers for how long nobody was served when a leader was lost
+ * @param failOvers how long no client was served after a leader was lost
  * @param failure the lowest seed that failed, or null
  * @param elapsedNs by the machine's clock
  * @param slowestSeed the seed that took longest
@@ -73,7 +73,7 @@ public record SoakReport(
     return Collections.unmodifiableSortedMap(new TreeMap<>(map));
   }
 
-  /** One word for all of it: the worst that a run was judged to be. */
+  /** The worst outcome of any run. */
   public Outcome outcome() {
     if (failure != null) {
       return Outcome.VIOLATION;

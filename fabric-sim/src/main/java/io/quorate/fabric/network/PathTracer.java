@@ -41,7 +41,7 @@ public final class PathTracer {
    *
    * @param packet in match syntax; fields that are left out are as the sender would set them
    * @param back true to trace the answer, too
-   * @return the packet's path, then the answer's if it was asked for and a host gives one
+   * @return the packet's path, then the answer's if it was requested and a host gives one
    * @throws io.quorate.fabric.file.BadFile if the text does not describe one packet
    */
   public List<PacketPath> trace(String from, String packet, boolean back) {

@@ -144,8 +144,8 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
               TraceEvent.NO_SLOT,
               prepare.ballot().toString(),
               prepare.handedOver() == null
-                  ? "stands for election"
-                  : "stands, being handed the lead"));
+                  ? "becomes a candidate"
+                  : "becomes a candidate by a hand-over"));
     } else if (timeline.isOn() && message instanceof Message.HandOver turn) {
       timeline.log(
           TraceEvent.at(
@@ -268,7 +268,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
     observer.recovered(
         at.node(),
         new RecoveredState(known, replica.promised(), replica.nextSlot(), replica::votedBallot));
-    note(at.name(), TraceEvent.Kind.NOTE, "has won its memory back, knows incarnations " + known);
+    note(at.name(), TraceEvent.Kind.NOTE, "has recovered its state, knows incarnations " + known);
   }
 
   private static String words(Execution.Outcome outcome) {
@@ -295,7 +295,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
               elected ? TraceEvent.Kind.ELECTION : TraceEvent.Kind.NOTE,
               TraceEvent.NO_SLOT,
               ballot.toString(),
-              (leader == 0 ? "trusts nobody" : elected ? "leads" : "trusts node " + leader)
+              (leader == 0 ? "knows no leader" : elected ? "leads" : "trusts node " + leader)
                   + suffix));
     }
   }
@@ -332,7 +332,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       case Fault.Crash _, Fault.Pause _, Fault.Reboot _ -> {}
       case Fault.Reconfigure _ ->
           note("", TraceEvent.Kind.CONFIGURATION, "wanted: " + fault.target());
-      case Fault.HandOver _ -> note("", TraceEvent.Kind.FAULT, "asked to " + fault.describe());
+      case Fault.HandOver _ -> note("", TraceEvent.Kind.FAULT, "requested: " + fault.describe());
       case Fault.OfSwitch each ->
           note(each.node(), TraceEvent.Kind.FAULT, before + fault.describe());
       case Fault.OfLink _, Fault.Partition _, Fault.DataPlaneDown _ ->

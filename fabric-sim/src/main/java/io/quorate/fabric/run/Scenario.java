@@ -13,11 +13,11 @@ import io.quorate.fabric.swarm.Swarm;
  * machine.
  *
  * @param fabric the switches, hosts and links
- * @param workload what the clients ask for
+ * @param workload what the clients request
  * @param faults what goes wrong, between 0 and {@code durationNs}
  * @param seed of every random choice in the run
- * @param durationNs virtual time after which everything is healed and clients ask nothing new
- * @param application what clients ask and what answers them
+ * @param durationNs virtual time after which everything is healed and clients send nothing new
+ * @param application what clients request and what answers them
  */
 public record Scenario(
     Fabric fabric,

@@ -103,7 +103,7 @@ final class ScenarioFile {
     String text = service.text("a service");
     if (text.equals(GIVEN)) {
       throw service.bad(
-          "the service is one that a program gave",
+          "the service was passed as an object by a program",
           "run that program's test again, with -Dquorate.seed set to the seed of this run");
     }
     return new ServiceSource(text, model == null ? null : model.text("a class")).load();

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One service in a run: its clients, hosts, history and observers. Each service is judged
+ * One service in a run: its clients, hosts, history and observers. Each service is checked
  * separately.
  */
 final class ServiceRun {

@@ -53,10 +53,10 @@ final class Amplifier {
     List<Scenario> all = new ArrayList<>(sustained());
     SteadyFabric.withBackup(scenario.fabric()).forEach(each -> all.add(on(each)));
     all.add(under(SmallerWorkload.withoutPauses(scenario.workload()), scenario.durationNs()));
-    all.add(asking("clients", 2, 1));
-    all.add(asking("clients", 4, 1));
-    all.add(asking("requests", 2, 2));
-    all.add(asking("requests", 4, 4));
+    all.add(scaled("clients", 2, 1));
+    all.add(scaled("clients", 4, 1));
+    all.add(scaled("requests", 2, 2));
+    all.add(scaled("requests", 4, 4));
     all.add(under(scenario.workload(), 2 * scenario.durationNs()));
     List<TimedFault> faults = scenario.faults().faults();
     for (int index = 0; index < faults.size(); index++) {
@@ -121,7 +121,7 @@ final class Amplifier {
   }
 
   /** Multiplies a count of the workload by {@code times} and the duration by {@code longer}. */
-  private Scenario asking(String count, int times, int longer) {
+  private Scenario scaled(String count, int times, int longer) {
     long now = SmallerWorkload.value(scenario.workload(), count);
     return under(
         SmallerWorkload.with(scenario.workload(), count, Math.min(1_000, times * now)),

@@ -34,7 +34,7 @@ public final class Shrinker {
   /** Seeds with which a run is tried that has one fault less. */
   private static final int SEEDS_MAX = 200;
 
-  private static final Budget NOT_JUDGED = Budget.of(Duration.ZERO);
+  private static final Budget NOT_CHECKED = Budget.of(Duration.ZERO);
 
   /** Random neighbours to try for a scenario that does not always fail. */
   private static final int MUTATIONS_MAX = 400;
@@ -90,7 +90,7 @@ public final class Shrinker {
       return scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, budget);
     }
     long endNs = 2 * result.violations().getFirst().timeNs() + LATER_NS;
-    return scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, NOT_JUDGED, endNs);
+    return scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, NOT_CHECKED, endNs);
   }
 
   /**

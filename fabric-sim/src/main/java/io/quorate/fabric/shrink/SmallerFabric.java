@@ -30,7 +30,7 @@ final class SmallerFabric {
       new DeltaDebugging<>(
           scenario -> scenario.fabric().services(), SmallerFabric::keepingServices);
 
-  /** Hosts before switches: what comes last is taken away first. */
+  /** Hosts before switches: what comes last is removed first. */
   static final DeltaDebugging<String> NODES =
       new DeltaDebugging<>(scenario -> names(scenario.fabric()), SmallerFabric::keepingNodes);
 

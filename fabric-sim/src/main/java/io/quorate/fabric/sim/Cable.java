@@ -73,7 +73,7 @@ public final class Cable {
     throw new IllegalArgumentException(node.name() + " is not an end of " + link.name());
   }
 
-  /** Who watches both lanes; null for nobody. */
+  /** Sets the watcher of both lanes; null for none. */
   public void watch(@Nullable Tap watcher) {
     forth.watch(watcher);
     back.watch(watcher);

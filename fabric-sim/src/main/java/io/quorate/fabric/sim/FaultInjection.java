@@ -63,7 +63,7 @@ public final class FaultInjection implements EventTarget {
         cables,
         switches,
         requested -> {
-          throw new IllegalArgumentException("nobody changes the group: " + requested);
+          throw new IllegalArgumentException("this fabric has no group to change: " + requested);
         },
         watcher);
   }
@@ -73,7 +73,7 @@ public final class FaultInjection implements EventTarget {
    *
    * @param cables every link of the fabric
    * @param switches every switch, by name
-   * @param operator is asked to change a group
+   * @param operator gets the requests to change a group
    * @param watcher is told of each fault's begin and end, just after
    */
   public FaultInjection(
@@ -124,7 +124,7 @@ public final class FaultInjection implements EventTarget {
   }
 
   /**
-   * A switch has come to lead, in a ballot higher than that of whoever led before.
+   * A member has become the leader, in a ballot higher than the previous leader's.
    *
    * @param group id of the Paxos group, or {@link Moment#FIRST_GROUP}
    */

@@ -103,7 +103,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     return medium.hasRoom(simulator.nowNs());
   }
 
-  /** Who watches this lane; null for nobody. */
+  /** Sets the watcher of this lane; null for none. */
   public void watch(@Nullable Tap watcher) {
     tap = watcher;
   }
@@ -117,7 +117,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
    * Sends a frame.
    *
    * @param frame from the Ethernet destination on, at least a whole Ethernet header; it may be sent
-   *     into other lanes too, so nobody may write it from now on
+   *     into other lanes too, so it must not be changed afterwards
    */
   public void send(byte[] frame) {
     assert frame.length >= ETHERNET_HEADER_BYTES : "a frame has an Ethernet header";

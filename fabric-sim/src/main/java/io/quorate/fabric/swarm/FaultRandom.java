@@ -20,7 +20,7 @@ final class FaultRandom {
   /**
    * Starts on the unnamed stream.
    *
-   * @param random asked once, for a raw number
+   * @param random called once, for a raw number
    */
   FaultRandom(RandomGenerator random) {
     this.seed = random.nextLong();

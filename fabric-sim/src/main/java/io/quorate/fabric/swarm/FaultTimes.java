@@ -5,10 +5,11 @@ import io.quorate.fabric.fault.TimedFault;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the faults of a scripted scenario within a time window. */
+/** The time window of a schedule: draws times in it, and collects the faults of a script. */
 final class FaultTimes {
 
   private static final int TENTHS = 10;
+  private static final int DURATION_SCALES = 11;
 
   private final long tickNs;
   private final long startNs;
@@ -26,6 +27,16 @@ final class FaultTimes {
     if (atNs >= startNs && atNs < endNs) {
       faults.add(new TimedFault(atNs, Math.min(lengthNs, endNs - atNs), fault));
     }
+  }
+
+  long anyTime(FaultRandom draws) {
+    return Math.max(startNs, rounded(startNs + draws.below(endNs - startNs)));
+  }
+
+  /** From one tick to some thousands, each scale as likely as the next. */
+  long anyDuration(FaultRandom draws) {
+    long scaleNs = tickNs << draws.below(DURATION_SCALES);
+    return rounded(scaleNs + draws.below(scaleNs));
   }
 
   /** Down to a tenth of a tick, so that schedules read well. */

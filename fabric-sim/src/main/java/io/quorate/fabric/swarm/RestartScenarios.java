@@ -92,9 +92,9 @@ final class RestartScenarios {
   }
 
   /**
-   * The leader is cut off for less time than others wait, and has proposed and voted for whatever
-   * it was asked meanwhile. Then a member starts anew, and is to be told of all those votes, which
-   * takes several messages. Again and again.
+   * The leader is cut off for less than an election timeout, and proposes and votes for the
+   * requests that it gets meanwhile. Then a member restarts and must learn all those votes, which
+   * takes several messages. This is repeated.
    */
   private void openVotes(long atNs) {
     long nowNs = atNs;
@@ -109,8 +109,8 @@ final class RestartScenarios {
 
   /**
    * A member is cut off and misses some slots. Another forgets their votes, and is told by a third
-   * that they are chosen; when it has also asked the first, the third is gone, and the first, which
-   * knows nothing of those slots, may stand for election.
+   * that they are chosen; by the time it has also queried the first, the third is gone, and the
+   * first, which knows nothing of those slots, may become a candidate.
    */
   private void laggard(long atNs) {
     String behind = dice.pick(but(middle(), leader));
@@ -144,7 +144,7 @@ final class RestartScenarios {
     cues.add(turnNs + tickNs / 5, 0, new Fault.Reboot(second));
   }
 
-  /** The member with most links to others: whoever is cut off, it is not in the way. */
+  /** The member with the most links to others, which stays connected when another is cut off. */
   private String middle() {
     return members.stream().max(Comparator.comparingLong(this::links)).orElse(leader);
   }
@@ -155,7 +155,7 @@ final class RestartScenarios {
         .count();
   }
 
-  /** The members but these; whoever is left if that is nobody. */
+  /** The members other than these, unless that leaves none. */
   private List<String> but(String one, String other) {
     List<String> rest =
         members.stream().filter(each -> !each.equals(one) && !each.equals(other)).toList();

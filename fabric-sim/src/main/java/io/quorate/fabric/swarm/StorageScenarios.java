@@ -11,10 +11,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Small choreographies about what members of a durable group hold, in the moment when another
- * leader needs it: of one who was behind and has it from a snapshot, of all after they have stopped
- * at once, of one that was given an older copy of its disk. Whoever could tell is there for just
- * long enough.
+ * Scripts in which a new leader needs what members of a durable group have stored: a member that
+ * caught up from a snapshot, all members after they stopped at once, or a member with an older copy
+ * of its disk. The members that could report the state are up just long enough.
  */
 final class StorageScenarios {
 
@@ -35,8 +34,8 @@ final class StorageScenarios {
 
   private enum Scene {
     /**
-     * Requests are executed, and their clients do not hear so. Then somebody leads who was away
-     * until just now, and is asked again.
+     * Requests are executed, but their replies are lost. Then a member that was down until just now
+     * becomes the leader, and gets the retries.
      */
     LED_BY_WHO_WAS_AWAY,
     /** All stop at the same time, as when the power fails, while most disks are slow. */
@@ -102,8 +101,8 @@ final class StorageScenarios {
   }
 
   /**
-   * Whoever was away is given a snapshot only if it lacks more than a window, and only where there
-   * is a state to give; and all that matters when all stop is in a window that is full.
+   * A member that was down gets a snapshot only if it lacks more than a window, and only if the
+   * service has a state. Stopping all members matters only when the window is full.
    */
   private List<Scene> fitting() {
     List<Scene> fitting = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,8 +18,8 @@ import java.util.random.RandomGenerator;
  * <p>Drawn schedules are hard but fair:
  *
  * <ul>
- *   <li>Of several groups on a fabric, each kind of fault strikes one, which is drawn.
- *   <li>Most lone crashes, pauses, isolations and flow wipes strike the switch that leads at boot.
+ *   <li>Of several groups on a fabric, each kind of fault affects one, which is drawn.
+ *   <li>Most lone crashes, pauses, isolations and flow wipes affect the switch that leads at boot.
  *       Crashes come alone, in turn through the members, or several at once, up to the whole group:
  *       safety must hold without a majority, and progress return with it.
  *   <li>Partitions part all switches in two, isolate one, or leave one as a bridge; one in three is
@@ -34,8 +35,8 @@ import java.util.random.RandomGenerator;
  *   <li>Members restart alone, or all in turn; where they keep nothing, mostly no more at once than
  *       can recover, now and then one too many. Disks are full or slow.
  *   <li>Where members keep nothing, some starts are arranged ({@link RestartScenarios}).
- *   <li>Where members stand by, the group is changed: members come and go, at any time, and soon
- *       after one another.
+ *   <li>Where there are standby members, the group is changed: members come and go, at any time,
+ *       and soon after one another.
  *   <li>Some runs have a scripted sequence instead: a few faults around the first leader, played
  *       again and again ({@link LeaderScenarios}), or one about what members hold when somebody
  *       else needs it ({@link StorageScenarios}).
@@ -43,19 +44,18 @@ import java.util.random.RandomGenerator;
  *   <li>Links between switches may fail in every way; clients' links are lossy, slow and untidy but
  *       never down. <strong>Service hosts' links are spared:</strong> with packet replication a
  *       service host gets each ordered packet once, and one that misses it is out of step for good.
- *       Nobody above UDP would tell it, so a fault there is not one that the protocol claims to
- *       mend. A schedule written by hand may do it.
+ *       Nothing above UDP would tell it, so the protocol does not claim to tolerate a fault there.
+ *       A schedule written by hand may do it.
  * </ul>
  */
 public final class Swarm {
 
   /** Times are counted in ticks of the group's clock, because its time-outs are. */
-  private static final int LONGEST_SCALE = 11;
-
   private static final int SPACING_TICKS = 500;
+
   private static final int MORE_MAX = 7;
   private static final int SOON_TICKS = 64;
-  private static final int SET_BACK_ONE_IN = 32;
+
   private static final int UNTIL_HEALED_ONE_IN = 20;
   private static final int LOSSES_ONE_IN = 8;
   private static final int REBOOT_TICKS = 100;
@@ -97,6 +97,7 @@ public final class Swarm {
   private final ClockFaults clocks;
   private final ChangeScenarios changes;
   private final CatchUpFaults catchUps;
+  private final FaultTimes times;
   private final long tickNs;
   private final long electionNs;
   private final long startNs;
@@ -112,6 +113,7 @@ public final class Swarm {
     this.catchUps = new CatchUpFaults(fabric.group(), draws, endNs);
     this.tickNs = fabric.group().tickNs();
     this.electionNs = tickNs * fabric.group().electionTicksMax();
+    this.times = new FaultTimes(tickNs, startNs, endNs);
     this.startNs = startNs;
     this.endNs = endNs;
   }
@@ -119,7 +121,7 @@ public final class Swarm {
   /**
    * Draws a schedule.
    *
-   * @param random asked once for its {@code nextLong()}, on which all that is drawn depends
+   * @param random called once for its {@code nextLong()}, on which all that is drawn depends
    * @param startNs virtual time before which nothing happens, at least 0
    * @param endNs virtual time by which every fault has ended, but those that last until healed
    */
@@ -131,55 +133,25 @@ public final class Swarm {
     if (!fabric.hasPaxos()) {
       return new NetworkSwarm(fabric, new FaultRandom(random), startNs, endNs).draw();
     }
-    Swarm swarm = new Swarm(fabric, new FaultRandom(random), startNs, endNs);
-    List<TimedFault> ofMembers = swarm.sceneOfMembers(fabric);
-    List<TimedFault> scene = ofMembers.isEmpty() ? swarm.scene(fabric) : ofMembers;
-    if (!scene.isEmpty()) {
-      return FaultSchedule.inOrder(scene);
+    return FaultSchedule.inOrder(
+        new Swarm(fabric, new FaultRandom(random), startNs, endNs).draw(fabric));
+  }
+
+  private List<TimedFault> draw(Fabric fabric) {
+    Optional<List<TimedFault>> script =
+        new ScriptedScenarios(fabric, groups, draws, startNs, endNs)
+            .draw(clocks, catchUps, changes.arePossible(), canSpareOne());
+    if (script.isPresent()) {
+      return script.get();
     }
-    swarm.draws.turnTo("whether a disk is set back");
-    if (swarm.canSpareOne() && swarm.draws.oneIn(SET_BACK_ONE_IN)) {
-      return swarm.setBack();
-    }
-    swarm.draws.turnTo("whether a catch-up crashes");
-    if (swarm.canSpareOne() && swarm.catchUps.isDrawnAlone(startNs)) {
-      return FaultSchedule.inOrder(swarm.catchUps.alone(swarm.targets.others(), startNs));
-    }
-    swarm.kinds().forEach(swarm::drawAll);
-    swarm.drawn.addAll(RestartScenarios.draw(fabric, swarm.draws, startNs, endNs));
-    return FaultSchedule.inOrder(swarm.drawn);
+    kinds().forEach(this::drawAll);
+    drawn.addAll(RestartScenarios.draw(fabric, draws, startNs, endNs));
+    return drawn;
   }
 
   /** True if every group tolerates the loss of any one member. */
   private boolean canSpareOne() {
     return groups.stream().allMatch(Targets::canSpareOne) && !changes.arePossible();
-  }
-
-  /**
-   * Restores an old image of one member's disk. There are no other faults, because the other
-   * members must be up to detect it.
-   */
-  private FaultSchedule setBack() {
-    draws.turnTo("a disk that is set back");
-    long atNs = someTime();
-    long lengthNs = Math.max(1, Math.min(durationNs(), endNs - atNs));
-    Fault fault = new Fault.DiskSetBack(draws.pick(draws.pick(groups).members()));
-    return new FaultSchedule(List.of(new TimedFault(atNs, lengthNs, fault)));
-  }
-
-  /** A scripted leader scenario that replaces the random faults; empty in most runs. */
-  private List<TimedFault> scene(Fabric fabric) {
-    return new LeaderScenarios(fabric.group(), targets, clocks, draws, startNs, endNs).draw();
-  }
-
-  /** A scripted storage or reconfiguration scenario; empty in most runs. */
-  private List<TimedFault> sceneOfMembers(Fabric fabric) {
-    if (changes.arePossible()) {
-      return new ReconfigurationScenario(fabric.group(), targets, draws, startNs, endNs).draw();
-    }
-    return canSpareOne()
-        ? new StorageScenarios(fabric, targets, draws, startNs, endNs).draw()
-        : List.of();
   }
 
   /** Each kind that the fabric has targets for is on or off by the toss of a coin; never none. */
@@ -346,7 +318,7 @@ public final class Swarm {
     int most = targets.forget() && !draws.oneIn(LOSSES_ONE_IN) ? targets.spare() : order.size();
     int many = inTurn ? most : 1 + draws.below(most);
     long atNs = someTime();
-    long stepNs = inTurn ? durationNs() : tickNs;
+    long stepNs = inTurn ? times.anyDuration(draws) : tickNs;
     for (String node : order.subList(0, many)) {
       if (atNs < endNs) {
         add(atNs, new Fault.Crash(node));
@@ -376,7 +348,7 @@ public final class Swarm {
       drawn.add(new TimedFault(atNs, 0, fault));
       return;
     }
-    long lengthNs = Math.min(durationNs(), endNs - atNs);
+    long lengthNs = Math.min(times.anyDuration(draws), endNs - atNs);
     boolean untilHealed = draws.oneIn(UNTIL_HEALED_ONE_IN);
     drawn.add(new TimedFault(atNs, untilHealed ? TimedFault.UNTIL_HEALED : lengthNs, fault));
     boolean cutsOff = fault instanceof Fault.Crash || fault instanceof Fault.Partition;
@@ -394,7 +366,7 @@ public final class Swarm {
     long atNs = Math.max(startNs, backNs + rounded(aboutNs, tickNs / 10));
     if (atNs < endNs) {
       Fault fault = new Fault.Crash(draws.pick(targets.members()));
-      drawn.add(new TimedFault(atNs, Math.min(durationNs(), endNs - atNs), fault));
+      drawn.add(new TimedFault(atNs, Math.min(times.anyDuration(draws), endNs - atNs), fault));
     }
   }
 
@@ -404,13 +376,7 @@ public final class Swarm {
       long soonNs = draws.pick(drawn).atNs() + draws.below(SOON_TICKS * tickNs);
       return Math.max(startNs, rounded(Math.min(soonNs, endNs - 1), tickNs / 10));
     }
-    return Math.max(startNs, rounded(startNs + draws.below(endNs - startNs), tickNs / 10));
-  }
-
-  /** From one tick to some thousands, each scale as likely as the next. */
-  private long durationNs() {
-    long scaleNs = tickNs << draws.below(LONGEST_SCALE);
-    return rounded(scaleNs + draws.below(scaleNs), tickNs / 10);
+    return times.anyTime(draws);
   }
 
   /** From an eighth of a tick to some tens of ticks, each scale as likely as the next. */

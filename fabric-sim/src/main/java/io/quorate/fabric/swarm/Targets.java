@@ -88,7 +88,8 @@ final class Targets {
   }
 
   /**
-   * A switch to strike: the first leader at least half of the time, rarely one outside the group.
+   * The target of a fault: the first leader at least half of the time, rarely one outside the
+   * group.
    */
   String victim() {
     int lot = random.below(8);
@@ -123,7 +124,7 @@ final class Targets {
     return new Fault.Partition(order.subList(0, cut), order.subList(cut, order.size()), oneWay());
   }
 
-  /** Cut off from the other members alone, a member may still be asked by clients. */
+  /** Cut off from the other members alone, a member may still get requests from clients. */
   private Fault.Partition isolation() {
     String victim = victim();
     boolean oneWay = oneWay();
@@ -143,7 +144,7 @@ final class Targets {
         : new Fault.Partition(List.of(victim), others, oneWay);
   }
 
-  /** The first leader, cut off from the other members and from nobody else. */
+  /** The first leader, cut off from the other members only. */
   Fault.Partition stranded() {
     return isolation(leader, members, false, false);
   }

@@ -114,7 +114,7 @@ final class SoakTest {
 
     assertThat(failure(report).seed()).isEqualTo(4);
     assertThat(failure(report).problems().getFirst())
-        .contains("the run broke off", "StackOverflowError", "planted", "SoakTest");
+        .contains("the run was aborted", "StackOverflowError", "planted", "SoakTest");
   }
 
   @Test
