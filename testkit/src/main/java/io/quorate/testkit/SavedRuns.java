@@ -21,6 +21,9 @@ final class SavedRuns {
   /** The directory suffix of a shrunk run. */
   static final String SHRUNK = "-shrunk";
 
+  /** A run directory has one of these; a run of nodes saved by e45452b7 has only the second. */
+  private static final List<String> RUN_FILES = List.of("scenario.yaml", "timeline.txt");
+
   record Saved(Path place, Scenario scenario) {}
 
   private final Path directory;
@@ -51,7 +54,9 @@ final class SavedRuns {
     }
   }
 
-  /** Empty if the directory is not a run or was written by another version. */
+  /**
+   * Empty if the directory is not a run of this kind of trial, or was written by another version.
+   */
   private Stream<Saved> read(Path run) {
     try {
       return Stream.of(new Saved(run, RunDirectory.read(run, application).scenario()));
@@ -66,7 +71,7 @@ final class SavedRuns {
 
   /** Deletes a run directory before it is saved again. Other directories are left alone. */
   void remove(Path run) {
-    if (!Files.exists(run.resolve("scenario.yaml"))) {
+    if (RUN_FILES.stream().map(run::resolve).noneMatch(Files::exists)) {
       return;
     }
     try {

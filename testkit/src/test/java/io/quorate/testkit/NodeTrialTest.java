@@ -340,6 +340,15 @@ class NodeTrialTest {
   }
 
   @Test
+  void aDirectoryOfTheFormatWithoutAScenarioIsReplaced() throws IOException {
+    Path old = Files.createDirectories(runs.resolve("old-1"));
+    Files.writeString(old.resolve("timeline.txt"), "0us healed\n");
+    assertThat(failure(trial(Stock::new).named("old").commands(_ -> "many")))
+        .hasMessageContaining("failed with seed 1");
+    assertThat(old.resolve("scenario.yaml")).exists();
+  }
+
+  @Test
   void commandsAreRequired() {
     assertThatThrownBy(NodeTrial.of(Stock::new)::check).hasMessageContaining("needs commands");
   }

@@ -119,11 +119,10 @@ final class NodeProcess {
 
   /** Runs nothing until the loop is resumed. */
   void pause() {
-    loop.setPaused(true);
-    if (leads) {
-      leads = false;
+    if (leads && !loop.isPaused()) {
       context.watcher().leaderLost();
     }
+    loop.setPaused(true);
   }
 
   /** Stops for good. Its peers see silence until the loop is closed. */

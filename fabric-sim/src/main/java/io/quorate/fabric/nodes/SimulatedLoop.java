@@ -37,6 +37,10 @@ public final class SimulatedLoop implements EventLoop {
     paused = on;
   }
 
+  boolean isPaused() {
+    return paused;
+  }
+
   /** Sets the clock's speed, where 1 is right. Timers that are already set keep their time. */
   public void setClockRate(double factor) {
     shownNs = nanoTime();

@@ -28,6 +28,9 @@ final class ScenarioFile {
   /** Marks a service that was passed as an object and has no class name. */
   private static final String GIVEN = "of a program";
 
+  /** The same for a state machine that ran in nodes on the hosts. */
+  private static final String GIVEN_FOR_NODES = "of a program, in nodes";
+
   private static final List<String> KEYS =
       List.of(
           "version", "seed", "duration", "workload", "fabric", "faults", "digest", SERVICE, MODEL);
@@ -65,7 +68,7 @@ final class ScenarioFile {
     return switch (application) {
       case Protocol _ -> "";
       case OwnService own -> sourceText(own.source());
-      case OwnMachine _ -> sourceText(null);
+      case OwnMachine _ -> SERVICE + ": " + GIVEN_FOR_NODES + "\n";
     };
   }
 
@@ -89,9 +92,24 @@ final class ScenarioFile {
     Workload workload = Workload.parse(text(fields, "workload", "kv"));
     long seed = seed(fields.need("seed", "seed: 1"));
     long durationNs = Units.timeNs(fields.need("duration", "duration: 8s"), 1, DURATION_NS_MAX);
-    Application application = given == null ? application(fields, workload) : given;
+    Application application =
+        given == null ? application(fields, workload) : fitting(fields, given);
     Scenario scenario = new Scenario(fabric, workload, faults, seed, durationNs, application);
     return new RunDirectory.Recorded(scenario, digest(fields), version);
+  }
+
+  /** Nodes and switches have different faults, so neither can repeat a run of the other. */
+  private static Application fitting(Fields fields, Application given) {
+    Entry service = fields.get(SERVICE);
+    boolean ranInNodes = service != null && service.text("a service").equals(GIVEN_FOR_NODES);
+    if (ranInNodes != (given instanceof OwnMachine)) {
+      throw fields
+          .whole()
+          .bad(
+              ranInNodes ? "this is a run of nodes" : "this is not a run of nodes",
+              "repeat it with the kind of trial that saved it");
+    }
+    return given;
   }
 
   private static Application application(Fields fields, Workload workload) {
@@ -101,7 +119,7 @@ final class ScenarioFile {
       return workload.protocol();
     }
     String text = service.text("a service");
-    if (text.equals(GIVEN)) {
+    if (text.equals(GIVEN) || text.equals(GIVEN_FOR_NODES)) {
       throw service.bad(
           "the service was passed as an object by a program",
           "run that program's test again, with -Dquorate.seed set to the seed of this run");

@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
@@ -114,6 +115,8 @@ class NodeRunTest {
     assertThat(run(recorded.scenario(), Outputs.NONE).digestText())
         .isEqualTo(recorded.digest())
         .isEqualTo(result.digestText());
+    assertThatThrownBy(() -> RunDirectory.read(directory.resolve("run"), MACHINE.asService()))
+        .hasMessageContaining("this is a run of nodes");
     assertThat(run(scenario(2, ""), Outputs.NONE).digest()).isNotEqualTo(result.digest());
   }
 }
