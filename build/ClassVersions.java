@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Writes some classes of the program's jar anew, as class files of version 52 (Java 8).
+ * Rewrites some classes of the program's jar as class files of version 52 (Java 8).
  *
- * <p>Those older than version 50, such as picocli's, have no stack maps. Java then verifies them in the slow old way and
- * keeps none of them in its ahead-of-time cache, which was more than half of the time that a short command took.
+ * <p>Those older than version 50, such as picocli's, have no stack maps. Java then verifies them in
+ * the slow old way and keeps none of them in its ahead-of-time cache, which was more than half of
+ * the time that a short command took.
  *
- * <p>And the class by which Java enters the jar, so that an older Java can run it far enough to say what is missing.
+ * <p>The jar's main class is also rewritten, so that an older Java can run it far enough to say
+ * what is missing.
  *
  * <p>{@code ClassVersions JAR CLASS}; run by the build when it has packed the jar.
  */
@@ -48,7 +50,9 @@ public final class ClassVersions {
                       .orElse(ClassHierarchyResolver.defaultResolver())));
       List<Path> classes;
       try (Stream<Path> all = Files.walk(files.getPath("/"))) {
-        classes = all.filter(each -> each.toString().endsWith(".class") && !each.startsWith("/META-INF")).toList();
+        classes =
+            all.filter(each -> each.toString().endsWith(".class") && !each.startsWith("/META-INF"))
+                .toList();
       }
       for (Path each : classes) {
         byte[] bytes = Files.readAllBytes(each);
@@ -78,7 +82,7 @@ public final class ClassVersions {
     }
   }
 
-  /** Method bodies are taken apart and written anew, for only then stack maps are made. */
+  /** Method bodies are rebuilt, because only then are stack maps generated. */
   private static ClassTransform atVersion(int major) {
     ClassTransform version =
         (builder, element) -> {
@@ -88,6 +92,7 @@ public final class ClassVersions {
             builder.with(element);
           }
         };
-    return version.andThen(ClassTransform.transformingMethodBodies((code, each) -> code.with(each)));
+    return version.andThen(
+        ClassTransform.transformingMethodBodies((code, each) -> code.with(each)));
   }
 }

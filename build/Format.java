@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Holds every Java source of the project to google-java-format.
+ * Checks that every Java source of the project follows google-java-format.
  *
  * <p>{@code Format --check ROOT} names the files that differ and exits 1; {@code Format --fix ROOT}
  * rewrites them. Run by the build ({@code mvn verify}) and by {@code build/format}.
@@ -43,7 +43,7 @@ public final class Format {
     System.exit(complaints.isEmpty() ? 0 : 1);
   }
 
-  /** Says what is wrong with a file and not mended; nothing if it is fine. */
+  /** Describes a problem with the file that was not fixed; empty if there is none. */
   private static String look(Path root, Path file, boolean fix) {
     try {
       String before = Files.readString(file);
@@ -70,7 +70,7 @@ public final class Format {
     return formatter.formatSource(RemoveUnusedImports.removeUnusedImports(imports));
   }
 
-  /** Those that have changed since all were found to be fine; all if the build has. */
+  /** The sources changed since the last clean check; all of them if the build has changed. */
   private static List<Path> sources(Path root, Path fine) throws IOException {
     boolean all = !Files.exists(fine) || isNewer(root.resolve("pom.xml"), fine);
     try (Stream<Path> files = Files.walk(root)) {

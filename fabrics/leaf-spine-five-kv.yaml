@@ -1,5 +1,5 @@
 # The switches of leaf-spine-five.yaml, but the service is a key-value store inside the switches' replicas.
-# Reads take no slot: the leader asks in a round whether it still leads, and many reads share one.
+# Reads take no slot: the leader confirms its leadership in a heartbeat round, which many reads share.
 #
 #              c1..c4
 #                │
@@ -9,7 +9,7 @@
 #          ╱│╲      ╱│╲
 #         L1 L2 L3 (each on both)   leaves
 #
-# docs/fabric-file.md explains every word.
+# docs/fabric-file.md explains every key.
 
 fabric: leaf-spine-five-kv
 

@@ -1,7 +1,7 @@
 # Five Paxos switches in a leaf–spine: each leaf is linked to both spines, so that any one link or
-# spine may fail without cutting a leaf off. The WAN switch, where clients come in, hangs on both
+# spine may fail without cutting a leaf off. The WAN switch, where clients come in, is linked to both
 # spines; service hosts are on the leaves. Members are durable, as in wan-three.yaml: the service hosts of a switch that
-# forgot what it had ordered could not be told what they missed.
+# forgot what it had ordered could not get the packets that they missed.
 #
 #              c1..c4
 #                │
@@ -11,9 +11,9 @@
 #          ╱│╲      ╱│╲
 #         L1 L2 L3 (each on both)   leaves
 #         │  │  │
-#       h1,h2 h3,h4 h5,h6       service hosts, two a leaf
+#       h1,h2 h3,h4 h5,h6       service hosts, two per leaf
 #
-# docs/fabric-file.md explains every word.
+# docs/fabric-file.md explains every key.
 
 fabric: leaf-spine-five
 

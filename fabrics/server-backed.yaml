@@ -1,11 +1,11 @@
-# Two quick switches, and a server that stands in when the leader's switch is away.
+# Two fast switches, and a server that takes over when the leader's switch is down.
 #
 #   client c1..c3 ── WAN0 ── S1 ── S2
 #                      │     │      │      h1, h2 on S1; h3, h4 on S2
 #                      └──── V1 ────┘      a software switch on a server: slower, but always there
 #
-# S1 leads. When it falls silent V1 is the first to stand, and takes over; when S1 has followed
-# again for 300 ticks without a gap, V1 hands the lead back. docs/fabric-file.md explains every word.
+# S1 leads. When it stops responding, V1 is the first candidate and takes over; when S1 has followed
+# again for 300 ticks without a gap, V1 hands the leadership back. docs/fabric-file.md explains every key.
 
 fabric: server-backed
 

@@ -1,13 +1,13 @@
 # Two services on the same five switches, each ordered by a Paxos group of its own. S3 is in both.
 #
-#               ┌──────────── WAN0 ────────────┐        clients c1, c2 ask both services
+#               ┌──────────── WAN0 ────────────┐        clients c1, c2 use both services
 #               │              ·               │
 #              S1 ──── S2 ──── S3 ──── S4 ──── S5       (WAN0─S3: backup link)
 #              h1      h2    h3  g1    g2      g3       h: the first service, g: the second
 #              └─── group 1 ───┘
 #                              └─── group 2 ───┘
 #
-# docs/fabric-file.md explains every word.
+# docs/fabric-file.md explains every key.
 
 fabric: two-groups
 

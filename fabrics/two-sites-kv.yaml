@@ -1,12 +1,12 @@
-# A key-value store inside five switches, with clients at two sites: those of the left come in at WAN0 and meet the
-# spine P1 first, those of the right at WAN1 and P2. So when P1 is cut off from the other members and leads no more,
-# the left still asks it, and the right is served by whoever leads instead.
+# A key-value store inside five switches, with clients at two sites: those on the left enter at WAN0 and reach the
+# spine P1 first, those on the right enter at WAN1 and P2. So when P1 is cut off from the other members and is deposed,
+# the left site still sends requests to it, while the new leader serves the right site.
 #
 #    c1,c2 ── WAN0 ── P1       P2 ── WAN1 ── c3,c4
 #                     ╱│╲     ╱│╲
 #                    L1 L2 L3 (each on both)
 #
-# Reads take no slot. docs/fabric-file.md explains every word.
+# Reads take no slot. docs/fabric-file.md explains every key.
 
 fabric: two-sites-kv
 

@@ -2,11 +2,11 @@
 #
 #   client c1 ── WAN0 ── S1 ── S2 ── S3 ── WAN1 ── clients c2, c3       (S1─S3: backup link)
 #
-# Reads take no slot. While members that the leader cannot be replaced without have pledged it a lease, it
-# answers them alone; else it asks first. That is sound as long as every switch's clock keeps to the bound:
+# Reads take no slot. While the leader holds a lease from enough members to block any election, it
+# answers reads alone; otherwise it asks a quorum first. That is safe as long as every clock stays within the drift bound:
 # 40 ticks of a clock that is at most 5% fast are worth 34 of one that is at most 5% slow.
 #
-# docs/fabric-file.md explains every word, docs/replication.md what the bound means.
+# docs/fabric-file.md explains every key, docs/replication.md what the bound means.
 
 fabric: wan-three-kv-leases
 

@@ -1,6 +1,6 @@
 # The switches of wan-three-standby.yaml, but the service is a key-value store inside the switches' replicas,
-# and they keep nothing: whoever comes gets the state of those that are there, and so does whoever starts
-# again. S5 learns from the start and has no vote.
+# and they are volatile: a member that joins gets the state from the others, and so does one that starts
+# again. S5 is a learner from the start and has no vote.
 #
 #   client c1..c3 ── WAN0 ── S1 ── S2 ── S3 ── S4 ── S5      (backup links S1─S3, S1─S5)
 #

@@ -1,4 +1,4 @@
-# The switches of wan-three.yaml and two that stand by: S4 and S5 run replicas and play no role, until the
+# The switches of wan-three.yaml and two on standby: S4 and S5 run replicas and play no role, until the
 # group is changed.
 #
 #   client c1..c3 ── WAN0 ── S1 ── S2 ── S3 ── S4 ── S5

@@ -1,9 +1,9 @@
-# The switches of wan-three-kv.yaml, and nothing that they could write to: a switch that starts again has
-# lost its memory, and asks the others.
+# The switches of wan-three-kv.yaml, but without disks: a switch that restarts has
+# lost its memory, and recovers its state from the others.
 #
 #   client c1..c3 ── WAN0 ── S1 ── S2 ── S3        (S1─S3: backup link)
 #
-# docs/replication.md says what that is good for, docs/fabric-file.md explains every word.
+# docs/replication.md says what that is good for, docs/fabric-file.md explains every key.
 
 fabric: wan-three-volatile
 

@@ -2,12 +2,12 @@
 #
 #   client c1..c3 ── WAN0 ── S1 ── S2 ── S3        (S1─S3: backup link)
 #                            │     │     │
-#                          h1..h3 h4..h6 h7..h9    service hosts, three a switch
+#                          h1..h3 h4..h6 h7..h9    service hosts, three per switch
 #
-# Each member has a disk and stores what it says before it says it, so that even when all lose power at once nothing that
-# was ordered is lost, and every service host gets every packet. (wan-three-volatile.yaml has switches without.)
+# Each member has a disk and stores its promises and votes before it sends them, so even if all lose power at once, nothing that
+# was ordered is lost, and every service host gets every packet. (wan-three-volatile.yaml has no disks.)
 #
-# docs/fabric-file.md explains every word.
+# docs/fabric-file.md explains every key.
 
 fabric: wan-three
 
@@ -19,8 +19,8 @@ service:
 
 paxos:
   members: [S1, S2, S3]
-  leader: S1             # at first boot; later whoever is elected
-  durability: durable    # what was promised and voted for is known after a crash
+  leader: S1             # at first boot; later leaders are elected
+  durability: durable    # promises and votes survive a crash
   tick: 1ms
   heartbeat: 10 ticks
   election: 60..120 ticks

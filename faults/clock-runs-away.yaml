@@ -1,14 +1,14 @@
 # For fabrics/wan-three-kv-leases.yaml, whose leases are sound for clocks that are off by 5% at most: here
-# the leader's clock loses nine ticks of ten, and the others' run ten times as fast. Cut off from them it
-# takes its lease for valid long after they have kept their pledges, and tells its client what has been
+# the leader's clock loses nine ticks in ten, and the others' run ten times as fast. Cut off from them, it
+# treats its lease as valid long after it has expired for them, and gives its client a value that has been
 # overwritten elsewhere.
 #
 #   ./quorate run fabrics/wan-three-kv-leases.yaml --faults faults/clock-runs-away.yaml \
 #       --workload kv:clients=1,reads=98,keys=1 --seed 1
 #
-# The run ends with a read that is not fresh, and says so. (Clients mostly read, because a write to the leader
+# The run ends with a stale read, and reports it. (Clients mostly read, because a write to the leader
 # that is cut off gets a slot that is never chosen, and reads that come later wait for it.) Not every seed
-# shows it: somebody must write on the one side, and nobody on the other.
+# shows it: a client must write on one side, and none on the other.
 
 faults:
   - at: 300ms

@@ -1,5 +1,5 @@
 # For fabrics/wan-three-volatile.yaml: every switch loses its memory, one after the other, twice over: first
-# what runs the replica starts anew while frames go on, then the switch is without power for a while.
+# the replica process restarts while the switch keeps forwarding, then the switch loses power for a while.
 # Nothing that was ordered is lost.
 faults:
   - {at: 200ms, reboot: S1}

@@ -4,7 +4,7 @@
         run.ask("h1", "me 1 put x 5")
     assert run.verdict.ok, run.verdict
 
-`attach` works with any topology. This module also has the one of fabrics/wan-three.yaml:
+`attach` works with any topology. This module also has the topology of fabrics/wan-three.yaml:
 
     sudo mn --custom mininet/quorate.py --topo wanthree --switch quorate --host quorate --controller none
     sudo ./quorate attach --mininet --switches S1,S2,S3 --ingress WAN0 --leader S1
@@ -29,14 +29,14 @@ from mininet.topo import Topo
 
 
 class QuorateSwitch(OVSSwitch):
-    """Open vSwitch with its userspace datapath, which needs no kernel module, forwarding by learned addresses.
+    """Open vSwitch with its userspace datapath, which needs no kernel module, as a learning switch.
 
-    Over a link to one of the switches named in `quiet` nothing is flooded, so that a ring of switches is no loop.
-    Flows that name the port use it all the same.
+    Nothing is flooded over a link to a switch named in `quiet`, so that a ring of switches does not form a loop.
+    Flows that name the port can still use it.
     """
 
     def __init__(self, name, quiet=(), **params):
-        params["batch"] = False  # what follows its start needs it started
+        params["batch"] = False  # start() configures the switch, so it must be running by then
         params.setdefault("datapath", "user")
         params.setdefault("failMode", "secure")
         OVSSwitch.__init__(self, name, **params)
@@ -53,7 +53,7 @@ class QuorateSwitch(OVSSwitch):
                 self.vsctl("--timeout=10 wait-until Interface", intf.name, "'ofport>0'")
                 self.expect_nothing("ovs-ofctl mod-port", self.name, intf.name, "no-flood")
         if not controllers:
-            # Not before now, for a switch that fails over to this by itself would have flooded meanwhile.
+            # Added last: in standalone mode, the switch would have flooded before no-flood was set.
             self.expect_nothing("ovs-ofctl add-flow", self.name, "priority=0,actions=NORMAL")
 
     def expect_nothing(self, *command):
@@ -63,7 +63,7 @@ class QuorateSwitch(OVSSwitch):
 
 
 class QuorateHost(Host):
-    """A host that makes its checksums itself: the userspace datapath does not, and there is no card."""
+    """A host that computes its own checksums, because neither the userspace datapath nor a network card does."""
 
     def config(self, **params):
         result = Host.config(self, **params)
@@ -142,7 +142,7 @@ sys.exit("no reply")
 
 
 class Run:
-    """An attached Quorate. Its `verdict` is there once the `with` block has ended."""
+    """An attached Quorate. Its `verdict` is available once the `with` block has ended."""
 
     def __init__(self, net: Mininet, service: str) -> None:
         self._net = net
@@ -212,7 +212,7 @@ def attach(
     `switches` run the replicas; by default, all. The other options are the command's, such as
     `clients=["h1"]`, `own_servers=True`, `faults="linear-three"` or `out="runs/mine"`. With
     `duration` (seconds, or a text like "10s") the end of the block waits for the built-in clients.
-    A violation raises nothing: look at `verdict`.
+    A violation raises no exception: check `verdict`.
     """
     if "json" in options or "clean" in options:
         raise TypeError("attach() takes neither json nor clean")

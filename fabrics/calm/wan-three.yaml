@@ -1,10 +1,10 @@
-# The switches of wan-three.yaml, whose leader says that it lives every 400 seconds. A shorter run sees no heartbeat: all
-# that moves is caused by requests, so every flow entry counts the same in the simulator and on real switches
-# (docs/live.md, "Does it agree with the simulator?"). Not for use where a leader may fail: nobody would notice for as long.
+# The switches of wan-three.yaml, with a heartbeat only every 400 seconds. A shorter run sees none: all
+# traffic is caused by requests, so every flow entry counts the same in the simulator and on real switches
+# (docs/live.md, "Does it agree with the simulator?"). Not for use where a leader may fail: no member would notice for that long.
 #
 #   client c1 ── WAN0 ── S1 ── S2 ── S3        (S1─S3: backup link)
 #                        │     │     │
-#                      h1..h3 h4..h6 h7..h9    service hosts, three a switch
+#                      h1..h3 h4..h6 h7..h9    service hosts, three per switch
 
 fabric: wan-three-calm
 
@@ -19,7 +19,7 @@ paxos:
   tick: 1ms
   heartbeat: 400000 ticks
   election: 800000..1000000 ticks
-  retransmit: 1000000 ticks      # what is lost is missed, not sent again: a frame lost on a link stops the run
+  retransmit: 1000000 ticks      # nothing is retransmitted: a frame lost on a link stops the run
 
 switches: [WAN0, S1, S2, S3]
 

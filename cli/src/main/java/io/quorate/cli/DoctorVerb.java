@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code quorate doctor}: what is wrong with this machine, and how to mend it. */
+/** {@code quorate doctor}: what is wrong with this machine, and how to fix it. */
 @Command(
     name = "doctor",
     description = {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Finds the fabric, pipeline and fault files that a user names: where the name says, else in the
+ * Finds the fabric, pipeline and fault files that a user names: at the given path, else in the
  * project's directory, else among those that are shipped inside the jar. So {@code
  * fabrics/wan-three.yaml} is found from everywhere, and shipped ones by their bare names, too:
  * {@code wan-three}.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A whole fabric, checked: every name that is used is declared, ports are numbered, addresses are
  * distinct. {@link FabricFile} reads one, {@link #builder} makes one in code; a constructor checks
- * names alone.
+ * only names.
  *
  * <p>A fabric without a Paxos group is a plain network: see {@link #hasPaxos}.
  *
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hosts in file order; clients and service hosts
  * @param links in file order; links between switches, and one for each host
  * @param group the Paxos group that orders the service's packets; null for a plain network
- * @param flows flow entries of the user's own, added to the generated ones; as written
+ * @param flows user-defined flow entries, added to the generated ones; as written
  * @param others further services on the same switches, each with a group of its own
  * @param pipeline the apps of the switches' tables; null for the default
  * @param expect which hosts of a plain network must reach which, in file order
@@ -271,6 +271,7 @@ public record Fabric(
    * @deprecated use {@link #services}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency for users.
   public List<Tenant> tenants() {
     return services();
   }
@@ -281,6 +282,7 @@ public record Fabric(
    * @deprecated use {@link #perService}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency for users.
   public List<Fabric> views() {
     return perService();
   }
@@ -350,7 +352,7 @@ public record Fabric(
         sampling);
   }
 
-  /** The same fabric with other flow entries of the user's own. */
+  /** The same fabric with other user-defined flow entries. */
   public Fabric withFlows(List<FlowLine> otherFlows) {
     return new Fabric(
         name,

@@ -199,7 +199,7 @@ public final class FabricBuilder extends Draft {
    * The fabric.
    *
    * @throws IllegalArgumentException if anything is wrong: one line with the location of the
-   *     builder call, {@code MyTest.java:17: what is wrong; how to mend it}
+   *     builder call, {@code MyTest.java:17: what is wrong; how to fix it}
    */
   public Fabric build() {
     SequencedMap<String, Entry> lists = new LinkedHashMap<>();

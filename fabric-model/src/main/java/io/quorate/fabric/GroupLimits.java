@@ -8,8 +8,8 @@ import io.quorate.paxos.Limits;
 /**
  * The resource limits of a group's replicas.
  *
- * @param sessionsMax sessions remembered; the one unused for longest goes first, and its client is
- *     told
+ * @param sessionsMax sessions remembered; the least recently used is evicted first, and its client
+ *     is notified
  * @param inFlightSlots slots that a leader has proposed and not delivered at once
  * @param batchValues values that wait and then share a slot
  */
@@ -21,7 +21,7 @@ public record GroupLimits(int sessionsMax, int inFlightSlots, int batchValues) {
     Checks.within("values in a slot", batchValues, 1, Limits.BATCH_VALUES_MOST);
   }
 
-  /** Most sessions that a file may ask for. */
+  /** The most sessions that a file may configure. */
   static final int SESSIONS_MOST = 1 << 24;
 
   /** The default of {@code in-flight} when {@code batch} is set. */

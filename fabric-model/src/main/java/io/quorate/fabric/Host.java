@@ -11,8 +11,8 @@ import java.util.List;
  * @param attachedTo name of its switch
  * @param ipv4 address; 0 for a host that gets it by DHCP
  * @param mac address, in the low 48 bits
- * @param group id of the Paxos group that orders what a service host is sent; a client may ask all,
- *     and has {@link #EVERY}
+ * @param group id of the Paxos group that orders what a service host is sent; a client may use all
+ *     groups, and has {@link #EVERY}
  * @param prefixLength of its subnet; 0 where every address is on the link, as in a Paxos fabric
  * @param gateway address of its default router; 0 for none
  * @param listens ports on which it accepts TCP connections or echoes UDP datagrams

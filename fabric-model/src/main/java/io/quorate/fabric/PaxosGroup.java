@@ -13,20 +13,20 @@ import java.util.function.Predicate;
  *
  * @param id group id on the wire, 0..65535
  * @param members switches that run a replica, including standby members; a member's node id is its
- *     place here, from 1
+ *     position in this list, from 1
  * @param leader the member that leads at first boot, without phase 1
  * @param tickNs length of a tick of the replicas' logical clock
  * @param heartbeatTicks ticks between two heartbeats of the leader
- * @param electionTicksMin fewest ticks without a heartbeat after which a replica stands for
- *     election
- * @param electionTicksMax most such ticks; the number is drawn anew each time
+ * @param electionTicksMin minimum ticks without a heartbeat before a replica becomes a candidate
+ * @param electionTicksMax the maximum; the timeout is drawn again each time
  * @param retransmitTicks ticks after which an unanswered message is sent again
  * @param windowSlots slots that a replica holds in memory
- * @param quorums how many of those that vote at first must answer in each phase
- * @param backup the member that stands first when the leader falls silent; empty for none
+ * @param quorums how many of the initial acceptors must answer in each phase
+ * @param backup the member that becomes a candidate first when the leader stops responding; empty
+ *     for none
  * @param handBackTicks ticks for which {@code leader} must have followed steadily before the
  *     interim leader hands over to it; 0 for never
- * @param limits how much the replicas take on
+ * @param limits the replicas' resource limits
  * @param reads how clients' reads are answered
  * @param durability what a member still knows after a crash
  * @param disk of each member, if they are durable
@@ -108,7 +108,7 @@ public record PaxosGroup(
     return nodes.stream().map(node -> members.get(node - 1)).toList();
   }
 
-  /** Members that vote at first. */
+  /** The initial acceptors. */
   public List<String> acceptors() {
     return members.stream().filter(roles::isAcceptor).toList();
   }

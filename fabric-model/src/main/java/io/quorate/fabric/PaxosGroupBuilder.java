@@ -151,7 +151,8 @@ public final class PaxosGroupBuilder extends Draft {
   }
 
   /**
-   * Reads by lease: for so many ticks a member that answers a heartbeat promises nobody else.
+   * Reads by lease: for this many ticks, a member that acknowledges a heartbeat makes no promise to
+   * another candidate.
    *
    * @param drift how far the rate of any member's clock may be off, 0 to 0.5
    */

@@ -15,7 +15,7 @@ public record Reads(Path path, Lease lease) {
     LOG,
     /** A read takes no slot; the leader asks a quorum whether it still leads. */
     INDEX,
-    /** As {@link #INDEX}, and while a lease holds the leader asks nobody. */
+    /** As {@link #INDEX}, and while a lease holds the leader answers without a round trip. */
     LEASE
   }
 

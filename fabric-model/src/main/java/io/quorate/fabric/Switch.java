@@ -19,7 +19,7 @@ public record Switch(String name, List<Port> ports) {
    */
   public record Port(int number, String name, String peer) {
 
-    /** A port that is called like the node at the other end. */
+    /** A port that is named after the node at the other end. */
     public Port(int number, String peer) {
       this(number, peer, peer);
     }

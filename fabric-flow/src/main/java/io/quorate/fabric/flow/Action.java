@@ -13,39 +13,39 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Action {
 
   /**
-   * Sends a copy by a port, ordinary or reserved; never back by the in-port unless {@code IN_PORT}.
+   * Outputs a copy to a port, ordinary or reserved; never to the in-port unless {@code IN_PORT}.
    */
   record Output(int port) implements Action {}
 
-  /** Sends a copy by the port whose number the field holds. */
+  /** Outputs a copy to the port whose number the field holds. */
   record OutputField(Subfield source) implements Action {}
 
-  /** Writes bits of a field, if the frame has it; checksums follow. */
+  /** Writes bits of a field, if the frame has it; checksums are updated. */
   record SetField(Field field, long value, long mask) implements Action {}
 
-  /** Writes bits of a field of 128 bits, if the frame has it; checksums follow. */
+  /** Writes bits of a field of 128 bits, if the frame has it; checksums are updated. */
   record SetWideField(Field field, Bits128 value, Bits128 mask) implements Action {}
 
   /** Copies bits of one field to another, if the frame has both. */
   record Move(Subfield source, Subfield destination) implements Action {}
 
-  /** Puts a tag with VLAN 0 in front. */
+  /** Pushes a tag with VLAN 0. */
   record PushVlan(int tagType) implements Action {}
 
   /** Removes the outermost tag, if any. */
   record PopVlan() implements Action {}
 
-  /** Sets the VLAN id of the outermost tag, which is put in first if there is none. */
+  /** Sets the VLAN id of the outermost tag, which is pushed first if there is none. */
   record ModVlanVid(int vid) implements Action {}
 
-  /** Sets the priority of the outermost tag, which is put in first if there is none. */
+  /** Sets the priority of the outermost tag, which is pushed first if there is none. */
   record ModVlanPcp(int pcp) implements Action {}
 
   /** Decrements the TTL; if it runs out, this list of actions stops. */
   record DecTtl() implements Action {}
 
   /**
-   * Searches a table and executes what is found there, then goes on.
+   * Searches a table and executes the matching entry, then continues.
    *
    * @param port in-port for the search only; {@link Ports#IN_PORT} = as it is
    * @param table 0..254, or {@link #CURRENT}
@@ -55,7 +55,7 @@ public sealed interface Action {
     public static final int CURRENT = 255;
   }
 
-  /** Goes on in a later table; nothing may follow. */
+  /** Continues in a later table; nothing may follow. */
   record GotoTable(int table) implements Action {}
 
   /** Writes bits of the metadata. */
@@ -95,12 +95,12 @@ public sealed interface Action {
   /** Runs a program on the frame; an extension of Quorate. */
   record RunCode(int program) implements Action {}
 
-  /** Sends no more than the beginning of the frame by a port. */
+  /** Outputs the frame to a port, truncated to a maximum length. */
   record OutputTruncated(int port, int bytesMax) implements Action {}
 
   /**
-   * Hands the beginning of the frame to the controllers ({@link Output} to {@link Ports#CONTROLLER}
-   * hands over all of it, for no reason but the action).
+   * Sends the beginning of the frame to the controllers ({@link Output} to {@link Ports#CONTROLLER}
+   * sends all of it, with the reason "action").
    *
    * @param bytesMax of the frame, 0..65535
    * @param reason as OpenFlow numbers them: 1 = an action, 2 = invalid TTL
@@ -108,18 +108,18 @@ public sealed interface Action {
    */
   record ToController(int bytesMax, int reason, int controller) implements Action {}
 
-  /** Puts the value of a field on the frame's stack. */
+  /** Pushes the value of a field onto the frame's stack. */
   record Push(Subfield source) implements Action {}
 
-  /** Takes what was put on the frame's stack last, into a field. */
+  /** Pops the top of the frame's stack into a field. */
   record Pop(Subfield destination) implements Action {}
 
   /** Applies a {@link Meter}, which may drop the frame. */
   record Metered(long meter) implements Action {}
 
   /**
-   * The flow is one of several that together make a match: a frame fits that match if it fits a
-   * flow of each clause. Then it is as if its {@code conj_id} was this one's id.
+   * Makes the flow one clause of a conjunctive match. A frame that matches a flow of each clause is
+   * looked up with {@code conj_id} set to this id.
    *
    * @param id what {@code conj_id} is, 32 bits
    * @param clause which one, 1..{@code clauses}
@@ -131,7 +131,7 @@ public sealed interface Action {
    * Writes the number of a link that a hash of the frame chose.
    *
    * @param fields what is hashed
-   * @param basis makes another choice of the same frames, 16 bits
+   * @param basis seeds the hash, 16 bits
    * @param algorithm how the hash becomes a link
    * @param links how many there are, 1..65536; the first is 0
    * @param argument of the algorithm, 32 bits
@@ -153,9 +153,9 @@ public sealed interface Action {
    * Puts the frame through the connection tracker ({@code ct}).
    *
    * @param commit remembers a connection that is new
-   * @param force forgets one that began the other way round
+   * @param force replaces a connection that began in the opposite direction
    * @param zone the connection tracking zone, 0..65535
-   * @param zoneSource where the zone stands in the frame's fields; null if {@code zone} says it
+   * @param zoneSource the field that holds the zone; null to use {@code zone}
    * @param table in which a copy continues with its tracking state; {@link #NOWHERE} for none
    * @param translation of addresses, or null
    * @param writes to {@code ct_mark} and {@code ct_label}
@@ -197,6 +197,6 @@ public sealed interface Action {
     }
   }
 
-  /** Ends the processing of the frame, but for the action set. */
+  /** Ends the processing of the frame, except for the action set. */
   record Exit() implements Action {}
 }

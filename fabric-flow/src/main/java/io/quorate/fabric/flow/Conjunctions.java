@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches a table of which some entries are parts of matches ({@code conjunction}, described in
- * ovs-fields(7), "Conjunctive Match Fields"). From the highest priority down: an ordinary entry
- * that fits is what is found; where entries of each clause of a conjunction fit, the search begins
- * anew with its id, among ordinary entries only.
+ * Searches a table in which some entries are clauses of conjunctive matches ({@code conjunction},
+ * described in ovs-fields(7), "Conjunctive Match Fields"). From the highest priority down: a
+ * matching ordinary entry wins; if an entry of each clause of a conjunction matches, the search
+ * restarts with its id, among ordinary entries only.
  */
 final class Conjunctions {
 

@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections that {@code ct} has committed (ovs-actions(7), "ct"). It does what the userspace
- * datapath of Open vSwitch does, but for two things: a fragment is invalid here, where that one
- * waits for the others; and ICMP errors are, where that one looks for the connection that they are
- * about.
+ * datapath of Open vSwitch does, with two exceptions: fragments are invalid rather than
+ * reassembled, and ICMP errors are invalid rather than related to their connection.
  */
 final class ConnectionTable {
   private static final int CONNECTIONS_MAX = 65_536;

@@ -3,9 +3,9 @@ package io.quorate.fabric.flow;
 import io.quorate.fabric.packet.Frame;
 
 /**
- * What a pipeline asks of the switch around it. All methods are called on the thread that calls the
- * pipeline; none may call back into the pipeline: a frame that a program emits on this switch's own
- * ports waits until {@link Pipeline#process} has returned.
+ * What a pipeline needs from the switch around it. All methods are called on the thread that calls
+ * the pipeline; none may call back into the pipeline: a frame that a program emits on this switch's
+ * own ports waits until {@link Pipeline#process} has returned.
  */
 public interface Datapath {
 
@@ -28,14 +28,14 @@ public interface Datapath {
 
   /**
    * Runs a program on a frame; it may rewrite, replace, grow or shrink it. Registers and metadata
-   * of the pipeline survive, the header fields are read anew.
+   * of the pipeline survive, the header fields are parsed again.
    *
    * @param program the N of {@code run_code:N}
    * @param inPort port by which the frame came into the switch
    */
   Verdict run(int program, Frame frame, int inPort);
 
-  /** True if the port exists and has a carrier: what {@code watch_port} of a group asks. */
+  /** True if the port exists and has a carrier: what a group's {@code watch_port} tests. */
   boolean isLive(int port);
 
   /** The ports that FLOOD and ALL stand for, ascending; not to be changed by the caller. */

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A field that flows match on or write, as Open vSwitch's ovs-fields(7) describes it: its width,
- * what a frame must be to have it, whether a match may give some of its bits only, whether actions
- * may write it, and its names. Nothing else in the program says any of this.
+ * what a frame must be to have it, whether it can be masked, whether actions may write it, and its
+ * names. This is the only place that defines these properties.
  *
  * <p>A field also has its place in the 64-bit words that hold the fields of a frame (see {@link
  * FlowKey}). Fields that exclude each other share a place (the addresses of IPv4 and of ARP), and
@@ -246,9 +246,9 @@ public enum Field {
   /**
    * The bits of a whole value, in the low bits; of a field of 128 bits, the lower half.
    *
-   * <p>Three fields are not simply as wide as their parts say. A value of {@code vlan_vid} has a
-   * bit more, which says that there is a tag; of {@code nw_tos} the two low bits are {@code
-   * nw_ecn}'s; and of {@code arp_op} a switch looks at eight bits only.
+   * <p>Three fields differ from their nominal width. A value of {@code vlan_vid} has an extra bit
+   * that marks a tag as present; the two low bits of {@code nw_tos} belong to {@code nw_ecn}; and a
+   * switch uses only eight bits of {@code arp_op}.
    */
   public long ones() {
     return switch (this) {
@@ -275,7 +275,7 @@ public enum Field {
     return bits == 64 ? -1L : (1L << bits) - 1;
   }
 
-  /** True if a match may give some bits only. */
+  /** True if a match may mask the field. */
   boolean isMaskable() {
     return use.mask;
   }
@@ -303,7 +303,7 @@ public enum Field {
     };
   }
 
-  /** The field of a name, as ovs-ofctl and we spell them, in any case; null if there is none. */
+  /** The field with this ovs-ofctl or Quorate name, ignoring case; null if there is none. */
   static @Nullable Field named(String name) {
     return BY_NAME.get(name);
   }

@@ -8,8 +8,8 @@ import java.util.List;
  * @param table 0..253
  * @param priority 0..65535, higher wins; 32768 if not written
  * @param cookie opaque to the pipeline
- * @param idleTimeoutS seconds without a frame after which the entry goes, 0..65535; 0 = never
- * @param hardTimeoutS seconds after which the entry goes, 0..65535; 0 = never
+ * @param idleTimeoutS seconds without a frame after which the entry expires, 0..65535; 0 = never
+ * @param hardTimeoutS seconds after which the entry expires, 0..65535; 0 = never
  * @param match which frames
  * @param actions what is done with them; empty = drop
  */

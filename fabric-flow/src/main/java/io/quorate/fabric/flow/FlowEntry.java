@@ -71,7 +71,7 @@ public final class FlowEntry {
     return firstWord == first && secondWord == second;
   }
 
-  /** True for a part of a match, which is never executed. */
+  /** True for a clause of a conjunctive match, which is never executed. */
   boolean isPart() {
     return part;
   }
@@ -85,9 +85,7 @@ public final class FlowEntry {
     return false;
   }
 
-  /**
-   * Takes over what may change in place: actions, cookie, time-outs. The hard time-out starts anew.
-   */
+  /** Updates what may change in place: actions, cookie and timeouts. The hard timeout restarts. */
   void modify(Flow newer, long nowNs) {
     flow = newer;
     actions = newer.actions().toArray(new Action[0]);
@@ -99,7 +97,7 @@ public final class FlowEntry {
     return flow.idleTimeoutS() != 0 || flow.hardTimeoutS() != 0;
   }
 
-  /** When it goes if nothing uses it, or {@link Long#MAX_VALUE}. */
+  /** When it expires if nothing uses it, or {@link Long#MAX_VALUE}. */
   long expiryNs() {
     long idle = deadline(usedNs, flow.idleTimeoutS());
     return Math.min(idle, deadline(modifiedNs, flow.hardTimeoutS()));

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  *      tcp_flags 12, ipv6_label 20     28  tun_id   29..32  connection tracking
  * </pre>
  *
- * <p>What stands behind the Ethernet header is read only when a table asks for it. A frame that is
- * too short or inconsistent for a header leaves that header's fields zero, as in OVS; one 802.1Q
- * tag is read, and what follows it is the EtherType (OVS's {@code vlan-limit=1}).
+ * <p>The headers after Ethernet are parsed only when a table needs them. A frame that is too short
+ * or inconsistent for a header leaves that header's fields zero, as in OVS; one 802.1Q tag is read,
+ * and what follows it is the EtherType (OVS's {@code vlan-limit=1}).
  */
 final class FlowKey implements Prerequisite.Header {
   static final int WORDS = 33;

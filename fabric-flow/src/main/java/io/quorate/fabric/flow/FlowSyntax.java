@@ -7,11 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads flows and groups in {@code ovs-ofctl} syntax, with our {@code run_code:N} and with names.
+ * Reads flows and groups in {@code ovs-ofctl} syntax, with Quorate's {@code run_code:N} and with
+ * names.
  *
  * <p>Where ovs-ofctl would silently drop a condition whose prerequisite is missing ({@code nw_dst}
- * without {@code ip}), this refuses. All methods throw {@link FlowSyntaxException} with one line
- * that says what is wrong.
+ * without {@code ip}), this parser rejects the flow. All methods throw {@link FlowSyntaxException}
+ * with one line that says what is wrong.
  */
 public final class FlowSyntax {
   static final long GROUP_MAX = 0xffff_ff00L;

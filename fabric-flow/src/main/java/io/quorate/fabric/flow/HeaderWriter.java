@@ -14,8 +14,8 @@ import io.quorate.fabric.packet.Tcp;
 import io.quorate.fabric.packet.Udp;
 
 /**
- * Writes fields into a frame and its key together. Checksums follow. A header that the bytes do not
- * hold whole is written in the key only, and no byte outside it is touched.
+ * Writes fields into a frame and its key together. Checksums are updated. A truncated header is
+ * written in the key only, and no byte outside it is touched.
  */
 final class HeaderWriter {
   private static final int OUTER_TAG_AT = 12;

@@ -8,8 +8,8 @@ import java.util.List;
  * {@code key(value)}; {@code key(value)->field} reads as {@code key:value->field}. Items are
  * separated by commas or white space outside parentheses.
  *
- * @param key what stands before the separator, quotes removed
- * @param value what stands behind; empty if there is nothing
+ * @param key the text before the separator, quotes removed
+ * @param value the text after it; empty if there is nothing
  * @param hasValue whether there was a separator
  * @param text the whole item, for messages
  */

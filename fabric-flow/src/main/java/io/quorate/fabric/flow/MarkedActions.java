@@ -3,7 +3,7 @@ package io.quorate.fabric.flow;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Some of a flow's actions: these very ones, and not others that say the same. */
+/** A subset of a flow's actions, compared by identity rather than equality. */
 @SuppressWarnings("ReferenceEquality")
 final class MarkedActions {
   private final List<Action> marked = new ArrayList<>();

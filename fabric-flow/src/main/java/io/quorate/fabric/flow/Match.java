@@ -4,8 +4,7 @@ import io.quorate.fabric.packet.Bits128;
 import java.util.Arrays;
 
 /**
- * What a flow entry asks of a frame: for each field, the bits that matter and their values.
- * Immutable.
+ * The conditions of a flow entry: for each field, the bits that matter and their values. Immutable.
  */
 public final class Match {
   /** Every frame. */
@@ -25,8 +24,8 @@ public final class Match {
   }
 
   /**
-   * This match, and the field has the value in the bits of the mask. What was asked of those bits
-   * before no longer holds.
+   * This match, and the field has the value in the bits of the mask. An earlier condition on those
+   * bits is replaced.
    */
   public Match with(Field field, long value, long mask) {
     long[] newValues = values.clone();
@@ -38,8 +37,8 @@ public final class Match {
   }
 
   /**
-   * This match, and the field has the value in the bits of the mask; for fields of any width. What
-   * was asked of those bits before no longer holds.
+   * This match, and the field has the value in the bits of the mask; for fields of any width. An
+   * earlier condition on those bits is replaced.
    */
   public Match with(Field field, Bits128 value, Bits128 mask) {
     if (!field.isWide()) {
@@ -57,7 +56,7 @@ public final class Match {
     words[at + 1] = bits.low();
   }
 
-  /** The value asked for, zero in the bits that do not matter; for fields of any width. */
+  /** The required value, zero in the bits that do not matter; for fields of any width. */
   public Bits128 wideValue(Field field) {
     return field.isWide()
         ? new Bits128(values[field.word], values[field.word + 1])
@@ -81,7 +80,7 @@ public final class Match {
     return new Match(newValues, newMasks);
   }
 
-  /** The value asked for, zero in the bits that do not matter; the field has at most 64 bits. */
+  /** The required value, zero in the bits that do not matter; the field has at most 64 bits. */
   public long value(Field field) {
     return values[field.word] >>> field.shift & field.ones();
   }
@@ -111,7 +110,9 @@ public final class Match {
         || (prerequisite == Prerequisite.CONNECTION && validConnection);
   }
 
-  /** True if every frame that fits this match fits the other too (a loose delete's question). */
+  /**
+   * True if every frame that fits this match fits the other too (the test of a non-strict delete).
+   */
   public boolean isWithin(Match other) {
     for (int i = 0; i < FlowKey.WORDS; i++) {
       boolean finer = (masks[i] & other.masks[i]) == other.masks[i];

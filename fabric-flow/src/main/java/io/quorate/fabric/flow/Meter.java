@@ -3,8 +3,8 @@ package io.quorate.fabric.flow;
 import java.util.List;
 
 /**
- * A limit on how much goes through the flows that name it ({@code meter:N}). What goes beyond the
- * rate of a band is dropped.
+ * A limit on how much goes through the flows that name it ({@code meter:N}). Traffic above the rate
+ * of a band is dropped.
  *
  * @param id 1..0xffff0000
  * @param unit what rates and bursts count
@@ -16,9 +16,9 @@ public record Meter(long id, Unit unit, List<Band> bands) {
 
   /** What rates and bursts count. */
   public enum Unit {
-    /** Kilobits a second. */
+    /** Kilobits per second. */
     KBPS,
-    /** Frames a second. */
+    /** Frames per second. */
     PKTPS
   }
 
@@ -26,7 +26,7 @@ public record Meter(long id, Unit unit, List<Band> bands) {
    * A rate beyond which frames are dropped.
    *
    * @param rate in the meter's unit, from 1
-   * @param burst how much may come at once, in the same unit; 0 = as much as in a second
+   * @param burst the burst size, in the same unit; 0 = one second's worth
    */
   public record Band(long rate, long burst) {}
 

@@ -30,8 +30,8 @@ public record Names(
    * Copies the maps.
    *
    * @throws IllegalArgumentException if a name could be taken for something else: it must begin
-   *     with a letter, hold letters, digits, '.', '-' and '_' only, and a port must not be called
-   *     as a reserved one ({@code ALL}, {@code in_port} …)
+   *     with a letter, hold letters, digits, '.', '-' and '_' only, and a port must not have the
+   *     name of a reserved one ({@code ALL}, {@code in_port} …)
    */
   public Names {
     ports.keySet().forEach(Names::checkPort);

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * Frames that wait until the processing of the one that they came of is over: if that goes over a
- * limit, none of them leaves.
+ * Output frames, held until the input frame has been processed: if processing exceeds a limit, none
+ * of them leaves.
  */
 final class Outbox {
   static final int OUTPUTS_MAX = 8192;

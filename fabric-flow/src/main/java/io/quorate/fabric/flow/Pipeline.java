@@ -168,7 +168,7 @@ public final class Pipeline {
    * flows. An entry that stays (same table, priority and match) keeps its counters and age, and
    * takes over the new actions, cookie and time-outs.
    *
-   * @throws IllegalStateException if {@link #FLOWS_MAX} would be passed; nothing is changed then
+   * @throws IllegalStateException if {@link #FLOWS_MAX} would be exceeded; nothing is changed then
    */
   public void replace(long cookie, long cookieMask, List<Flow> newFlows, long nowNs) {
     begin();
@@ -191,7 +191,7 @@ public final class Pipeline {
     removeAll(old);
   }
 
-  /** Removes the entries whose time-out has come; returns them in table order. */
+  /** Removes the entries that have timed out; returns them in table order. */
   public List<FlowEntry> expire(long nowNs) {
     begin();
     List<FlowEntry> gone = new ArrayList<>();
@@ -227,7 +227,7 @@ public final class Pipeline {
   }
 
   /**
-   * Adds a group, or puts it in the place of the one with its id.
+   * Adds a group, or replaces the one with its id.
    *
    * @throws IllegalStateException if {@link #GROUPS_MAX} is reached
    */
@@ -240,7 +240,7 @@ public final class Pipeline {
   }
 
   /**
-   * Adds a meter, or puts it in the place of the one with its id; its buckets are full.
+   * Adds a meter, or replaces the one with its id; its buckets are full.
    *
    * @throws IllegalStateException if {@link #METERS_MAX} is reached
    */
@@ -267,7 +267,7 @@ public final class Pipeline {
     return meters.values().stream().map(MeterState::meter).toList();
   }
 
-  /** True if a meter lets a frame go on; one that is not there does. */
+  /** True if a meter lets a frame pass; a missing meter always does. */
   boolean passes(long meter, int frameBytes, long nowNs) {
     MeterState found = meters.get(meter);
     return found == null || found.passes(frameBytes, nowNs);

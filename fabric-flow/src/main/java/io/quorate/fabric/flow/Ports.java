@@ -44,7 +44,7 @@ public final class Ports {
     };
   }
 
-  /** True if the number names an ordinary port or LOCAL: something that a frame comes in by. */
+  /** True if the number names an ordinary port or LOCAL: a port on which a frame can arrive. */
   static boolean isReal(int port) {
     return (port >= 0 && port <= MAX) || port == LOCAL;
   }

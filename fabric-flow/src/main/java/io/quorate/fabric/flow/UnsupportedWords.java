@@ -4,8 +4,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Words of ovs-fields(7) and ovs-actions(7) that our switches have no use for, each with its
- * reason, so that a message says more than that a word is unknown.
+ * Words of ovs-fields(7) and ovs-actions(7) that are not supported, each with the reason for its
+ * error message.
  */
 final class UnsupportedWords {
   private UnsupportedWords() {}

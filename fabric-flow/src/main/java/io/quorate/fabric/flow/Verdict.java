@@ -1,6 +1,6 @@
 package io.quorate.fabric.flow;
 
-/** What a program that a {@code run_code:N} action ran says about the frame. */
+/** What the program of a {@code run_code:N} action decides about the frame. */
 public enum Verdict {
   /** The flow's remaining actions are executed, on the frame as the program left it. */
   GO_ON,

@@ -23,7 +23,7 @@ public final class Arp {
     return at >= 0 && isValid(frame, at) ? at : -1;
   }
 
-  /** True if a whole ARP message for IPv4 over Ethernet stands at the offset. */
+  /** True if a whole ARP message for IPv4 over Ethernet is at the offset. */
   public static boolean isValid(byte[] frame, int at) {
     return frame.length - at >= BYTES
         && BigEndian.u16(frame, at) == HARDWARE_ETHERNET

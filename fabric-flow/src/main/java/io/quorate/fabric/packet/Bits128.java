@@ -54,7 +54,7 @@ public record Bits128(long high, long low) {
     return new Bits128(~high, ~low);
   }
 
-  /** Moved towards the higher end by 0..127 bits. */
+  /** Shifted left by 0..127 bits. */
   public Bits128 shiftLeft(int bits) {
     if (bits == 0) {
       return this;
@@ -64,7 +64,7 @@ public record Bits128(long high, long low) {
         : new Bits128(high << bits | low >>> (64 - bits), low << bits);
   }
 
-  /** Moved towards the lower end by 0..127 bits. */
+  /** Shifted right by 0..127 bits. */
   public Bits128 shiftRight(int bits) {
     if (bits == 0) {
       return this;
@@ -74,7 +74,7 @@ public record Bits128(long high, long low) {
         : new Bits128(high >>> bits, low >>> bits | high << (64 - bits));
   }
 
-  /** How many ones stand in front, if all ones do; or -1. */
+  /** The number of leading ones, if there are no other ones; otherwise -1. */
   public int prefixLength() {
     int bits = Long.bitCount(high) + Long.bitCount(low);
     return ones(128 - bits).not().equals(this) ? bits : -1;

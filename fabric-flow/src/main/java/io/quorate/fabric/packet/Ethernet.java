@@ -4,7 +4,7 @@ package io.quorate.fabric.packet;
  * The Ethernet II header and 802.1Q tags: destination (6 bytes), source (6), any tags (4 each),
  * type (2).
  *
- * <p>Accessors need {@link #HEADER_BYTES} bytes: ask {@link #isWhole} first.
+ * <p>Accessors need {@link #HEADER_BYTES} bytes: call {@link #isWhole} first.
  */
 public final class Ethernet {
   /** Bytes of an untagged header. */
@@ -60,7 +60,7 @@ public final class Ethernet {
   }
 
   /**
-   * Where the EtherType of the payload stands, behind any tags; -1 if the frame ends before that.
+   * Offset of the payload's EtherType, after any tags; -1 if the frame ends before that.
    *
    * @param frame any bytes
    */

@@ -39,7 +39,7 @@ public final class Icmp {
   private static final int IDENTIFIER = 4;
   private static final int SEQUENCE = 6;
 
-  /** Where the message stands in a frame that we build. */
+  /** Offset of the message in a frame that this class builds. */
   private static final int MESSAGE_AT = HEADER_BYTES + Ipv4.HEADER_BYTES;
 
   private Icmp() {}

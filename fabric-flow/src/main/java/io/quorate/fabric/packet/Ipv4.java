@@ -38,7 +38,7 @@ public final class Ipv4 {
     return at >= 0 && isValid(frame, at) ? at : -1;
   }
 
-  /** True if a header stands at the offset whose lengths fit in the frame and in each other. */
+  /** True if there is a header at the offset whose lengths fit in the frame and in each other. */
   public static boolean isValid(byte[] frame, int at) {
     int there = frame.length - at;
     if (there < HEADER_BYTES || BigEndian.u8(frame, at) >>> 4 != 4) {
@@ -63,7 +63,7 @@ public final class Ipv4 {
     return at + headerBytes(frame, at);
   }
 
-  /** Offset behind the payload. */
+  /** Offset of the end of the payload. */
   public static int end(byte[] frame, int at) {
     return at + totalBytes(frame, at);
   }
@@ -147,7 +147,7 @@ public final class Ipv4 {
     fillChecksum(frame, at);
   }
 
-  /** Computes the header checksum anew. */
+  /** Recomputes the header checksum. */
   public static void fillChecksum(byte[] frame, int at) {
     BigEndian.put16(frame, at + CHECKSUM, 0);
     BigEndian.put16(frame, at + CHECKSUM, InternetChecksum.of(frame, at, payloadAt(frame, at)));

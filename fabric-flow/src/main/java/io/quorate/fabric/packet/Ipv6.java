@@ -1,8 +1,8 @@
 package io.quorate.fabric.packet;
 
 /**
- * The IPv6 header and those that may stand between it and the payload (RFC 8200). Accessors take
- * the offset of a header that {@link #isValid} accepted.
+ * The IPv6 header and those that may come between it and the payload (RFC 8200). Accessors take the
+ * offset of a header that {@link #isValid} accepted.
  */
 public final class Ipv6 {
   /** Bytes of the fixed header. */
@@ -28,7 +28,7 @@ public final class Ipv6 {
   private static final int LABEL_MASK = 0xfffff;
 
   /**
-   * What stands behind the fixed header.
+   * What follows the fixed header.
    *
    * @param protocol of the payload; 0 if the headers are malformed
    * @param at offset of the payload; -1 if the headers are malformed
@@ -40,12 +40,12 @@ public final class Ipv6 {
 
   private Ipv6() {}
 
-  /** True if a header stands at the offset whose length fits in the frame. */
+  /** True if there is a header at the offset whose length fits in the frame. */
   public static boolean isValid(byte[] frame, int at) {
     return frame.length - at >= HEADER_BYTES && end(frame, at) <= frame.length;
   }
 
-  /** Offset behind the payload. */
+  /** Offset of the end of the payload. */
   public static int end(byte[] frame, int at) {
     return at + HEADER_BYTES + BigEndian.u16(frame, at + PAYLOAD_BYTES);
   }
@@ -126,12 +126,12 @@ public final class Ipv6 {
     BigEndian.put8(frame, at + HOP_LIMIT, limit);
   }
 
-  /** Stores an address; the payload's checksum is the caller's, by {@link #updateChecksum}. */
+  /** Stores an address; the caller updates the payload's checksum with {@link #updateChecksum}. */
   public static void setSource(byte[] frame, int at, Bits128 address) {
     put(frame, at + SOURCE, address);
   }
 
-  /** Stores an address; the payload's checksum is the caller's, by {@link #updateChecksum}. */
+  /** Stores an address; the caller updates the payload's checksum with {@link #updateChecksum}. */
   public static void setDestination(byte[] frame, int at, Bits128 address) {
     put(frame, at + DESTINATION, address);
   }
@@ -144,7 +144,7 @@ public final class Ipv6 {
   /**
    * Updates a payload's checksum after a value that it covers has changed.
    *
-   * @param protocol of the payload; others than TCP, UDP and ICMPv6 have none that covers addresses
+   * @param protocol of the payload; only TCP, UDP and ICMPv6 have a checksum that covers addresses
    * @param at offset of the payload
    * @param end behind it
    */

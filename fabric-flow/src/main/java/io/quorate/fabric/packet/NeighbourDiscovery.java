@@ -16,7 +16,7 @@ public final class NeighbourDiscovery {
 
   private NeighbourDiscovery() {}
 
-  /** True if a solicitation or advertisement stands there, with its target. */
+  /** True if a solicitation or advertisement is at the offset, with its target. */
   public static boolean isWhole(byte[] frame, int at, int end) {
     if (end - at < OPTIONS) {
       return false;

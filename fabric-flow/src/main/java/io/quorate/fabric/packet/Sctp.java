@@ -12,7 +12,7 @@ public final class Sctp {
   private Sctp() {}
 
   /**
-   * Stores a port, and has the checksum follow: what was wrong before stays wrong.
+   * Stores a port, and updates the checksum: what was wrong before stays wrong.
    *
    * @param at offset of the header
    * @param end behind the packet

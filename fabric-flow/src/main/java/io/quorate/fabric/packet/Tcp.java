@@ -36,7 +36,7 @@ public final class Tcp {
     return isWhole(frame, at, Ipv4.end(frame, ip)) ? at : -1;
   }
 
-  /** True if a whole header stands at the offset, options included. */
+  /** True if a whole header is at the offset, options included. */
   public static boolean isWhole(byte[] frame, int at, int end) {
     int there = end - at;
     if (there < HEADER_BYTES) {
@@ -72,7 +72,7 @@ public final class Tcp {
     setPort(frame, at, at + DESTINATION, port);
   }
 
-  /** Computes the checksum of an unfragmented segment anew. */
+  /** Recomputes the checksum of an unfragmented segment. */
   public static void fillChecksum(byte[] frame, int ip, int at) {
     BigEndian.put16(frame, at + CHECKSUM, 0);
     BigEndian.put16(frame, at + CHECKSUM, InternetChecksum.finish(sum(frame, ip, at)));

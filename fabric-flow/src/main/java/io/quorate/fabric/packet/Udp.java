@@ -79,7 +79,7 @@ public final class Udp {
     setPort(frame, at, at + DESTINATION, port);
   }
 
-  /** Computes the checksum of an intact, unfragmented datagram anew. */
+  /** Recomputes the checksum of an intact, unfragmented datagram. */
   public static void fillChecksum(byte[] frame, int ip, int at) {
     BigEndian.put16(frame, at + CHECKSUM, 0);
     int checksum = InternetChecksum.finish(sum(frame, ip, at, length(frame, at)));

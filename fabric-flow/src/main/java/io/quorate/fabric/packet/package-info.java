@@ -3,9 +3,9 @@
  * of TCP as rewriting needs. Static accessors over {@code byte[]}, builders and checksums; a frame
  * begins with its Ethernet destination and carries no frame check sequence and no padding.
  *
- * <p>Frames are hostile: each protocol's {@code at(frame)} finds its header only where the bytes
- * hold one that can be read whole, and answers -1 otherwise; nothing here throws because of what a
- * frame says. Who sends frames, and why, does not enter.
+ * <p>Frames are untrusted: each protocol's {@code at(frame)} finds its header only if the frame
+ * holds all of it, and returns -1 otherwise. Nothing here throws because of a frame's contents, or
+ * knows who sends frames and why.
  *
  * <p>Offered to programs; {@code docs/releases.md} says what is promised.
  */

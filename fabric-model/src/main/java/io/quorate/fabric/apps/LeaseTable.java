@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The addresses of one DHCP pool, as they stand for one client. The store maps an address to {@code
+ * The addresses of one DHCP pool, as one client sees them. The store maps an address to {@code
  * leased MAC CLIENT}, {@code free MAC CLIENT} (its last holder) or {@code declined}. An offer is a
  * timer on the address, with the client as its value.
  */

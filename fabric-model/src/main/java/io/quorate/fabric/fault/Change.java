@@ -14,12 +14,12 @@ public sealed interface Change {
   int DEFAULT = 0;
 
   /**
-   * Some members get other roles, the others keep theirs. Where as many vote as before, quorums
-   * stay; else they are majorities.
+   * Some members get other roles, the others keep theirs. If the number of acceptors is unchanged,
+   * so are the quorums; otherwise they become majorities.
    *
-   * @param remove shall play no role
-   * @param add shall vote and learn
-   * @param learn shall only learn
+   * @param remove members that lose all roles
+   * @param add members that become acceptors and learners
+   * @param learn members that become learners only
    */
   record Steps(List<String> remove, List<String> add, List<String> learn) implements Change {
     public Steps {
@@ -32,10 +32,10 @@ public sealed interface Change {
   /**
    * A complete new configuration.
    *
-   * @param acceptors shall vote
-   * @param learners shall act on what is delivered
-   * @param phase1 members that must promise; {@link #DEFAULT} for the least that will do
-   * @param phase2 members that must vote; {@link #DEFAULT} for the least that will do
+   * @param acceptors members that vote
+   * @param learners members that act on what is delivered
+   * @param phase1 members that must promise; {@link #DEFAULT} for the smallest valid size
+   * @param phase2 members that must vote; {@link #DEFAULT} for the smallest valid size
    */
   record Whole(List<String> acceptors, List<String> learners, int phase1, int phase2)
       implements Change {
@@ -60,7 +60,7 @@ public sealed interface Change {
   /**
    * The next configuration; the same one if nothing changes.
    *
-   * @throws IllegalArgumentException if nobody would be left that votes
+   * @throws IllegalArgumentException if no acceptor would be left
    */
   default Configuration next(Configuration now, PaxosGroup group) {
     Configuration next =

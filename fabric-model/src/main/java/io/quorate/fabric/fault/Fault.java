@@ -25,8 +25,8 @@ public sealed interface Fault {
   String settings();
 
   /**
-   * What the fault strikes, and how hard, for people: {@code S1}, {@code S1-S2 10%}, {@code S1 ->
-   * S2 S3} for a one-way partition and {@code S1 | S2 S3} for one both ways.
+   * The fault's target and intensity, for people: {@code S1}, {@code S1-S2 10%}, {@code S1 -> S2
+   * S3} for a one-way partition and {@code S1 | S2 S3} for one both ways.
    */
   String target();
 
@@ -108,7 +108,7 @@ public sealed interface Fault {
 
   /**
    * Frames on every link that joins a node of one side to a node of the other vanish silently;
-   * ports stay up. A way around, through a node on neither side, is not cut: to part a fabric in
+   * ports stay up. A way around, through a node on neither side, is not cut: to split a fabric in
    * two, put every switch on a side.
    *
    * @param from nodes on one side
@@ -125,7 +125,7 @@ public sealed interface Fault {
       return new PartitionReader(names).read(entry);
     }
 
-    /** A node apart from all switches but itself; a switch keeps its own hosts. */
+    /** Isolates a node from all other switches; a switch keeps its own hosts. */
     static Fault readIsolation(FaultNames names, Entry entry) {
       return new PartitionReader(names).readIsolation(entry);
     }
@@ -229,9 +229,9 @@ public sealed interface Fault {
    * Exactly one bit of a frame on the link is flipped with this probability. One, because our
    * frames carry no Ethernet check sequence, and the checksums that they do carry (the Internet
    * checksum of IPv4, UDP and TCP, CRC32C in our own messages) catch every error of a single bit in
-   * what they cover but not of any several: such a frame is lost, as in a real network, rather than
-   * believed. Nothing covers the Ethernet header and ARP: a frame may go astray, and a wrong
-   * address be believed for a while.
+   * what they cover but not every error of several bits: such a frame is dropped, as in a real
+   * network, rather than accepted. Nothing covers the Ethernet header and ARP, so a frame may be
+   * misdelivered, and a wrong address may be cached for a while.
    */
   record Corruption(String link, double probability) implements OfFrames {
     public Corruption {
@@ -271,7 +271,7 @@ public sealed interface Fault {
     }
   }
 
-  /** The switch's clock runs so many times as fast as it should; two such faults multiply. */
+  /** The switch's clock runs this many times as fast as it should; two such faults multiply. */
   record ClockRate(String node, double rate) implements OfSwitch {
     public static final double LEAST = 0.01;
 
@@ -303,7 +303,7 @@ public sealed interface Fault {
   /**
    * The switch's clock jumps; it has no duration.
    *
-   * @param ticks that come at once; if negative, so many that do not come
+   * @param ticks delivered at once; if negative, the number of ticks skipped
    */
   record ClockJump(String node, int ticks) implements OfSwitch, AtOnce {
     /** Farthest jump, either way. */
@@ -365,7 +365,7 @@ public sealed interface Fault {
    */
   record DataPlaneDown() implements Fault {
 
-    /** One program moves the frames of all switches, so they cannot be struck one by one. */
+    /** One process forwards the frames of all switches, so they cannot fail separately. */
     static Fault read(FaultNames names, Entry entry) {
       if (!entry.word("the word " + ALL).equals(ALL)) {
         throw entry.bad(
@@ -415,7 +415,7 @@ public sealed interface Fault {
     }
   }
 
-  /** The disk of the switch's replica takes so many times as long to make anything durable. */
+  /** The disk of the switch's replica takes this many times as long to make anything durable. */
   record SlowDisk(String node, int times) implements OfSwitch {
     public static final int TIMES_MOST = 10_000;
 

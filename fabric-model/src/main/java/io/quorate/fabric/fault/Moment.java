@@ -17,7 +17,7 @@ public sealed interface Moment {
    *
    * @param group id of the Paxos group, or {@link #FIRST_GROUP}
    * @param member name of the switch
-   * @param times how often it has come to lead by then, from 1; leading at boot counts
+   * @param times how many times it has become leader by then, from 1; leading at boot counts
    */
   record Leads(int group, String member, int times) implements Moment {
     public Leads {

@@ -47,12 +47,12 @@ public record TimedFault(
     return new TimedFault(atNs, otherNs, fault, after, until);
   }
 
-  /** The same, so long after a moment of the run. */
+  /** A copy that begins this long after a moment of the run. */
   public TimedFault after(Moment moment, long laterNs) {
     return new TimedFault(laterNs, durationNs, fault, moment, until);
   }
 
-  /** The same until so long after a moment of the run. */
+  /** A copy that ends this long after a moment of the run. */
   public TimedFault until(Moment moment, long laterNs) {
     return new TimedFault(atNs, laterNs, fault, after, moment);
   }

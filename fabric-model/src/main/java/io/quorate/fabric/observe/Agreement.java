@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No two replicas deliver different values in a slot, or do different things with them, or come to
- * different states.
+ * No two replicas deliver different values in a slot, execute them differently, or reach different
+ * states.
  */
 public final class Agreement implements Observer {
 

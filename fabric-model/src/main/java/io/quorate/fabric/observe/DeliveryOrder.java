@@ -6,7 +6,7 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
 
 /**
- * Each replica delivers every slot once, in order and without gaps but for snapshots, and each
+ * Each replica delivers every slot once, in order and without gaps except for snapshots, and each
  * request of a session is executed in one slot, the same everywhere: so no replica executes it
  * twice.
  */

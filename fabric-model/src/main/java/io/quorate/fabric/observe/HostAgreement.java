@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Every service host is handed what the log says, in the order of the log: the datagram of each
- * executed value once, and nothing else. All hosts are thus handed the same.
+ * Every service host receives what the log holds, in log order: the datagram of each executed value
+ * once, and nothing else. All hosts therefore receive the same datagrams.
  */
 public final class HostAgreement implements Observer {
 

@@ -2,7 +2,7 @@ package io.quorate.fabric.observe;
 
 import io.quorate.paxos.Effect;
 
-/** Follows a group's log, value by value, by whoever comes to each place in it first. */
+/** Follows a group's log, value by value, through the first member to reach each position. */
 public final class LogCursor {
 
   private long slot;

@@ -7,7 +7,7 @@ import io.quorate.paxos.store.StoreRecord;
 import java.util.List;
 
 /**
- * Watches a running fabric. Nodes are named by Paxos node id, service hosts by their place in the
+ * Watches a running fabric. Nodes are named by Paxos node id, service hosts by their index in the
  * fabric. Called in the order in which things happen; an observer changes nothing.
  */
 public interface Observer {

@@ -5,9 +5,9 @@ import io.quorate.paxos.Incarnations;
 import java.util.function.LongUnaryOperator;
 
 /**
- * What a member holds when it has won its memory back.
+ * What a member holds when it has recovered.
  *
- * @param known which starts of others it knows of
+ * @param known the incarnations of others that it knows
  * @param promised the highest ballot
  * @param nextSlot every slot below it is delivered
  * @param voted by slot, packed ballot of the vote; {@link Ballot#NONE} if there is none

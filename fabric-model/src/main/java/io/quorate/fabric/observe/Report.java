@@ -1,6 +1,6 @@
 package io.quorate.fabric.observe;
 
-/** Where observers tell what they saw. */
+/** Receives the violations that observers find. */
 @FunctionalInterface
 public interface Report {
 

@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An app as it was written: its table may be left open, and its edges know where they stand.
+ * An app as it was written: its table may be left open, and its edges have their positions in the
+ * file.
  *
  * @param where its name
  * @param kind where its kind is written, or else its name

@@ -9,9 +9,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the apps of a pipeline stand in its picture: in layers, each below all that lead to it. A
- * line that passes a layer has a place of its own there, so that it crosses no app (Sugiyama,
- * Tagawa and Toda, 1981).
+ * Lays out the apps of a pipeline in layers, each below all that lead to it. A line that passes a
+ * layer has a place of its own there, so that it crosses no app (Sugiyama, Tagawa and Toda, 1981).
  */
 final class PictureLayers {
 

@@ -21,7 +21,7 @@ public record PipelineFile(Entry apps) implements PipelineSource {
   /**
    * Reads a file's text.
    *
-   * @throws BadFile if it is no YAML
+   * @throws BadFile if it is not YAML
    */
   public static PipelineFile parse(TextFile file) {
     return of(YamlFile.parse(file));

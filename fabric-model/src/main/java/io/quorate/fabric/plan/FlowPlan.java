@@ -35,8 +35,8 @@ public final class FlowPlan {
   public static final long COOKIE_FORWARDING = 0x13;
 
   /**
-   * Cookie of entries that only a real switch has: by them frames come back from the process that
-   * runs its programs.
+   * Cookie of entries that only a real switch has: they handle frames that return from the process
+   * that runs its programs.
    */
   public static final long COOKIE_RETURN = 0x14;
 
@@ -149,7 +149,7 @@ public final class FlowPlan {
   /**
    * The entries of ordering that send client packets to the leader.
    *
-   * @param leader node id of the leader that this switch trusts; 0 for nobody
+   * @param leader node id of the leader that this switch trusts; 0 for none
    */
   public List<String> towardsLeader(Switch of, int leader, Participants now) {
     Snapshot snapshot = Snapshot.of(pipeline, fabric, fabric::links, group(now, leader));

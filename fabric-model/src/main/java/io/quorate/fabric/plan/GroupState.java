@@ -9,7 +9,7 @@ import java.util.List;
  * The fact from which the three Paxos apps make the entries of one group.
  *
  * @param fabric as the group's service sees it
- * @param leader node id of the leader that the switch trusts; 0 for nobody
+ * @param leader node id of the leader that the switch trusts; 0 for none
  * @param leaderCookie of the entries that depend on the leader
  */
 record GroupState(Fabric fabric, Participants participants, int leader, long leaderCookie) {

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Whether the clients of a fabric can be answered at all while nothing fails. A run demands that
- * they are: where links lose all frames, or take longer than anybody waits, that is the fabric's
- * fault and not the protocol's.
+ * Whether the clients of a fabric can be answered at all while nothing fails. A run requires that.
+ * If links lose all frames, or are slower than every timeout, that is the fabric's fault and not
+ * the protocol's.
  *
  * <p>It reports only hopeless cases: fewer than one in a thousand requests would be answered,
  * answers would come too late, or retransmissions would saturate a link.

@@ -5,8 +5,8 @@ import io.quorate.fabric.PaxosGroup;
 import java.util.List;
 
 /**
- * How far apart the members of a group are. An election takes two round trips, a poll and phase 1;
- * members that start another sooner than that disturb each other.
+ * How far apart the members of a group are. An election takes two round trips, the pre-vote and
+ * phase 1; members that start another sooner than that disturb each other.
  */
 public final class RoundTrips {
 
@@ -47,8 +47,8 @@ public final class RoundTrips {
   }
 
   private String warning(PaxosGroup group) {
-    return ("%s: group %d starts an election after %d to %d ticks, but a round trip between its members"
-            + " takes %d ticks; write \"election: %d..%d ticks\" or more")
+    return ("%s: group %d starts an election after %d to %d ticks, but a round trip between its"
+            + " members takes %d ticks; write \"election: %d..%d ticks\" or more")
         .formatted(
             fabric.name(),
             group.id(),

@@ -1,6 +1,6 @@
 /**
  * The contract of a switch app: {@link io.quorate.fabric.switchapp.SwitchApp}, what an app sees,
- * and what it may answer. {@code docs/switch-apps.md} shows how to write one. This package knows no
+ * and what it may return. {@code docs/switch-apps.md} shows how to write one. This package knows no
  * particular app and does no I/O.
  *
  * <p>Offered to programs, except for {@code Snapshot}, which calls the apps and is internal.

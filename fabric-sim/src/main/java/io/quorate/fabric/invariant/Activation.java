@@ -12,11 +12,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A configuration comes into force by rule and not before: nobody says that it governs other slots
- * than those from a slot more than a window above its own on, nobody votes in a slot who is no
- * acceptor there, and nobody proposes in a slot before a phase-1 quorum of that slot's acceptors
- * has promised the ballot. (The first ballot needs none in the first configuration: all have
- * promised it from birth.)
+ * A configuration comes into force only by the activation rule: chosen in slot s, it governs the
+ * slots from s + window + 1 on. Only a slot's acceptors vote in it, and no member proposes in a
+ * slot before a phase-1 quorum of that slot's acceptors has promised the ballot. (The first ballot
+ * needs none in the first configuration: all members start with that promise.)
  */
 public final class Activation implements Observer {
 

@@ -9,14 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Nothing is forgotten that somebody may still need, and nobody holds more slots than fit its
- * window.
+ * No member forgets a slot that another may still need, or holds more slots than fit its window.
  *
- * <p>A watermark that is told must be true when it is told: so many members have delivered every
- * slot below it that any quorum which can elect a leader has one of them; in every configuration
- * that its teller knows, but for one that has passed, whose successor has come to its own slots.
- * And whoever votes for a slot gives up the place of the one a window below it, which must lie
- * below a watermark that has been told and be delivered by the voter.
+ * <p>A watermark must be true when it is announced: every phase-1 quorum contains a member that has
+ * delivered all slots below it. This must hold in every configuration that the sender knows, except
+ * those whose successor has reached its own slots. A vote for a slot overwrites the slot one window
+ * below, which must be below an announced watermark and delivered by the voter.
  */
 public final class BoundedMemory implements Observer {
 

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sees what is chosen before any replica knows it: a value is, when a quorum has voted for it in
- * one ballot. From then on nothing else may be proposed for the slot in a higher ballot (P2b of
+ * Sees what is chosen before any replica knows it: a value is chosen when a quorum has voted for it
+ * in one ballot. From then on nothing else may be proposed for the slot in a higher ballot (P2b of
  * "Paxos Made Simple", section 2.2), and nothing else may be delivered; and nothing may be
  * delivered that is not chosen.
  */

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configurations of a group by a log of its own: what each slot's delivery told first. Chosen
- * in slot s, a configuration governs the slots from s + window + 1 on. Other observers ask it who
- * counts in a slot; it is to be told first.
+ * An independent log of a group's configurations, taken from the first delivery of each slot.
+ * Chosen in slot s, a configuration governs the slots from s + window + 1 on. Other observers look
+ * up a slot's acceptors here, so it must receive each event before them.
  */
 public final class ConfigurationLog implements Observer {
 

@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members have written down as delivered is the same value for a slot, whoever wrote it. A
- * record may say that it is the value of the own vote; what that vote was for is known here, so
- * that a wrong record is seen when it is written, and not only when a start makes something of it.
+ * All members store the same value as delivered for a slot. A record may refer to the member's own
+ * vote instead of holding the value. This observer knows what that vote was for, so it detects a
+ * wrong record when it is written, not only when a restart reads it.
  */
 public final class DecisionsKept implements Observer {
 

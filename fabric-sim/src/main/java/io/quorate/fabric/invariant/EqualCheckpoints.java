@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What replicas store as their state after the same slots is the same, byte for byte: the
- * machine's, and all that goes with it, sessions and configurations, wherever the replica has it
- * from.
+ * Checkpoints of the same slot are equal byte for byte, including the state machine, sessions and
+ * configurations, however each replica obtained its state.
  */
 public final class EqualCheckpoints implements Observer {
 

@@ -13,13 +13,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read that takes no slot is answered from a state that holds everything that any client had been
- * told of before the read was asked: every write that was answered, and what any read had shown.
+ * A read that takes no slot is answered from a state that includes everything any client had seen
+ * before the read began: every acknowledged write, and the result of every read.
  *
- * <p>For such reads that is all that linearizability asks. Writes take effect in the order of their
- * slots, and a read in the gap before the next slot of whoever answers it; the history's checker
- * judges the same, but by values, and cannot tell a stale answer from one that an equal value or a
- * request without an answer may explain.
+ * <p>For such reads that is all that linearizability requires. Writes take effect in the order of
+ * their slots, and a read in the gap before the next slot of the member that answers it. The
+ * history checker tests the same property, but by values, and cannot tell a stale answer from one
+ * that an equal value or a request without an answer may explain.
  */
 public final class FreshReads implements Observer {
 

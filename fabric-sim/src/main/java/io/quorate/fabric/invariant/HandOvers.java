@@ -7,9 +7,9 @@ import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;
 
 /**
- * Drained, then handed over: whoever offers its leadership to another has proposed nothing that the
- * other has not delivered, so that the heir finds nothing to finish. And where the first leader is
- * preferred, it is given the lead back only after it could be watched for as long as it is said.
+ * A leader hands over only after its successor has delivered everything that it proposed, so the
+ * successor has nothing to finish. If the initial leader is preferred, it gets the leadership back
+ * only after it has followed for the configured time.
  */
 public final class HandOvers implements Observer {
 

@@ -9,12 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that has answered a heartbeat on which the leader may build a lease keeps to it: for the
- * lease's ticks of its own clock it promises nobody else, supports nobody else, does not stand, and
- * builds no other leader's lease. Only a leader that has handed its ballot over is owed nothing.
+ * A member that has answered a heartbeat on which the leader may build a lease honours that lease:
+ * for the lease's ticks on its own clock it promises and supports no other member, does not become
+ * a candidate, and grants no other leader a lease. Only a leader that has handed its ballot over is
+ * owed nothing.
  *
- * <p>Most breaches do no harm, for others keep their word: this sees them long before a read is
- * stale.
+ * <p>Most violations are harmless, because other members honour the lease; this observer detects
+ * them long before a read is stale.
  */
 public final class LeaseRules implements Observer {
 

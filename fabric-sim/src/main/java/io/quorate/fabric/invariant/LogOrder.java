@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers where in the log each client's request was executed first: the order in which
- * operations took effect, as the log has it. It judges nothing.
+ * operations took effect, as the log has it. It checks nothing.
  */
 public final class LogOrder implements Observer {
 

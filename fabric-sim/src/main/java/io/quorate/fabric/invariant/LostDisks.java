@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whoever has lost its disk, and is told so by somebody who remembers it, has lost what it had
- * promised: it follows the log and neither promises, votes nor stands, until a change of the group
- * has taken its vote away. This sees it at once, and need not wait until one of the lost promises
- * would have mattered.
+ * A member that learns from another that it has lost its disk has lost its promises. It follows the
+ * log, but does not promise, vote or become a candidate until a reconfiguration has removed its
+ * vote. This observer detects a violation at once, before a lost promise matters.
  */
 public final class LostDisks implements Observer {
 

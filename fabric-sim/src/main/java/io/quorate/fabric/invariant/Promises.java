@@ -9,7 +9,7 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 
 /**
- * What acceptors and leaders say never goes back on what they said: no vote or promise below an
+ * Acceptors and leaders never contradict their earlier messages: no vote or promise below an
  * earlier promise, no ballot used by a node that does not own it, and in one ballot never two
  * values for a slot.
  */

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whoever has lost its memory does nothing but ask, until enough others have told it, in its
- * present incarnation, all that they know: it does not promise, vote, acknowledge, support, lead or
- * answer. Also knows who is without memory now, and so whether anybody can still win it back.
+ * A member that has lost its memory sends only requests until a recovery quorum has sent it their
+ * whole state in its current incarnation: it does not promise, vote, acknowledge, support, lead or
+ * answer. Also tracks which members are recovering, and so whether any of them can still recover.
  */
 public final class RecoverySilence implements Observer {
 
@@ -119,7 +119,7 @@ public final class RecoverySilence implements Observer {
     return started;
   }
 
-  /** Times that one has won it back. */
+  /** Times that a member has recovered. */
   public long recovered() {
     return recovered;
   }
@@ -130,10 +130,9 @@ public final class RecoverySilence implements Observer {
   }
 
   /**
-   * True if so many are without memory that none of them can win it back: too few are left of the
-   * acceptors of a configuration that governs an open slot. Open is what nobody has delivered who
-   * still has it: what only those had who forgot is to be learned anew. A change that would help
-   * governs only what comes after those slots.
+   * True if so many members are recovering that none of them can finish: too few acceptors are left
+   * in a configuration that governs an open slot. A slot is open unless a member that still has its
+   * memory has delivered it. A change that would help governs only what comes after those slots.
    */
   public boolean isLost() {
     if (recovering.isEmpty()) {

@@ -2,7 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.paxos.Value;
 
-/** Whose request a value or an answer belongs to, and which. */
+/** Identifies the client and the request that a value or an answer belongs to. */
 record RequestKey(long session, long sequence) {
 
   static RequestKey of(Value value) {

@@ -9,9 +9,10 @@ import io.quorate.paxos.machine.Execution.Outcome;
 import java.util.LinkedHashMap;
 
 /**
- * Sessions are kept for as long as there is room: of those whose requests stand in the log, as many
- * as a table holds, the ones used last. A request of one of them that goes on above what it has
- * used is executed, whatever came between. Follows the log by whoever delivers a place in it first.
+ * Sessions are kept for as long as there is room: the most recently used ones in the log, up to the
+ * size of the session table. A request in such a session with a new, higher sequence number is
+ * executed, whatever came between. Follows the log through the first member to deliver each
+ * position.
  */
 public final class SessionsKept implements Observer {
 

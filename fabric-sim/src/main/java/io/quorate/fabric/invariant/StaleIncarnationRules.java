@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Holds members that keep nothing to what their recovery rests on, as soon as it happens and before
- * harm comes of it.
+ * Checks the rules on which the recovery of volatile members depends, so that a violation is found
+ * before it does harm.
  *
  * <ul>
- *   <li>Those whose answers count make a consistent set: none of them, nor who has recovered, knew
- *       of a later self of another (Michael, Ports, Sharma and Szekeres, "Recovering Shared Objects
- *       Without Stable Storage", DISC 2017).
- *   <li>Who has recovered holds what they told: their promises, their votes for what is open, and
+ *   <li>The members whose answers count form a consistent set: neither they nor the recovered
+ *       member knew of a later incarnation of any of them (Michael, Ports, Sharma and Szekeres,
+ *       "Recovering Shared Objects Without Stable Storage", DISC 2017).
+ *   <li>A recovered member holds what they reported: their promises, their votes in open slots, and
  *       all that they had delivered.
- *   <li>Nobody votes for what an earlier self of a ballot's owner proposed once it knows of a later
- *       one.
+ *   <li>No member votes for a proposal from an earlier incarnation of a ballot's owner once it
+ *       knows of a later one.
  * </ul>
  */
 public final class StaleIncarnationRules implements Observer {

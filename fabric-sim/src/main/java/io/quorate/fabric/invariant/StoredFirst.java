@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * In a durable group nothing leaves a node, or is delivered there, before the disk has what it
- * says: no promise, no vote, no claim to have delivered, no answer to a command. It hears from the
- * disks what they hold, as it is read back from their bytes.
+ * In a durable group nothing leaves a node, or is delivered there, before the state behind it is on
+ * disk. This covers promises, votes, claims to have delivered, and answers to commands. The disks
+ * report what they hold, decoded from their bytes.
  */
 public final class StoredFirst implements Observer {
 

@@ -2,27 +2,27 @@ package io.quorate.ovs.openflow;
 
 public sealed interface Change {
 
-  /** Puts a flow in, instead of one with the same table, priority and match. */
+  /** Adds a flow, replacing any with the same table, priority and match. */
   record AddFlow(SwitchFlow flow) implements Change {}
 
-  /** Gives a flow that is there other actions; its counters go on. */
+  /** Changes the actions of an existing flow and keeps its counters. */
   record ModifyFlow(SwitchFlow flow) implements Change {}
 
-  /** Takes a flow out, found by table, priority and match. */
+  /** Deletes a flow, identified by table, priority and match. */
   record DeleteFlow(SwitchFlow flow) implements Change {}
 
   record AddGroup(SwitchGroup group) implements Change {}
 
   record ModifyGroup(SwitchGroup group) implements Change {}
 
-  /** Takes a group out, and the flows that send to it. */
+  /** Deletes a group and the flows that send to it. */
   record DeleteGroup(SwitchGroup group) implements Change {}
 
   record AddMeter(SwitchMeter meter) implements Change {}
 
   record ModifyMeter(SwitchMeter meter) implements Change {}
 
-  /** Takes a meter out, and the flows that use it. */
+  /** Deletes a meter and the flows that use it. */
   record DeleteMeter(SwitchMeter meter) implements Change {}
 
   /** True if it concerns a meter, which no bundle can hold. */

@@ -8,7 +8,9 @@ import io.quorate.fabric.packet.Bits128;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Nicira's {@code ct}, in which {@code nat} and the writes to mark and label stand as actions. */
+/**
+ * Nicira's {@code ct}, in which {@code nat} and the writes to mark and label are nested actions.
+ */
 final class ConntrackCodec {
   static final int TRACK = 35;
   static final int CLEAR = 43;

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@code run_code:N} is done where the switch cannot: the frame makes a detour through our
+ * Implements {@code run_code:N} on a real switch: the frame makes a detour through Quorate's
  * process. A flow {@code A,run_code:N,B} becomes
  *
  * <pre>
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * whose B would need them is for the user to avoid, and a B with {@code IN_PORT} whose match has no
  * port is refused. Inside {@code clone}, B is what follows there.
  *
- * <p>K is the place of (N, B) among all that were seen, so the same entries in the same order give
+ * <p>K is the index of (N, B) among all that were seen, so the same entries in the same order give
  * the same tags. Any thread may call.
  */
 public final class Detours {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What a flow does: instructions in 1.3, in which our actions are sorted; a list of actions in 1.0.
+ * Encodes and decodes a flow's actions: grouped into instructions in 1.3, as a plain list in 1.0.
  */
 final class InstructionCodec {
   private static final int GOTO = 1;

@@ -1,6 +1,6 @@
 package io.quorate.ovs.openflow;
 
-/** Bytes that are no OpenFlow message: truncated, or with a length that does not fit. */
+/** Bytes that are not an OpenFlow message: truncated, or with a length that does not fit. */
 public final class MalformedMessageException extends OpenFlowException {
   private static final long serialVersionUID = 1L;
 

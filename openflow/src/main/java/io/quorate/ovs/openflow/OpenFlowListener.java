@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The controller's side: switches connect to it, as {@code ovs-vsctl set-controller} tells them. A
- * switch that comes again is the same {@link OpenFlowSwitch}, known by its datapath id.
+ * switch that reconnects is the same {@link OpenFlowSwitch}, known by its datapath id.
  */
 public final class OpenFlowListener implements AutoCloseable {
   private static final int CONNECTIONS_MAX = 1024;
@@ -50,8 +50,8 @@ public final class OpenFlowListener implements AutoCloseable {
    * Begins to listen on a loopback address or a unix domain socket.
    *
    * @param arrivals is given each switch when it connects for the first time, on a thread on which
-   *     it may ask the switch things
-   * @throws OpenFlowException if the address is another, or taken
+   *     it may send requests to the switch
+   * @throws OpenFlowException if the address is of another kind, or in use
    */
   public static OpenFlowListener listen(
       SocketAddress address, SwitchSettings settings, Consumer<OpenFlowSwitch> arrivals) {

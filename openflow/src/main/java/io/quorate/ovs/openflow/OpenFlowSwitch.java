@@ -93,7 +93,9 @@ public final class OpenFlowSwitch implements AutoCloseable {
     return connector.connection().version();
   }
 
-  /** Events, frames first, that were dropped because the listeners were too slow. */
+  /**
+   * The number of events dropped because the listeners were too slow; packet-ins are dropped first.
+   */
   public long droppedEvents() {
     return events.dropped();
   }
@@ -267,7 +269,7 @@ public final class OpenFlowSwitch implements AutoCloseable {
    * Has the switch carry out actions on a frame.
    *
    * @param frame from the Ethernet destination on
-   * @param inPort by which it seems to have come in; {@link Ports#NONE} for none
+   * @param inPort on which it appears to have arrived; {@link Ports#NONE} for none
    * @param actions {@code Output(0xfff9)} sends it through the tables
    */
   public void packetOut(byte[] frame, int inPort, List<SwitchAction> actions) {

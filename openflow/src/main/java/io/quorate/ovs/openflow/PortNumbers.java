@@ -3,8 +3,8 @@ package io.quorate.ovs.openflow;
 import io.quorate.fabric.flow.Ports;
 
 /**
- * Port numbers: 16 bits in OpenFlow 1.0 and in flows of ours, 32 bits since 1.1, where the reserved
- * ones moved to the top.
+ * Port numbers: 16 bits in OpenFlow 1.0 and in Quorate's flows, 32 bits since 1.1, where the
+ * reserved ones moved to the top.
  */
 final class PortNumbers {
   /** The switch's own forwarding by learned addresses. */

@@ -12,7 +12,7 @@ public record Scope(Predicate<SwitchFlow> flows, LongPredicate groups, LongPredi
         flow -> flow.idleTimeoutS() == 0 && flow.hardTimeoutS() == 0, id -> true, id -> true);
   }
 
-  /** Flows whose cookie, and groups and meters whose id, is one of ours. */
+  /** Flows whose cookie, and groups and meters whose id, is one of those given. */
   public static Scope of(LongPredicate cookies, LongPredicate groups, LongPredicate meters) {
     return new Scope(flow -> cookies.test(flow.cookie()), groups, meters);
   }

@@ -4,7 +4,7 @@ import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Ports;
 import java.util.List;
 
-/** One action or instruction of a flow on a real switch: all that our flows have, and more. */
+/** One action or instruction of a flow on a real switch: a superset of {@link Action}. */
 public sealed interface SwitchAction {
 
   /** Any {@link Action} except {@link Action.RunCode}; for that see {@link Detours}. */
@@ -20,7 +20,7 @@ public sealed interface SwitchAction {
    * @param collectorSet {@code id} of the Flow_Sample_Collector_Set, 32 bits
    * @param domain observation domain in the reports, 32 bits
    * @param point observation point in the reports, 32 bits
-   * @param samplingPort port whose tunnel the reports tell of, or {@link Ports#NONE}
+   * @param samplingPort port whose tunnel the reports describe, or {@link Ports#NONE}
    */
   record Sample(int probability, long collectorSet, long domain, long point, int samplingPort)
       implements SwitchAction {

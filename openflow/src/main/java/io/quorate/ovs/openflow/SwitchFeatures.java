@@ -1,7 +1,7 @@
 package io.quorate.ovs.openflow;
 
 /**
- * What a switch says of itself.
+ * The features that a switch reports.
  *
  * @param datapathId 64 bits; the low 48 are usually the bridge's MAC address
  * @param buffers frames that it keeps for the controller

@@ -7,15 +7,16 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * A flow as it stands on a real switch. Flows of ours become one by {@link #of}, after {@link
- * Detours} where they run programs; a switch may hold others, which are kept whole too.
+ * A flow as installed on a real switch. {@link #of} converts a {@code Flow}, after {@link Detours}
+ * if it runs programs. Other flows that a switch holds are represented without loss.
  *
  * @param table 0..253
  * @param priority 0..65535
  * @param cookie opaque to the switch
  * @param idleTimeoutS seconds, 0 = none
  * @param hardTimeoutS seconds, 0 = none
- * @param tellsRemoval true if the switch says when the flow goes (not told by 1.0 on reading)
+ * @param tellsRemoval true if the switch reports the flow's removal (OpenFlow 1.0 does not return
+ *     this flag)
  * @param match which frames
  * @param actions what is done with them, in the order in which it is done
  */
@@ -36,7 +37,7 @@ public record SwitchFlow(
   /** Identifies a flow within a switch. */
   public record Key(int table, int priority, SwitchMatch match) {}
 
-  /** A flow of ours that runs no program. */
+  /** Converts a flow that runs no program. */
   public static SwitchFlow of(Flow flow) {
     return new SwitchFlow(
         flow.table(),

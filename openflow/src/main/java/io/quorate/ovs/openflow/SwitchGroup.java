@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A group as it stands on a real switch.
+ * A group as installed on a real switch.
  *
  * @param id 0..0xffffff00
  * @param type how buckets are chosen
@@ -37,9 +37,10 @@ public record SwitchGroup(long id, Group.Type type, List<Bucket> buckets) {
   }
 
   /**
-   * A group of ours.
+   * Converts a group.
    *
-   * @throws InexpressibleException if it says what {@code SELECT} hashes: that is OpenFlow 1.5
+   * @throws InexpressibleException if it names the fields that {@code SELECT} hashes, which needs
+   *     OpenFlow 1.5
    */
   public static SwitchGroup of(Group group) {
     if (!group.hashFields().isEmpty()) {

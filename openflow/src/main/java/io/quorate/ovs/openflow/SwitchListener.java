@@ -23,10 +23,10 @@ public interface SwitchListener {
   record PacketIn(int inPort, int reason, int table, long cookie, Bytes frame) {}
 
   /**
-   * A flow that is gone.
+   * A flow that was removed.
    *
    * @param flow without its actions
-   * @param reason 0 idle, 1 hard time-out, 2 deleted, 3 its group was
+   * @param reason 0 idle, 1 hard time-out, 2 deleted, 3 its group was deleted
    * @param packets frames it was executed for
    * @param bytes of those
    */
@@ -38,10 +38,10 @@ public interface SwitchListener {
   /** The connection was lost; reconnection has begun. */
   default void disconnected(String reason) {}
 
-  /** After a reconnection, what was missing has been put back. */
+  /** After a reconnection, the missing entries have been restored. */
   default void resynchronised(List<Change> changes) {}
 
-  /** After a reconnection, what was missing could not be put back. */
+  /** After a reconnection, the missing entries could not be restored. */
   default void notResynchronised(OpenFlowException reason) {}
 
   default void portChanged(PortChange change, SwitchPort port) {}

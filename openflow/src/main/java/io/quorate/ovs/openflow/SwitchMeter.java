@@ -4,8 +4,7 @@ import io.quorate.fabric.flow.Meter;
 import java.util.List;
 
 /**
- * A meter: what frames put through it may come to, beyond which they are dropped or marked
- * (OpenFlow 1.3.5, 7.3.4.4).
+ * A meter: a rate limit above which frames are dropped or marked (OpenFlow 1.3.5, 7.3.4.4).
  *
  * @param id 1..0xffff0000
  * @param flags {@link #KBPS} or {@link #PKTPS}, and {@link #BURST}, {@link #STATS}
@@ -43,7 +42,7 @@ public record SwitchMeter(long id, int flags, List<Band> bands) {
     }
   }
 
-  /** A meter of ours; a burst that is not given is as much as in a second, as on the switch. */
+  /** Converts a meter; the default burst is one second's worth, as on the switch. */
   public static SwitchMeter of(Meter meter) {
     int unit = meter.unit() == Meter.Unit.PKTPS ? PKTPS : KBPS;
     List<Band> bands =
@@ -53,7 +52,7 @@ public record SwitchMeter(long id, int flags, List<Band> bands) {
     return new SwitchMeter(meter.id(), unit | BURST, bands);
   }
 
-  /** Drops what goes beyond a number of frames a second. */
+  /** Drops frames above a rate per second. */
   public static SwitchMeter framesPerSecond(long id, long rate, long burst) {
     return new SwitchMeter(id, PKTPS | BURST | STATS, List.of(Band.drop(rate, burst)));
   }

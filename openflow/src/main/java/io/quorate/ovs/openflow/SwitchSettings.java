@@ -27,7 +27,7 @@ public record SwitchSettings(
     return of(List.of(OpenFlowVersion.V13), Duration.ofSeconds(5));
   }
 
-  /** As usual, but for the versions and the time-out. */
+  /** The defaults, with other versions and another timeout. */
   public static SwitchSettings of(List<OpenFlowVersion> versions, Duration timeout) {
     return new SwitchSettings(
         versions, timeout, Duration.ofSeconds(5), Duration.ofMillis(50), Duration.ofSeconds(1));

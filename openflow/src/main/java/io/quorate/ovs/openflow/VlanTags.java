@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The VLAN tags that a flow's match and its actions so far promise. OpenFlow 1.3 takes {@code
- * pop_vlan} only where there is one for certain; elsewhere the tag's control field is written with
- * zeros, which takes a tag away and does nothing to a frame without.
+ * The VLAN tags that a flow's match and its actions so far guarantee. OpenFlow 1.3 accepts {@code
+ * pop_vlan} only if a tag is certain; elsewhere the tag's control field is written with zeros,
+ * which removes a tag and leaves an untagged frame unchanged.
  */
 final class VlanTags {
   private static final int PRESENT = 0x1000;

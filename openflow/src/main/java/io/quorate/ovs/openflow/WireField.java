@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A field as extended matches write it: class, number and length (OpenFlow 1.3.5, 7.2.3;
- * ovs-fields(7) for all of them). What a field is, {@link Field} says; here stands only what it is
- * called on the wire.
+ * ovs-fields(7) for all of them). {@link Field} defines the field; this is only its identifier on
+ * the wire.
  *
  * @param vendorClass 0 and 1 are Nicira's, 0x8000 is OpenFlow's, 0x8001 its packet registers
  * @param number within the class

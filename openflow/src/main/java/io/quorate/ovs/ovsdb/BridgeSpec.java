@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A bridge that is to be.
+ * A bridge to create.
  *
  * @param name also that of its own port, at most 15 characters
  * @param datapathType {@code netdev} for the userspace datapath, {@code dummy} in tests
  * @param failMode {@code secure}: without a controller it does what its flows say
  * @param protocols versions of OpenFlow, as {@code OpenFlow13}
- * @param externalIds for whoever looks after the bridge
- * @param otherConfig as ovs-vswitchd.conf.db(5) tells
+ * @param externalIds for the program that manages the bridge
+ * @param otherConfig see ovs-vswitchd.conf.db(5)
  */
 public record BridgeSpec(
     String name,
@@ -33,7 +33,7 @@ public record BridgeSpec(
         name, "netdev", "secure", List.of("OpenFlow10", "OpenFlow13"), Map.of(), Map.of());
   }
 
-  /** This one, marked. */
+  /** A copy with an additional external id. */
   public BridgeSpec marked(Map<String, String> ids) {
     return new BridgeSpec(name, datapathType, failMode, protocols, ids, otherConfig);
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server holds, as far as it is followed. Immutable: an update makes another, so that a
+ * A copy of the monitored part of the database. Immutable: an update makes another, so that a
  * reader never sees half of one.
  */
 final class DatabaseCopy {

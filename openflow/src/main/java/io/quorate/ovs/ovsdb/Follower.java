@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a copy of the database: connects, monitors, and after each reconnection goes on from the
- * last transaction that it knows of, or begins anew where the server does not know that one.
+ * Keeps a copy of the database: connects, monitors, and after each reconnection resumes from the
+ * last transaction that it knows, or reloads everything if the server no longer has that one.
  */
 final class Follower {
   private static final String MONITOR = "quorate";

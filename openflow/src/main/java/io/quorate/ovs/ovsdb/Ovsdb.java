@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Open vSwitch's database, over TCP or a unix domain socket ({@code db.sock} in its run directory).
- * The connection is kept: when it breaks it is sought again, and the view goes on where it was.
+ * If the connection fails, it reconnects, and the view continues from where it was.
  *
  * <p>Any thread may call. Each change is one transaction, and returns when ovs-vswitchd has carried
  * it out; calls wait for the time-out at most and then throw {@link OvsdbException}.
@@ -49,8 +49,7 @@ public final class Ovsdb implements AutoCloseable {
   /**
    * As {@link #connect(SocketAddress, Duration)}.
    *
-   * @param silence after which the server is asked whether it lives; as long again, and the
-   *     connection is given up
+   * @param silence idle time before an echo request, and again before the connection is closed
    */
   public static Ovsdb connect(SocketAddress address, Duration timeout, Duration silence) {
     Ovsdb made = new Ovsdb(address, timeout, silence);
@@ -69,14 +68,14 @@ public final class Ovsdb implements AutoCloseable {
   }
 
   /**
-   * Tells somebody each new state of the view, on the connection's thread: it must not wait for the
-   * database there.
+   * Passes each new state of the view to a listener, on the connection's thread: it must not wait
+   * for the database there.
    */
   public void listen(Consumer<View> listener) {
     listeners.add(listener);
   }
 
-  /** The bridges, ports and interfaces as last heard of. */
+  /** The bridges, ports and interfaces as last reported. */
   public View view() {
     return follower.view();
   }
@@ -96,7 +95,7 @@ public final class Ovsdb implements AutoCloseable {
     return follower.await(wanted, timeout);
   }
 
-  /** Asks the server whether it lives. */
+  /** Sends an echo request and waits for the reply. */
   public void echo() {
     var _ = await(follower.call("echo", List.of()), "an echo");
   }
@@ -142,7 +141,7 @@ public final class Ovsdb implements AutoCloseable {
    * Adds a port with one interface, and waits until it has an OpenFlow number.
    *
    * @return the interface as ovs-vswitchd has it
-   * @throws OvsdbException also if the interface does not work; then it is taken out again
+   * @throws OvsdbException also if the interface does not work; it is then removed again
    */
   public OvsdbInterface addPort(String bridge, PortSpec port) {
     Map<String, Object> row = new LinkedHashMap<>();
@@ -195,7 +194,7 @@ public final class Ovsdb implements AutoCloseable {
   }
 
   /**
-   * Takes a port away.
+   * Deletes a port.
    *
    * @throws OvsdbException also if there is none
    */
@@ -212,7 +211,7 @@ public final class Ovsdb implements AutoCloseable {
   }
 
   /**
-   * Takes a bridge away, with its ports.
+   * Deletes a bridge and its ports.
    *
    * @throws OvsdbException also if there is none
    */
@@ -249,7 +248,7 @@ public final class Ovsdb implements AutoCloseable {
 
   // ---------------------------------------------------------------- transactions
 
-  /** Does it all or nothing, and waits until ovs-vswitchd has. */
+  /** Runs one transaction, and waits until ovs-vswitchd has applied it. */
   private void carryOut(Operations operations, String what) {
     operations.nextConfiguration();
     Object answer = await(follower.call("transact", operations.parameters()), what);
@@ -305,7 +304,7 @@ public final class Ovsdb implements AutoCloseable {
     }
   }
 
-  /** Ends the connection for good. */
+  /** Closes the connection permanently. */
   @Override
   public void close() {
     follower.close();

@@ -10,10 +10,10 @@ import java.util.Map;
  * @param datapathType as {@link BridgeSpec}
  * @param datapathId 16 hexadecimal digits; empty while ovs-vswitchd has not made it
  * @param failMode {@code secure}, {@code standalone} or empty
- * @param protocols versions of OpenFlow; empty = what Open vSwitch takes by itself
+ * @param protocols versions of OpenFlow; empty = Open vSwitch's default
  * @param ports names, its own among them
  * @param controllers targets that it connects to
- * @param externalIds marks
+ * @param externalIds its {@code external_ids} column
  */
 public record OvsdbBridge(
     String name,

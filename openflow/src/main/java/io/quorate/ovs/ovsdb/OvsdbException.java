@@ -1,6 +1,6 @@
 package io.quorate.ovs.ovsdb;
 
-/** Something that was asked of the database or the switch could not be done; one line says why. */
+/** A request to the database or the switch failed. The message is one line. */
 public final class OvsdbException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -11,13 +11,13 @@ import java.util.OptionalInt;
  * @param port of which it is part, usually by the same name
  * @param bridge of the port
  * @param type as {@link PortSpec}
- * @param ofport OpenFlow number; absent before ovs-vswitchd has looked, -1 if it could not
+ * @param ofport OpenFlow number; absent until ovs-vswitchd has assigned it, -1 if that failed
  * @param mac in use, with colons; empty while unknown
  * @param adminUp it is configured up
  * @param linkUp it has carrier
  * @param error why it does not work; empty if it does
  * @param mtuBytes in use; 0 while unknown
- * @param externalIds marks
+ * @param externalIds its {@code external_ids} column
  */
 public record OvsdbInterface(
     String name,

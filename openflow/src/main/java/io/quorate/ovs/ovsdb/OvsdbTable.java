@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The tables and columns that are followed, and how the server tells changes of each column. */
+/** The tables and columns that are monitored, and how the server reports changes to each column. */
 @SuppressWarnings("ImmutableEnumChecker") // Nobody changes the columns once they are in.
 enum OvsdbTable {
   OPEN_VSWITCH(

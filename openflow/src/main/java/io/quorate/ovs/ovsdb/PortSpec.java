@@ -3,7 +3,7 @@ package io.quorate.ovs.ovsdb;
 import java.util.Map;
 
 /**
- * A port with one interface that is to be.
+ * A port to create, with one interface.
  *
  * @param name of both
  * @param type empty for an interface of the system, {@code internal}, {@code afxdp}, {@code dummy}
@@ -30,17 +30,17 @@ public record PortSpec(
     return new PortSpec(name, "", ofportRequest, 0, Map.of(), Map.of());
   }
 
-  /** This one with an MTU, in bytes. */
+  /** A copy with an MTU, in bytes. */
   public PortSpec withMtu(int bytes) {
     return new PortSpec(name, type, ofportRequest, bytes, externalIds, options);
   }
 
-  /** This one with another type. */
+  /** A copy with another type. */
   public PortSpec ofType(String other) {
     return new PortSpec(name, other, ofportRequest, mtuRequest, externalIds, options);
   }
 
-  /** This one, marked. */
+  /** A copy with an additional external id. */
   public PortSpec marked(Map<String, String> ids) {
     return new PortSpec(name, type, ofportRequest, mtuRequest, ids, options);
   }

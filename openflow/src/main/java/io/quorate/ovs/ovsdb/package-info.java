@@ -1,10 +1,10 @@
 /**
- * Open vSwitch's database (RFC 7047 and ovsdb-server's extensions): a copy of what concerns
- * bridges, ports and interfaces that follows the server's, and transactions that wait until
- * ovs-vswitchd has carried them out.
+ * Open vSwitch's database (RFC 7047 and ovsdb-server's extensions): a local copy of the bridges,
+ * ports and interfaces that is kept up to date, and transactions that wait until ovs-vswitchd has
+ * applied them.
  *
- * <p>Calls block, with a time-out. Bytes from the server are hostile: what is no JSON-RPC, or too
- * long or deep, ends the connection with one line that says why.
+ * <p>Calls block, with a timeout. Bytes from the server are untrusted: a message that is not
+ * JSON-RPC, is too long or is nested too deeply closes the connection with a one-line reason.
  *
  * <p>Offered to programs; {@code docs/releases.md} says what is promised.
  */

@@ -16,13 +16,13 @@ import java.util.concurrent.atomic.LongAdder;
  *
  * <p>The code is SipHash-2-4 over the EtherType, the header (with zeros for the code and the
  * checksum) and the value. It covers neither the MAC addresses, which switches rewrite, nor
- * padding. What is turned in place, CLIENT into ACCEPT and ACCEPT into LEARN, loses its old code
- * when it is turned and gets its new one here.
+ * padding. A frame that is rewritten in place, from CLIENT to ACCEPT or from ACCEPT to LEARN, loses
+ * its old code and gets a new one here.
  *
- * <p>Required is a code on every frame of ours whose sender can have a key: a member's, and a
- * CLIENT if clients' packets are wrapped at our ingress. Where clients are ordinary hosts that
- * speak our protocol themselves ({@link Clients#WITHOUT_KEY}), their CLIENT and READ frames are let
- * in as they are, if they say to be from no member. Frames that are not ours pass untouched.
+ * <p>A code is required on every Paxos frame whose sender can have a key: a member's, and a CLIENT
+ * if clients' packets are wrapped at our ingress. Where clients are ordinary hosts that speak our
+ * protocol themselves ({@link Clients#WITHOUT_KEY}), their CLIENT and READ frames are accepted as
+ * they are, unless they claim to be from a member. Other frames pass unchanged.
  *
  * <p>For any thread; a frame belongs to the caller.
  */
@@ -60,7 +60,7 @@ public final class FrameSeal {
    * @param withoutKey frames of clients let in without one
    * @param missing refused: there was no code
    * @param wrong refused: it was not the right one
-   * @param tooShort refused: shorter than its header, or than that says
+   * @param tooShort refused: shorter than its header, or than the length in its header
    */
   public record Counts(
       long sealed, long opened, long withoutKey, long missing, long wrong, long tooShort) {
@@ -80,9 +80,10 @@ public final class FrameSeal {
   }
 
   /**
-   * Writes code and checksum into a frame of ours; another is left as it is.
+   * Writes the code and the checksum into a Paxos frame; other frames are unchanged.
    *
-   * @throws IllegalArgumentException if it is shorter than it says: we have not made it
+   * @throws IllegalArgumentException if it is shorter than its header says, so that it cannot be a
+   *     frame that this process built
    */
   public void seal(byte[] frame) {
     if (!isOurs(frame)) {

@@ -18,7 +18,7 @@ public final class GroupKey {
 
   private static final Pattern DIGITS = Pattern.compile("[0-9a-fA-F]{32}");
 
-  /** What stands between bytes that a tool has printed, and around a line. */
+  /** Separators between the bytes that a tool has printed, and around a line. */
   private static final Pattern BETWEEN = Pattern.compile("[\\s:-]+");
 
   private static final int TEXT_BYTES_MAX = 256;
@@ -43,8 +43,8 @@ public final class GroupKey {
    * Reads a key: 32 hexadecimal digits, saved by any editor, with blanks or colons between them or
    * without.
    *
-   * @throws BadFile if it is none, or others than the file's owner and group may read it, or others
-   *     than its owner may write it
+   * @throws BadFile if it is not a key, if anyone but the file's owner and group can read it, or if
+   *     anyone but its owner can write it
    */
   public static GroupKey read(Path file) {
     String name = file.toString();

@@ -1,7 +1,7 @@
 /**
- * Frames that can be told from forged ones: a message authentication code in each, put on as it
- * leaves the process and checked as it comes in. docs/security.md says what that protects and what
- * it does not. Where the code stands is known to {@link io.quorate.paxos.wire.AuthField}.
+ * Frame authentication: each frame gets a message authentication code when it leaves the process,
+ * and the code is verified on arrival. docs/security.md says what that protects and what it does
+ * not. {@link io.quorate.paxos.wire.AuthField} defines the code's position.
  *
  * <p>Offered to programs; {@code docs/releases.md} says what is promised.
  */

@@ -1,6 +1,6 @@
 /**
- * Looks at the machine, at live fabrics and at a running Mininet, and says what is missing or wrong
- * and how to mend it. It changes nothing.
+ * Checks the machine, live fabrics and a running Mininet, and reports what is missing or wrong and
+ * how to fix it. It changes nothing.
  *
  * <p>Internal: may change in any version.
  */

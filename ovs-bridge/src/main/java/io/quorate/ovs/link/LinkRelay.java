@@ -81,7 +81,7 @@ public final class LinkRelay implements Runnable, AutoCloseable {
     }
   }
 
-  /** What the end on the side of {@code Link.a()} is called, of the link at that place. */
+  /** The interface name of the {@code Link.a()} end of the link with this index. */
   public static String endA(int link) {
     return "l" + link + "a";
   }
@@ -95,7 +95,7 @@ public final class LinkRelay implements Runnable, AutoCloseable {
         lane.take(clockNs.getAsLong(), FrameHandler.copy(memory, offset, length));
   }
 
-  /** Names of all directions, {@code from->to}: of each link in order, forth and back. */
+  /** Names of all directions, {@code from->to}: in link order, forward and then reverse. */
   public List<String> lanes() {
     return lanes.stream().map(each -> each.from() + "->" + each.to()).toList();
   }

@@ -1,7 +1,7 @@
 /**
- * The links of a live fabric: a process that takes every frame from one end of each link to the
- * other as the description says, with delay, bandwidth, loss and whatever faults are imposed, and a
- * client that asks it for faults and figures.
+ * The links of a live fabric: a process that relays frames between the ends of each link, with the
+ * link's delay, bandwidth, loss and injected faults, and a client that injects faults and reads
+ * statistics.
  *
  * <p>Offered to programs; {@code docs/releases.md} says what is promised.
  */

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Giving up the privileges that only the opening of ports needed.
+ * Drops the privileges that were needed only to open ports.
  *
  * <p>On Linux capabilities belong to threads, and a JVM has many before it runs a line of Java, on
  * which nothing can be run; capset(2), which acts on its caller alone, would leave them privileged.
@@ -88,8 +88,8 @@ public final class Capabilities {
 
   /**
    * Makes all threads that user's, without capabilities, supplementary groups or a way to new
-   * privileges. A process that is nobody's root and holds nothing only gets the latter. There is no
-   * way back.
+   * privileges. A process that is not root and has no capabilities only loses the ability to gain
+   * privileges. This cannot be undone.
    *
    * @param user a user's number, above 0
    * @param group a group's number, above 0
@@ -117,11 +117,11 @@ public final class Capabilities {
   }
 
   /**
-   * Does something with no more rights to files than that user has, and has root's again
-   * afterwards: for root's work in directories in which others may have planted links. Acts on the
-   * calling thread, which must be a platform thread.
+   * Runs a task with that user's file permissions, and restores root's afterwards: for root's work
+   * in directories in which others may have planted links. Acts on the calling thread, which must
+   * be a platform thread.
    *
-   * @throws PortException if the thread is not root's
+   * @throws PortException if the thread does not run as root
    */
   public static void withFilesOf(int user, int group, Runnable work) {
     Native.demandLinux("accessing files as another user", "run as that user");

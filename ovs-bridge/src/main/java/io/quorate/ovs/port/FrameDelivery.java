@@ -4,8 +4,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * The last step of every way to receive: a frame that stands in memory goes to the handler, with
- * the VLAN tag that the kernel took out of it put back. Four bytes are free before each frame.
+ * The last step of every way to receive: a frame in memory goes to the handler, with the VLAN tag
+ * that the kernel took out of it put back. Four bytes are free before each frame.
  */
 final class FrameDelivery {
 

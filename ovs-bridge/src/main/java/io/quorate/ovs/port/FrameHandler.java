@@ -14,7 +14,7 @@ public interface FrameHandler {
    * A frame, in place. The memory is valid during the call only and must not be written behind the
    * frame's end; the frame itself may be rewritten.
    *
-   * @param memory where the frame stands, among other things
+   * @param memory that contains the frame, among other things
    * @param offset of the frame's first byte, the destination address
    * @param length bytes of the frame
    * @param timestampNs when it was received, in nanoseconds since 1970; with {@link

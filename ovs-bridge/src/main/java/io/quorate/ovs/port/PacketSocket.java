@@ -9,8 +9,9 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A socket of packet(7), and what can be asked of it. Structures are those of linux/if_packet.h and
- * linux/if.h. Options are set before it is bound, so that no frame is heard that they exclude.
+ * A socket of packet(7), and its operations. Structures are those of linux/if_packet.h and
+ * linux/if.h. Options are set before it is bound, so that it never receives a frame that they
+ * exclude.
  */
 final class PacketSocket implements AutoCloseable {
 

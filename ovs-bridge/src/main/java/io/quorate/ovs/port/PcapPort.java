@@ -16,9 +16,9 @@ import org.pcap4j.core.PcapNetworkInterface.PromiscuousMode;
 
 /**
  * A port of libpcap, through Pcap4J. A thread of its own, {@link PcapReader}, takes the frames;
- * what is sent goes out at once, since libpcap knows no batches. It does not tell about the
- * interface: on Linux a socket that hears nothing is asked, since that stays in the namespace in
- * which it was opened; elsewhere the JDK is.
+ * what is sent goes out at once, since libpcap knows no batches. libpcap does not report the
+ * interface's state. On Linux it is read from an idle socket, which stays in the namespace in which
+ * it was opened; elsewhere it comes from the JDK.
  */
 final class PcapPort extends PolledPort {
 

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Waits for sockets and for a signal of another thread together, by ppoll(2) and an eventfd(2); on
- * systems without these, for the signal alone. One thread uses it, but for {@link #signal}.
+ * systems without these, for the signal alone. One thread uses it, except for {@link #signal}.
  */
 final class PollSet implements AutoCloseable {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.ToIntBiFunction;
 
 /**
- * Waits for many ports on one thread. That thread alone uses it, but for {@link #wakeUp()}; and it
- * alone uses the ports.
+ * Waits for many ports on one thread. Only that thread may use the poller and its ports, except for
+ * {@link #wakeUp()}.
  *
  * <p>A wait is as precise as the kernel's timers: with {@link #precise()}, within tens of
  * microseconds. Ports are served in turn, a bounded batch each, so that a flooded one does not
@@ -65,9 +65,9 @@ public final class Poller implements AutoCloseable {
 
   /**
    * Waits until a port has frames, gives them to the ports' handlers, and returns. Also returns
-   * when the time is over or {@link #wakeUp} is called, and early for no reason now and then.
+   * when the time is over or {@link #wakeUp} is called, and sometimes spuriously.
    *
-   * @param timeoutNs 0 or less looks once, {@link Long#MAX_VALUE} waits for ever
+   * @param timeoutNs 0 or less does not block, {@link Long#MAX_VALUE} waits for ever
    * @return how many frames the handlers were given
    */
   public int poll(long timeoutNs) {

@@ -7,9 +7,9 @@ import java.lang.foreign.MemorySegment;
  * address on, without frame check sequence, VLAN tags in place. Frames that this process sends are
  * not received.
  *
- * <p>One thread at a time uses a port, but for {@link #wakeUp()} and {@link #statistics()}, which
- * any thread may call at any time, closed or not. Nothing here throws because a link is down or an
- * interface has gone: that is told to {@link FrameHandler#changed} and counted.
+ * <p>One thread at a time uses a port, except for {@link #wakeUp()} and {@link #statistics()},
+ * which any thread may call at any time, closed or not. Nothing here throws because a link is down
+ * or an interface has gone: that is reported to {@link FrameHandler#changed} and counted.
  */
 public sealed interface RawPort extends AutoCloseable permits PolledPort {
 
@@ -25,7 +25,7 @@ public sealed interface RawPort extends AutoCloseable permits PolledPort {
    * Waits for frames and gives each to the handler, in order of arrival. Returns as soon as some
    * have come, a bounded batch at a time.
    *
-   * @param timeoutNs how long to wait when there is none; 0 or less looks once, {@link
+   * @param timeoutNs how long to wait when there is none; 0 or less does not block, {@link
    *     Long#MAX_VALUE} waits for ever
    * @return how many frames the handler was given; 0 when the time is over, or {@link #wakeUp} was
    *     called
@@ -46,8 +46,8 @@ public sealed interface RawPort extends AutoCloseable permits PolledPort {
   void send(MemorySegment memory, long offset, int length);
 
   /**
-   * Sends the batch. A frame that the kernel does not take is given up and counted: nothing is kept
-   * for later.
+   * Sends the batch. A frame that the kernel does not accept is dropped and counted: nothing is
+   * kept for later.
    *
    * @return how many frames could not be sent since the last call
    */

@@ -5,7 +5,7 @@ public enum Reception {
   /** By recvmmsg(2): least memory, a system call for a batch. */
   MESSAGES,
   /**
-   * A ring of frames shared with the kernel took more time for each frame than {@link #MESSAGES}.
+   * A ring of frames shared with the kernel, which is slower per frame than {@link #MESSAGES}.
    *
    * @deprecated the same as {@link #MESSAGES}
    */
@@ -15,7 +15,7 @@ public enum Reception {
   /**
    * A ring of blocks of frames (TPACKET_V3): the least processor time a frame, but a block that is
    * not full is handed over only after {@link PortOptions#blockTimeoutMs}, and is used up however
-   * few frames it holds: of blocks of 64 KiB, the ring has room for so many timeouts.
+   * few frames it holds: the ring lasts for as many timeouts as it has blocks of 64 KiB.
    */
   BLOCK_RING
 }

@@ -1,7 +1,7 @@
 /**
  * Raw ports: whole Ethernet frames in and out of a network interface, by AF_PACKET sockets through
  * the foreign function interface or by Pcap4J; many ports on one thread; network namespaces; and
- * the giving up of privileges once the sockets are open. Nothing here knows what a frame says.
+ * dropping privileges once the sockets are open. Nothing here interprets frames.
  *
  * <p>Offered to programs, except for {@code UdpTap}, which is internal.
  */

@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * Options for attaching to an existing network.
  *
- * @param runDirectory where the state of it is kept; must not exist yet
+ * @param runDirectory where the attachment's state is kept; must not exist yet
  * @param ovsDirectory run directory of the Open vSwitch: its database's socket is there, and a
  *     socket for each bridge
  * @param switches that run a replica, by the names of their bridges
  * @param ingress further switches, at which clients come in
  * @param leader the one of the switches that leads at first; empty for the first
- * @param clients hosts that may ask the service; empty for those of the ingress switches, or else
+ * @param clients hosts that may use the service; empty for those of the ingress switches, or else
  *     the first host that is found
  * @param hosts that are to run the service; empty for all others on the switches
  * @param serviceAddress IPv4 address that clients send to; no host has it

@@ -1,6 +1,6 @@
 package io.quorate.ovs.topology;
 
-/** A fabric could not be built, found or taken away; the message is one line for a person. */
+/** A fabric could not be built, found or removed; the message is one line for a person. */
 public final class TopologyException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -1,6 +1,7 @@
 /**
  * Builds a described fabric out of Open vSwitch bridges, network namespaces and veth pairs, and
- * takes it away again, also what a killed run left. What runs on it is not known here.
+ * removes it again, including what a killed run left behind. This package does not know what runs
+ * on the fabric.
  *
  * <p>Internal: may change in any version.
  */
