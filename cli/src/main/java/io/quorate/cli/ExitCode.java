@@ -43,11 +43,12 @@ final class ExitCode {
     Map<String, String> meanings = new LinkedHashMap<>();
     meanings.put(" " + FINE, "fine");
     meanings.put(" " + VIOLATION, "a violation was found, or a replay differs");
-    meanings.put(" " + BAD_INPUT, "usage or bad input; one line on standard error says what");
+    meanings.put(
+        " " + BAD_INPUT, "usage error or bad input, described in one line on standard error");
     meanings.put(
         " " + UNKNOWN,
-        "unknown: the checker's budget was spent, or the memory; or another version's run differs");
-    meanings.put(" " + BROKEN, "quorate itself is broken; please report it");
+        "unknown: the checker ran out of time or memory, or another version's run differs");
+    meanings.put(" " + BROKEN, "internal error in quorate; please report it");
     return meanings;
   }
 }

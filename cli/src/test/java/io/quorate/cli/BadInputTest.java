@@ -100,7 +100,7 @@ final class BadInputTest {
           run WAN --seed one                                  | '--seed': 'one' is not a whole number
           run WAN --seed 9999999999999999999                  | is out of range; write a number from
           trace @half --width 9999999999                      | is out of range; write a number from
-          run EMPTY                                           | the name of the file is empty
+          run EMPTY                                           | the file name is empty
           run WAN --out EMPTY                                 | '--out': '' is not a file or directory name
           replay EMPTY                                        | '' is not a file or directory name
           run WAN --sed 1                                     | unknown option '--sed'; did you mean --seed?
@@ -157,7 +157,7 @@ final class BadInputTest {
           check                                               | HISTORY
           trace @none                                         | none: is no directory
           trace @half                                         | fabric.yaml: no such file
-          trace @half --slot 9..1                             | runs backwards
+          trace @half --slot 9..1                             | ends before it starts
           trace @half --slot x                                | 'x' is not a slot
           flows @none.yaml                                    | none.yaml: no such file
           flows @flow.yaml                                    | flow.yaml
@@ -169,7 +169,7 @@ final class BadInputTest {
           soak WAN --seeds 0..1 --jobs 0                      | --jobs 0: out of range
           soak @flow.yaml --seeds 0..1                        | flow.yaml
           soak @none.yaml --seeds 0..1                        | none.yaml: no such file
-          bogus                                               | unknown command 'bogus'; there are demo, run,
+          bogus                                               | unknown command 'bogus'; the commands are demo, run,
           help dmeo                                           | unknown command 'dmeo'; did you mean demo?
           rnu --help                                          | unknown command 'rnu'; did you mean run?
           dmeo                                                | unknown command 'dmeo'; did you mean demo?

@@ -29,7 +29,10 @@ final class HelpTest {
     assertThat(help.err()).isEmpty();
     assertThat(help.out())
         .contains("Usage: ./quorate " + verb, "Examples:", "./quorate " + verb, "Exit codes:")
-        .contains("usage or bad input", "a violation was found", "the checker's budget was spent");
+        .contains(
+            "usage error or bad input",
+            "a violation was found",
+            "the checker ran out of time or memory");
     assertThat(help.out().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(101));
   }
 

@@ -145,6 +145,6 @@ final class ComparisonTest {
         .hasMessageContaining("of a different fabric");
     assertThatThrownBy(() -> Comparison.of(one, temp))
         .isInstanceOf(BadFile.class)
-        .hasMessageContaining("is not a run's directory");
+        .hasMessageContaining("is not a run directory");
   }
 }

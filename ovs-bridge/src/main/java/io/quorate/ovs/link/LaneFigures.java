@@ -14,7 +14,7 @@ import java.util.Map;
  * @param received frames that came in
  * @param forwarded frames that went out; a duplicate counts
  * @param inFlight copies on their way
- * @param duplicated frames that were made two
+ * @param duplicated frames that were duplicated
  * @param corrupted copies in which a bit was flipped
  * @param reordered copies that were held back
  * @param dropped frames lost, by the {@link #key} of the reason

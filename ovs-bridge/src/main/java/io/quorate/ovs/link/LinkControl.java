@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks the link process of a live fabric for faults and figures. Each call is one round over a unix
- * socket and returns once it is done. May be used by any threads, one after the other.
+ * Injects faults into the link process of a live fabric, and reads its statistics. Each call is one
+ * round trip over a unix socket and returns once it is done. Any thread may call, one at a time.
  */
 public final class LinkControl implements AutoCloseable {
 
@@ -38,15 +38,16 @@ public final class LinkControl implements AutoCloseable {
       return new LinkControl(socket, ControlSocket.Client.connect(socket));
     } catch (IOException e) {
       throw new LinkException(
-          "no link process answers at " + socket + "; is the fabric live, with emulated links?", e);
+          "no link process answers at " + socket + "; is the fabric running with emulated links?",
+          e);
     }
   }
 
   /**
-   * Makes a fault act from now on.
+   * Starts a fault.
    *
    * @return its number, for {@link #end}
-   * @throws LinkException when it strikes no link, or names one that the fabric lacks
+   * @throws LinkException if it is not a link fault, or names one that the fabric lacks
    */
   public long begin(Fault fault) {
     TimedFault now = new TimedFault(0, TimedFault.UNTIL_HEALED, fault);
@@ -54,7 +55,7 @@ public final class LinkControl implements AutoCloseable {
     return send(new Begin(file), Begin.Answer.class).number();
   }
 
-  /** Ends a fault that {@link #begin} began; others go on. */
+  /** Ends a fault that {@link #begin} began; others continue. */
   public void end(long number) {
     var _ = send(new End(number), ControlSocket.Done.class);
   }
@@ -63,7 +64,7 @@ public final class LinkControl implements AutoCloseable {
     var _ = send(new Heal(), ControlSocket.Done.class);
   }
 
-  /** The faults that act, by number, in words. */
+  /** Descriptions of the active faults, by number. */
   public Map<Long, String> active() {
     Map<Long, String> faults = new LinkedHashMap<>();
     for (Active.Numbered each : send(new Active(), Active.Answer.class).faults()) {
@@ -72,7 +73,7 @@ public final class LinkControl implements AutoCloseable {
     return faults;
   }
 
-  /** What each direction of each link has done: of each link in order, forth and back. */
+  /** What each direction of each link has done: in link order, forward and then reverse. */
   public List<LaneFigures> figures() {
     return send(new Figures(), Figures.Answer.class).lanes();
   }

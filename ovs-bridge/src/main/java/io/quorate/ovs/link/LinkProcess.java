@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The process of all links of a live fabric, started in the network namespace of the links' ends.
- * It ends when it is told to by a signal; its log is its standard output.
+ * It runs until it receives a signal; its log is its standard output.
  */
 public final class LinkProcess {
 
@@ -71,7 +71,7 @@ public final class LinkProcess {
     if (capture != null) {
       capture.close();
       if (capture.omitted() > 0) {
-        System.err.println("the capture lacks " + capture.omitted() + " frames");
+        System.err.println("frames missing from the capture: " + capture.omitted());
       }
     }
   }

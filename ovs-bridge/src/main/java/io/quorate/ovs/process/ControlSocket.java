@@ -181,7 +181,7 @@ public final class ControlSocket implements AutoCloseable {
         write(encode("do", name(request.getClass()), (Record) request));
         String line = read();
         if (line == null) {
-          throw new IOException("it gave no answer");
+          throw new IOException("it did not answer");
         }
         JsonObject answer = JsonText.object(line);
         if (!answer.flag("ok")) {
