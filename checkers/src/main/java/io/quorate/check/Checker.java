@@ -74,7 +74,8 @@ public final class Checker {
     }
     return engine == Engine.AUTO || engine == Engine.SEARCH
         ? search(history, new OrderedDrains<>(model), budget.since(beganNs))
-        : orUnsuited(null, history, engine, "it does not ask in which order a drain took values");
+        : orUnsuited(
+            null, history, engine, "it does not check the order in which a drain took values");
   }
 
   private static <S> Answer by(Engine engine, History history, Model<S> model, Budget budget) {
@@ -86,13 +87,13 @@ public final class Checker {
               monitor(history, model, budget),
               history,
               engine,
-              "no monitor decides this model on such a history");
+              "no monitor supports this model and history");
       case WITNESS ->
           orUnsuited(
               witness(history, model, budget),
               history,
               engine,
-              "the history gives no order of its own, or one that does not hold");
+              "the history has no positions, or their order is not a linearization");
       case KNOSSOS -> knossos(history, model, budget);
     };
   }
@@ -132,7 +133,7 @@ public final class Checker {
     if (answer != null) {
       return answer;
     }
-    return unsuited(new Effort(0, history.size(), 0, 0, 0), engine, why + "; another may know");
+    return unsuited(new Effort(0, history.size(), 0, 0, 0), engine, why + "; try another engine");
   }
 
   private static Answer unsuited(Effort effort, Engine engine, String why) {

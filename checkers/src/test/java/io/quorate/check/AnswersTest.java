@@ -81,7 +81,7 @@ class AnswersTest {
             read(events), Models.named("counter"), Engine.AUTO, Budget.of(Duration.ofMinutes(1)));
     assertThat(answer.remark())
         .isEqualTo(
-            "the verdict hinges on what the answer on line 4 means, add 1 → 2; say it by --answers"
+            "the verdict depends on what the answer on line 4 means, add 1 → 2; pass --answers"
                 + " add=new or --answers add=old or --answers add=ok");
   }
 
@@ -94,7 +94,7 @@ class AnswersTest {
           increment     | 'increment' names no function
           =new          | '=new' names no function
           cas=          | '' is not a meaning
-          cas=newest    | 'newest' is not a meaning; there are ok, yes, no, fail, info, old and new
+          cas=newest    | 'newest' is not a meaning; use ok, yes, no, fail, info, old or new
           """)
   void whatSaysNothingIsRefused(String said, String reason) {
     assertThatIllegalArgumentException()
@@ -106,7 +106,7 @@ class AnswersTest {
   void aFunctionIsNamedOnceAndIsOneOfTheHistory() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Answers.of(List.of("cas=ok", "cas=no:0")))
-        .withMessageContaining("cas is there twice");
+        .withMessageContaining("cas is given twice");
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> read(operation("write 5 → \"a\""), "wriet=ok"))
         .withMessage("h: has no wriet, which --answers names; it has write");

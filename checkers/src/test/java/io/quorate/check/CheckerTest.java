@@ -78,7 +78,7 @@ class CheckerTest {
               operation 0     process 0    events 0..1  write 4
               operation 1     process 1    events 2..5  write 5
             the state is then 5, and of the operations that might come next
-              operation 2     process 0    events 3..4  read → 3  -- refused in this state\
+              operation 2     process 0    events 3..4  read → 3  -- rejected in this state\
             """);
   }
 
@@ -108,8 +108,9 @@ class CheckerTest {
     assertThatExceptionOfType(ModelMismatch.class)
         .isThrownBy(() -> Checker.check(recorder.history(), REGISTER, AMPLE))
         .withMessage(
-            "operation 0 of process 3, acquire with value nil, is not a call of model cas-register"
-                + " (read, write v, cas [from to]); choose the history's own model");
+            "operation 0 of process 3, acquire with value nil, is not a call of model"
+                + " cas-register (read, write v, cas [from to]); choose the model that fits the"
+                + " history");
   }
 
   @Test
@@ -124,8 +125,8 @@ class CheckerTest {
     assertThat(clock.get()).isLessThanOrEqualTo(1_020_000_000);
     assertThat(unknown.effort().configurations()).isBetween(100L, 100L * 256);
     assertThat(unknown.explanation())
-        .contains("the time budget is spent", "were placed", "not searched to its end")
-        .doesNotContain("leads nowhere", "refused");
+        .contains("the time budget ran out", "were placed", "the search stopped there")
+        .doesNotContain("dead end", "rejected");
     assertThat(Objects.requireNonNull(unknown.furthest()).placed()).isPositive();
   }
 
@@ -135,7 +136,7 @@ class CheckerTest {
 
     assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
     assertThat(verdict.explanation())
-        .isEqualTo("unknown: the time budget is spent; nothing is known");
+        .isEqualTo("unknown: the time budget ran out; nothing is known");
   }
 
   @Test
@@ -149,8 +150,8 @@ class CheckerTest {
 
     assertThat(Checker.check(recorder.history(), REGISTER, AMPLE).explanation())
         .isEqualTo(
-            "linearizable: an order explains all 2 operations;"
-                + " 1 that failed or tell nothing are left out");
+            "linearizable: an order explains all 2 operations; 1 failed or had no observable"
+                + " effect");
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A field of an unknown name may hold the key: no verdict hinges on whether it does. */
+/** A field of an unknown name may hold the key: no verdict depends on whether it does. */
 class KeysInDoubtTest {
   private static final Budget AMPLE = Budget.of(Duration.ofMinutes(1));
 
@@ -84,7 +84,7 @@ class KeysInDoubtTest {
         .isEqualTo(verdict);
     boolean unknown = answer.verdict() instanceof Verdict.Unknown;
     String question = String.valueOf(answer.remark());
-    assertThat(question.contains("field \"cell\" holds the key: say by --field cell=key or"))
+    assertThat(question.contains("field \"cell\" holds the key: pass --field cell=key or"))
         .isEqualTo(unknown);
   }
 

@@ -30,7 +30,7 @@ class LibraryExampleTest {
     assertThatThrownBy(LibraryExampleTest::judge)
         .isInstanceOf(AssertionError.class)
         .hasMessageStartingWith("not linearizable")
-        .hasMessageContaining("read → 0  -- refused");
+        .hasMessageContaining("read → 0  -- rejected");
   }
 
   private static void judge() {

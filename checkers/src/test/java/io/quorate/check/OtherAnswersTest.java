@@ -278,7 +278,8 @@ class OtherAnswersTest {
         """;
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> HistoryReader.read("locks", new StringReader(events), Keying.DETECT))
-        .withMessage("locks:3: acquire of key \"7\", which elsewhere is 7; write both alike");
+        .withMessage(
+            "locks:3: acquire of key \"7\", which elsewhere is 7; use the same type for both");
   }
 
   @ParameterizedTest
@@ -288,7 +289,7 @@ class OtherAnswersTest {
       textBlock =
           """
           "result":5                  | 2 | event with 5 beside its value, which is nil
-          "output":5,"value":null     | 2 | write as value what was returned
+          "output":5,"value":null     | 2 | put what was returned in the value field
           "Output":5                  | 2 | event with 5 beside its value
           """)
   void anAnswerUnderAnotherNameIsRefused(String answer, long line, String reason) {
@@ -316,7 +317,7 @@ class OtherAnswersTest {
     String asked = events.replace("\"Value\"", "\"args\"");
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> HistoryReader.read("named", new StringReader(asked), Keying.DETECT))
-        .withMessageContaining("write as value what was asked");
+        .withMessageContaining("put what was passed in the value field");
   }
 
   @Test

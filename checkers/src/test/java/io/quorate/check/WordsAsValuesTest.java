@@ -140,7 +140,7 @@ class WordsAsValuesTest {
     String events = events(operations);
     assertThat(judge(read(events)).remark())
         .isEqualTo(
-            "the verdict hinges on what the answer on line %d means, %s; say it by --answers %s or"
+            "the verdict depends on what the answer on line %d means, %s; pass --answers %s or"
                 + " --answers %s",
             line, call, noValue, value);
     assertThat(verdict(read(events, noValue.replace("'", "")))).isEqualTo("Valid");

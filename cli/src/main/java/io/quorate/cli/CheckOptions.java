@@ -42,15 +42,15 @@ final class CheckOptions {
                 "--model",
                 "NAME",
                 String.class,
-                "What the history is of: a name from docs/checkers.md, or PATH:CLASS of a"
-                    + " ServiceModel. Default: the only model that has all of its calls.",
+                "Model to check against: a name from docs/checkers.md, or PATH:CLASS of a"
+                    + " ServiceModel. Default: the only model that supports all calls.",
                 given -> modelName = given))
         .addOption(
             DeclaredOptions.value(
                 "--initial",
                 "V",
                 String.class,
-                "Value before any call: a whole number, nil, a text or EDN, also a map from keys to"
+                "Initial value: a whole number, nil, text, or EDN such as a map from keys to"
                     + " values. Default: nil.",
                 given -> initialText = given))
         .addOption(
@@ -58,39 +58,39 @@ final class CheckOptions {
                 "--reading",
                 "HOW",
                 String.class,
-                "What a failed cas, a read of nil and a failed dequeue tell: default (nothing; nil;"
-                    + " nothing), knossos (nothing; nothing; nothing), porcupine (another value was"
-                    + " seen; nil; nothing) or strict (another value was seen; nil; it was empty)."
+                "How to interpret inconclusive results. default: ignore a failed cas or dequeue;"
+                    + " knossos: also ignore reads of nil; porcupine: a failed cas saw another"
+                    + " value; strict: in addition, a failed dequeue found the queue empty."
                     + " Default: default.",
                 given -> readingName = given))
         .addOption(
             DeclaredOptions.repeated(
                 "--answers",
                 "F=MEANING",
-                "What the answers to a function mean, where that is in doubt: ok (done), yes and no,"
-                    + " fail (refused), info (nobody knows), or old and new, what there was and is"
-                    + " then. Also of single answers: cas=ok:1,no:0. Once for each function.",
+                "Define the replies to a function: ok (succeeded), yes or no (its condition held,"
+                    + " or not), fail (rejected), info (outcome unknown), old or new (the value"
+                    + " before or after). For single replies, write cas=ok:1,no:0. Repeat for"
+                    + " each function.",
                 answerRules::add))
         .addOption(
             DeclaredOptions.repeated(
                 "--field",
                 "NAME=MEANING",
-                "What a field of the events holds, where its name does not tell: key, value,"
-                    + " process, f, type, time, index, or none, nothing that matters. Such as"
-                    + " cell=key; once for each field.",
+                "Define an event field, as in cell=key: key, value, process, f, type, time,"
+                    + " index, or none to ignore it. Repeat for each field.",
                 fieldRules::add))
         .addOption(
             DeclaredOptions.value(
                 "--engine",
                 "NAME",
                 String.class,
-                "Who judges: search, monitor, witness, knossos, or auto, the cheapest that can."
-                    + " Knossos is fetched at its first use. Default: auto.",
+                "Engine to use: search, monitor, witness, knossos, or auto for the cheapest one"
+                    + " that applies. Knossos is downloaded on first use. Default: auto.",
                 given -> engineName = given))
         .addOption(
             DeclaredOptions.time(
                 "--budget",
-                "Real time for each history. Default: 10s.",
+                "Time limit for each history. Default: 10s.",
                 given -> budgetNs = given));
     transactions.declare(spec);
   }
@@ -132,7 +132,7 @@ final class CheckOptions {
       return ServiceSource.loadModel(modelName);
     }
     throw BadFile.whole(
-        "--model " + modelName, "no such model", Nearest.advice(modelName, names, "there are"));
+        "--model " + modelName, "no such model", Nearest.advice(modelName, names, "choose one of"));
   }
 
   private @Nullable Reading reading() {
@@ -157,7 +157,7 @@ final class CheckOptions {
       throw BadFile.whole(
           "--answers " + String.join(" --answers ", answerRules),
           String.valueOf(e.getMessage()),
-          "write such as --answers cas=ok:1,no:0 or --answers increment=new");
+          "for example, pass --answers cas=ok:1,no:0 or --answers increment=new");
     }
   }
 
@@ -168,7 +168,7 @@ final class CheckOptions {
       throw BadFile.whole(
           "--field " + String.join(" --field ", fieldRules),
           String.valueOf(e.getMessage()),
-          "write such as --field cell=key or --field region=none");
+          "for example, pass --field cell=key or --field region=none");
     }
   }
 

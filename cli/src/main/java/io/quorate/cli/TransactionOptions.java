@@ -28,7 +28,7 @@ final class TransactionOptions {
                 "--level",
                 "NAME",
                 String.class,
-                "What transactions must keep, such as serializable or snapshot-isolation. Default:"
+                "Isolation level to check, such as serializable or snapshot-isolation. Default:"
                     + " strict-serializable.",
                 given -> levelName = given))
         .addOption(
@@ -36,29 +36,29 @@ final class TransactionOptions {
                 "--key-order",
                 "HOW",
                 String.class,
-                "What you vouch for about each key of rw-register by itself, so that more can be"
-                    + " inferred: linearizable, sequential or unknown. Default: unknown.",
+                "Guarantee to assume for each key of rw-register, so that more dependencies can"
+                    + " be inferred: linearizable, sequential or unknown. Default: unknown.",
                 given -> keyOrderName = given))
         .addOption(
             DeclaredOptions.flag(
                 "--closed-world",
-                "Nobody but the history's transactions writes: in rw-register, a read of a value"
-                    + " that none of them wrote is an anomaly.",
+                "Assume that there are no writers outside the history: in rw-register, reading a"
+                    + " value that no transaction wrote is an anomaly.",
                 given -> closedWorld = given))
         .addOption(
             DeclaredOptions.value(
                 "--total",
                 "N",
                 Long.class,
-                "Sum of a bank's balances. Default: what the first read shows.",
+                "Expected sum of a bank's balances. Default: the sum in the first read.",
                 given -> total = given))
         .addOption(
             DeclaredOptions.flag(
-                "--overdraft", "A bank's balances may be below zero.", given -> overdraft = given))
+                "--overdraft", "Allow negative balances in a bank.", given -> overdraft = given))
         .addOption(
             DeclaredOptions.flag(
                 "--prompt",
-                "In set-full an element may not come late: it is in each read that begins later.",
+                "In set-full, require each element in every read that starts after it was added.",
                 given -> prompt = given));
   }
 
@@ -99,7 +99,7 @@ final class TransactionOptions {
       throw BadFile.whole(
           "--level " + levelName,
           "no such level",
-          Nearest.advice(levelName, Level.names(), "there are"));
+          Nearest.advice(levelName, Level.names(), "choose one of"));
     }
     return level;
   }

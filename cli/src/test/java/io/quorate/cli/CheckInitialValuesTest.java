@@ -61,8 +61,8 @@ final class CheckInitialValuesTest {
         {:process 0, :type :ok, :f :write, :value FIRST}
         """;
     Path history = Files.writeString(temp.resolve("first.edn"), events.replace("FIRST", first));
-    assertThat(Invocation.of("check", history).out()).contains("say so by " + option + "\n");
-    assertThat(Invocation.of("check", history, "--initial", 7).out()).doesNotContain("say so by");
+    assertThat(Invocation.of("check", history).out()).contains(": pass " + option + "\n");
+    assertThat(Invocation.of("check", history, "--initial", 7).out()).doesNotContain(": pass --");
     assertThat(exitCode("check", history, "--initial", first)).isZero();
   }
 
@@ -114,7 +114,7 @@ final class CheckInitialValuesTest {
         [0 :ok :read 105]
         """;
     Path used = Files.writeString(temp.resolve("used.edn"), events);
-    assertThat(Invocation.of("check", used).out()).contains("say so by --initial 100\n");
+    assertThat(Invocation.of("check", used).out()).contains("pass --initial 100\n");
   }
 
   @Test
@@ -128,7 +128,7 @@ final class CheckInitialValuesTest {
         """;
     Path used = Files.writeString(temp.resolve("used.edn"), events);
     assertThat(exitCode("check", used)).isEqualTo(ExitCode.VIOLATION);
-    assertThat(Invocation.of("check", used).out()).contains("say so by --initial '[7]'\n");
+    assertThat(Invocation.of("check", used).out()).contains("pass --initial '[7]'\n");
     assertThat(exitCode("check", used, "--initial", "[7]")).isZero();
     assertThat(exitCode("check", used, "--initial", "{:x [7]}")).isZero();
     assertThat(exitCode("check", used, "--initial", "[8]")).isEqualTo(ExitCode.VIOLATION);
@@ -152,9 +152,9 @@ final class CheckInitialValuesTest {
   @Test
   void theReadingThatWouldHelpIsNamed() throws IOException {
     Path nil = Files.writeString(temp.resolve("nil.edn"), STALE.replace("value 0", "value nil"));
-    assertThat(Invocation.of("check", nil).out()).contains("say so by --reading knossos\n");
+    assertThat(Invocation.of("check", nil).out()).contains("pass --reading knossos\n");
     assertThat(Invocation.of("check", nil, "--reading", "default").out())
-        .doesNotContain("say so by");
+        .doesNotContain(": pass --");
     assertThat(exitCode("check", nil, "--reading", "knossos")).isZero();
   }
 

@@ -82,7 +82,7 @@ final class CheckInputsTest {
     Invocation check = Invocation.of("check", empty, stale, fine);
 
     assertThat(check.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(check.err()).isEqualTo("quorate: " + empty + ": holds no events\n");
+    assertThat(check.err()).isEqualTo("quorate: " + empty + ": has no events\n");
     assertThat(check.out()).contains("1 fine, 1 wrong, 1 unusable");
   }
 

@@ -34,8 +34,7 @@ final class CheckQuestionsTest {
     assertThat(exitCode("check", lock, "--answers", "acquire=ok:a,no:b")).isZero();
     Invocation wrong = Invocation.of("check", lock, "--answers", "acquire=held");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(wrong.err())
-        .contains("--answers acquire=held: 'held' is not a meaning; there are ok,");
+    assertThat(wrong.err()).contains("--answers acquire=held: 'held' is not a meaning; use ok,");
     assertThat(Invocation.of("check", lock, "--answers", "aquire=ok").err())
         .contains("has no aquire, which --answers names; it has acquire");
   }
@@ -49,10 +48,9 @@ final class CheckQuestionsTest {
             [0 :invoke :put 1] [0 :ok :put 1] [0 :invoke :put 2] [0 :ok :put 2]
             [1 :invoke :get nil] [1 :ok :get 1] [1 :invoke :get nil] [1 :ok :get 2]
             """);
-    assertThat(Invocation.of("check", queue).out())
-        .contains("it is linearizable if get takes what put brings, as in a queue");
+    assertThat(Invocation.of("check", queue).out()).contains("it is linearizable as a queue");
     assertThat(Invocation.of("check", queue, "--model", "register").out())
-        .doesNotContain("as in a queue");
+        .doesNotContain("as a queue");
   }
 
   @Test
@@ -69,7 +67,7 @@ final class CheckQuestionsTest {
     Path cells = Files.writeString(temp.resolve("cells.edn"), events);
     Invocation unsaid = Invocation.of("check", cells);
     assertThat(unsaid.exitCode()).isEqualTo(ExitCode.UNKNOWN);
-    assertThat(unsaid.out()).contains("say by --field cell=key or --field cell=none");
+    assertThat(unsaid.out()).contains("pass --field cell=key or --field cell=none");
     assertThat(exitCode("check", cells, "--field", "cell=key")).isZero();
     assertThat(exitCode("check", cells, "--field", "cell=none")).isEqualTo(ExitCode.VIOLATION);
     assertThat(Invocation.of("check", cells, "--field", "cel=key").err())
@@ -122,7 +120,7 @@ final class CheckQuestionsTest {
         {:process 1, :type :ok, :f :read, :value nil, :time 10}
         """;
     Path history = Files.writeString(temp.resolve("times.edn"), byClient);
-    assertThat(Invocation.of("check", history).err()).contains("linearizable in that of the times");
+    assertThat(Invocation.of("check", history).err()).contains("linearizable in time order");
   }
 
   @Test
@@ -140,7 +138,7 @@ final class CheckQuestionsTest {
 
     assertThat(check.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(check.err())
-        .contains("event 2 is earlier than the one before it", "not-linearizable in the order of");
+        .contains("event 2 is earlier than the one before it", "not-linearizable in file order");
     Files.writeString(history, byClient.replace("read, :value nil, :time 30", "read, :value 1"));
     assertThat(exitCode("check", history)).isZero();
     Files.writeString(history, byClient.replace("nil, :time 30", "1, :time 30"));

@@ -57,7 +57,7 @@ final class CheckVerbTest {
         Files.writeString(
             temp.resolve("bank.edn"), "[0 :invoke :read nil] [0 :ok :read {0 5, 1 5}]");
     assertThat(Invocation.of("check", bank, "--model", "bank").out())
-        .contains("nothing amiss in 1 operation\n");
+        .contains("no anomalies in 1 operation\n");
   }
 
   @Test
@@ -65,7 +65,7 @@ final class CheckVerbTest {
     Invocation check = Invocation.of("check", stale, "--model", "register", "--budget", "0s");
 
     assertThat(check.exitCode()).isEqualTo(ExitCode.UNKNOWN);
-    assertThat(check.out()).contains("unknown: the time budget is spent");
+    assertThat(check.out()).contains("unknown: the time budget ran out");
   }
 
   @Test
@@ -80,7 +80,7 @@ final class CheckVerbTest {
     Invocation check = Invocation.of("check", fine, "--engine", "witness");
 
     assertThat(check.exitCode()).isEqualTo(ExitCode.UNKNOWN);
-    assertThat(check.out()).contains("another may", "no order of its own");
+    assertThat(check.out()).contains("try another engine", "has no positions");
   }
 
   @Test

@@ -38,7 +38,7 @@ public record CheckResult(
     Page page) {
 
   private static final String COMPLETIONS_ALONE =
-      "the history has no invocations: of real time only the order of each process is known";
+      "the history has no invocations: only the order within each process is known";
 
   /** The verdict, whatever the kind of check; {@code UNUSABLE} if nothing was checked. */
   public enum Status {

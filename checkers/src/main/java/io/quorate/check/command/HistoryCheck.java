@@ -88,10 +88,10 @@ public final class HistoryCheck {
       throw new CannotCheck(
           file,
           String.format(
-              "event %d is earlier than the one before it, and the verdict hinges on that: %s in the"
-                  + " order of the file, %s in that of the times",
+              "event %d is earlier than the one before it, and the verdict depends on that: %s in"
+                  + " file order, %s in time order",
               order.stepBack(), result.verdict(), other.verdict()),
-          "number the events by :index as they happened, or leave out the times if they err");
+          "number the events by :index as they happened, or remove the times if they are wrong");
     }
     return other.outOfBudget() ? other : result;
   }
@@ -101,7 +101,7 @@ public final class HistoryCheck {
     if (usesSeveralNames(history) && ModelHint.areLocks(history, Budget.of(settings.budget()))) {
       throw new CannotCheck(
           file,
-          "the verdict hinges on whether the arguments are names of locks",
+          "the verdict depends on whether the arguments are names of locks",
           "write the name of a lock as the event's :key, and leave out any other");
     }
   }

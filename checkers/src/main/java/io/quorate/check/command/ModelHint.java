@@ -30,10 +30,12 @@ final class ModelHint {
   static @Nullable String of(
       History history, String name, Model<?> model, boolean detected, Budget budget) {
     if (name.equals("mutex") && areLocks(history, budget)) {
-      return "it is linearizable if each argument is the name of a lock: write it as the event's :key";
+      return "it is linearizable if each argument is the name of a lock:"
+          + " write it as the event's :key";
     }
     if (isKeyed(history, model, budget)) {
-      return "it is linearizable if its values are [key value]: invoke each read with [key nil], and complete it with [key value]";
+      return "it is linearizable if its values are [key value]:"
+          + " invoke each read with [key nil], and complete it with [key value]";
     }
     if (!detected) {
       return null;
@@ -42,10 +44,11 @@ final class ModelHint {
       return "no element is lost; if the set is eventually consistent, pass --model set-full";
     }
     if (name.equals("counter") && endsWithinBounds(history)) {
-      return "the last read fits the sum; if the counter is eventually consistent, keep only the final reads and pass --model jepsen-counter";
+      return "the last read fits the sum; if the counter is eventually consistent, keep"
+          + " only the final reads and pass --model jepsen-counter";
     }
     return isQueue(history, budget)
-        ? "it is linearizable if get takes what put brings, as in a queue: write dequeue and enqueue"
+        ? "it is linearizable as a queue: rename put to enqueue and get to dequeue"
         : null;
   }
 

@@ -18,8 +18,8 @@ final class OptionHint {
     boolean isLong = text.length() > SHOWN_CHARS_MAX;
     String what = isLong ? text.substring(0, SHOWN_CHARS_MAX) + " ..." : text;
     return String.format(
-        "it would be valid if the keys began with %s: say so by --initial%s",
-        what, isLong ? " and a map from keys to what they held" : " " + ShellWord.of(text));
+        "it would be valid if the keys began with %s: pass --initial%s",
+        what, isLong ? " with a map from keys to values" : " " + ShellWord.of(text));
   }
 
   static String of(Assumption assumption) {
@@ -32,10 +32,10 @@ final class OptionHint {
     }
     if (assumption.ignoresNilReads()) {
       options.add("--reading knossos");
-      meanings.add("a read of nil tells nothing");
+      meanings.add("reads of nil are ignored");
     }
     return String.format(
-        "it is linearizable if %s: say so by %s",
+        "it is linearizable if %s: pass %s",
         String.join(" and ", meanings), String.join(" ", options));
   }
 }

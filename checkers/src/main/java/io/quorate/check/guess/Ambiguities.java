@@ -137,7 +137,7 @@ final class Ambiguities {
             call, Meanings.of(call, one.apply(call)), Meanings.of(call, other.apply(call)));
     long line = HistoryInternals.lineOfAnswer(history, id);
     return String.format(
-        "the verdict hinges on what the answer %s means, %s; say it by --answers %s",
+        "the verdict depends on what the answer %s means, %s; pass --answers %s",
         line == 0 ? "of operation " + id : "on line " + line,
         call,
         String.join(" or --answers ", rules));

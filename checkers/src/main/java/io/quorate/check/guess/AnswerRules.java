@@ -44,7 +44,7 @@ public final class AnswerRules {
             "'" + each + "' names no function; write FUNCTION=MEANING, such as increment=new");
       }
       if (rules.put(f, rule(f, each.substring(equals + 1))) != null) {
-        throw new IllegalArgumentException(f + " is there twice; write all of it in one");
+        throw new IllegalArgumentException(f + " is given twice; combine its rules into one");
       }
     }
     return new AnswerRules(rules);
@@ -79,9 +79,7 @@ public final class AnswerRules {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "'"
-                        + word
-                        + "' is not a meaning; there are ok, yes, no, fail, info, old and new"));
+                    "'" + word + "' is not a meaning; use ok, yes, no, fail, info, old or new"));
   }
 
   /** Returns the {@code --answers} values that would choose between two meanings. */

@@ -84,8 +84,8 @@ final class CompletionsOnly {
             file,
             each.line(),
             String.format(
-                "process %d completes %s (%s) but has none pending, nor does anybody invoke"
-                    + " anything; only transactions can be judged so",
+                "process %d completes %s (%s) but has none pending, and the history has no"
+                    + " invocations; only transactions can be checked without them",
                 event.process(), event.f(), event.type().word()));
       }
     }

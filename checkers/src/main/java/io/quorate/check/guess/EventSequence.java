@@ -124,7 +124,7 @@ final class EventSequence {
       appendInOrder(waiting, namesProcesses);
     }
     if (builder.operations() == 0) {
-      throw new MalformedHistory(file, 0, "holds no operations of clients");
+      throw new MalformedHistory(file, 0, "has no client operations");
     }
     builder.setTimeTies(timeTies);
     return HistoryInternals.withLines(builder.build(), lines);

@@ -167,10 +167,10 @@ public final class EventSink {
           file,
           raw.line,
           String.format(
-              "an event with %s beside its value, which is %s; write as value what was %s",
+              "an event with %s beside its value, which is %s; put what was %s in the value field",
               Edn.print(elsewhere),
               Edn.print(raw.value),
-              type == EventType.OK ? "returned" : "asked"));
+              type == EventType.OK ? "returned" : "passed"));
     }
   }
 
@@ -225,9 +225,9 @@ public final class EventSink {
           file,
           HistoryInternals.lineOf(history, contradiction),
           String.format(
-              "process %d completes %s of %s, which it invoked with %s; an ok repeats the argument"
-                  + " or says nil; if the system answers so, say by --answers %s=ok (invoked on line"
-                  + " %d)",
+              "process %d completes %s of %s, which it invoked with %s; an ok must repeat the"
+                  + " argument or be nil; if the system replies this way, pass --answers %s=ok"
+                  + " (invoked on line %d)",
               history.processOf(operation),
               contradiction.f(),
               Edn.print(contradiction.output()),
@@ -243,7 +243,7 @@ public final class EventSink {
       throw new MalformedHistory(
           file,
           HistoryInternals.lineOf(history, other.call()),
-          other.problem() + "; write both alike");
+          other.problem() + "; use the same type for both");
     }
   }
 
@@ -298,16 +298,16 @@ public final class EventSink {
     long process = raw.process instanceof Long n ? n : 0;
     if (process != (int) process) {
       throw new MalformedHistory(
-          file, raw.line, "process " + process + " does not fit 32 bits; number them anew");
+          file, raw.line, "process " + process + " does not fit 32 bits; renumber the processes");
     }
     return (int) process;
   }
 
   private long position(RawEvent raw) {
-    long position = whole(raw.position, Event.NO_POSITION, "position", "places from 0", raw);
+    long position = whole(raw.position, Event.NO_POSITION, "position", "positions from 0", raw);
     if (raw.position != null && position < 0) {
       throw new MalformedHistory(
-          file, raw.line, "position " + position + " is negative; places count from 0");
+          file, raw.line, "position " + position + " is negative; positions count from 0");
     }
     return position;
   }

@@ -41,7 +41,7 @@ public final class FieldRules {
                 + " or none");
       }
       if (meanings.put(name, meaning) != null) {
-        throw new IllegalArgumentException(name + " is there twice; a field holds one thing");
+        throw new IllegalArgumentException(name + " is given twice; give each field one meaning");
       }
     }
     return new FieldRules(Map.copyOf(meanings));

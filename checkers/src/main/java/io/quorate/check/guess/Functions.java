@@ -1,9 +1,7 @@
 package io.quorate.check.guess;
 
-
 /** Classifies the function names that occur in histories. */
 final class Functions {
-
   private Functions() {}
 
   static boolean isKnown(String f) {

@@ -47,15 +47,15 @@ public final class Guesses {
     }
     if (EchoCheck.contradicts(event.type(), event.f(), input, event.value())) {
       return String.format(
-          "process %d completes %s of %s, which it invoked with %s; an ok repeats the argument or"
-              + " says nil",
+          "process %d completes %s of %s, which it invoked with %s; an ok must repeat the"
+              + " argument or be nil",
           event.process(), event.f(), Edn.print(event.value()), Edn.print(input));
     }
     String mismatch = TransactionEcho.mismatch(event.f(), input, event.value(), event.type());
     if (mismatch != null) {
       return String.format(
-          "process %d completes the %s that it invoked at event %d with %s; a completion repeats"
-              + " all but what was read",
+          "process %d completes the %s that it invoked at event %d with %s; a completion must"
+              + " repeat everything but the values read",
           event.process(), event.f(), invokedAt, mismatch);
     }
     return null;

@@ -95,7 +95,7 @@ record KeyCandidates(@Nullable Object key, Map<String, Object> contents) {
 
   static String question(String field) {
     return String.format(
-        "the verdict hinges on whether the field %s holds the key: say by --field %s or --field %s",
+        "the verdict depends on whether the field %s holds the key: pass --field %s or --field %s",
         Edn.print(field), FieldRules.rule(field, "key"), FieldRules.rule(field, "none"));
   }
 }

@@ -37,8 +37,8 @@ final class KeyCheck {
           throw malformed(
               call,
               file,
-              "may be answered with the key and a value, or with two values; write the key into"
-                  + " every answer, or name it as :key");
+              "may return a key and a value, or two values; put the key in every answer, or name"
+                  + " it as :key");
         }
       }
     }
@@ -145,7 +145,9 @@ final class KeyCheck {
           throw new MalformedHistory(
               file,
               HistoryInternals.lineOf(history, call),
-              call + " completes with another key; a completion repeats the key of its invocation");
+              call
+                  + " completes with another key; a completion must repeat the key of its"
+                  + " invocation");
         }
       }
     }

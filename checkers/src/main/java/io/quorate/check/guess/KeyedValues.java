@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Takes keyed values apart: from {@code [key value]} to a call with a key. */
+/** Splits {@code [key value]} arguments and results into a key and a value. */
 final class KeyedValues {
   private static final int PAIR = 2;
 
@@ -189,11 +189,11 @@ final class KeyedValues {
   }
 
   static @Nullable Object first(@Nullable Object pair) {
-    return pair instanceof List<?> list ? list.getFirst() : null;
+    return pair instanceof List<?> list && !list.isEmpty() ? list.getFirst() : null;
   }
 
   private static @Nullable Object second(@Nullable Object pair) {
-    if (!(pair instanceof List<?> list)) {
+    if (!(pair instanceof List<?> list) || list.isEmpty()) {
       return null;
     }
     return isTriple(list) ? new Pair(list.get(1), list.get(2)) : list.getLast();

@@ -129,7 +129,7 @@ final class OperationRecords {
           sink.file(),
           raw.line,
           String.format(
-              "an operation that began at %s and ended at %s; mend its times", began, ended));
+              "an operation that began at %s and ended at %s; fix its times", began, ended));
     }
     return ended;
   }
@@ -143,7 +143,7 @@ final class OperationRecords {
   }
 
   private Number time(@Nullable Object time, long line, EventSink sink) {
-    if (Dialect.time(time) instanceof Number number) {
+    if (Dialect.time(time) instanceof Number number && !Double.isNaN(number.doubleValue())) {
       return number;
     }
     throw new MalformedHistory(
@@ -158,8 +158,8 @@ final class OperationRecords {
       throw new MalformedHistory(
           file,
           all.getFirst().line(),
-          "an operation that began and never ended, as all do here; write its end as end, or say by"
-              + " --field which field that is, such as --field until=end");
+          "no operation has an end time; call that field end, or name it with --field, such as"
+              + " --field until=end");
     }
   }
 

@@ -81,8 +81,8 @@ final class ReorderBuffer {
       throw new MalformedHistory(
           file,
           unnumberedLine,
-          "an event without an index, while the others do not stand in the order of theirs; number"
-              + " all events, or none");
+          "an event without an index, while the other events are not in index order; number all"
+              + " events, or none");
     }
     all.sort(Comparator.comparingLong(each -> each.event().index()));
     for (int place = 1; place < all.size(); place++) {
@@ -93,8 +93,8 @@ final class ReorderBuffer {
             file,
             other.line(),
             String.format(
-                "index %d is that of line %d, too, and the lines are not in the order of theirs;"
-                    + " number the events as they happened, or leave :index out",
+                "index %d is also on line %d, and the lines are not in index order; number the"
+                    + " events as they happened, or leave :index out",
                 one.event().index(), one.line()));
       }
     }

@@ -103,8 +103,8 @@ final class StatusFields {
             file,
             line,
             String.format(
-                "an operation with an unknown field %s, and that says %s; if that came of"
-                    + " it, say so by --field %s, and otherwise by --field %s",
+                "an operation with an unknown field %s set to %s; if that is its outcome, pass"
+                    + " --field %s, and otherwise --field %s",
                 Edn.print(field.name()),
                 Edn.print(field.content()),
                 FieldRules.rule(field.name(), meaning),

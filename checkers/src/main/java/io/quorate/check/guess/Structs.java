@@ -89,8 +89,8 @@ final class Structs {
           file,
           raw.line,
           String.format(
-              "an operation with %s %s for its function, which only its program knows; write a word,"
-                  + " such as get, put or append",
+              "an operation with %s %s for its function, which is not a name; write a name, such"
+                  + " as get, put or append",
               name, Edn.print(part)));
     }
   }
@@ -140,7 +140,7 @@ final class Structs {
           file,
           raw.line,
           String.format(
-              "%s returned %s false, which may say that it failed or that there was nothing; say by"
+              "%s returned %s false, which may mean that it failed or that it found nothing; pass"
                   + " --field %s=success or --field %s=found",
               f, flag, flag, flag));
     }
@@ -163,8 +163,8 @@ final class Structs {
                 file,
                 refusal.line(),
                 String.format(
-                    "each %s returned %s false, which may say that it failed or nothing; say by --field"
-                        + " %s=success or --field %s=none",
+                    "each %s returned %s false, which may mean that it failed or that the field"
+                        + " is unused; pass --field %s=success or --field %s=none",
                     f, refusal.flag(), refusal.flag(), refusal.flag()));
           }
         });

@@ -22,7 +22,7 @@ import java.util.Set;
  */
 final class TimeTies {
   static final String QUESTION =
-      "the verdict hinges on the order of events with the same timestamp; record finer times, or"
+      "the verdict depends on the order of events with the same timestamp; record finer times, or"
           + " separate invocations and completions with an index";
 
   private TimeTies() {}

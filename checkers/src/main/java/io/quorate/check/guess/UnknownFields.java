@@ -152,8 +152,8 @@ final class UnknownFields {
         file,
         missing.line(),
         String.format(
-            "%s has no %s, but an unknown field %s; if that is it, say so by --field %s,"
-                + " and otherwise by --field %s",
+            "%s has no %s, but an unknown field %s; if that is it, pass --field %s, and otherwise"
+                + " --field %s",
             missing.f(),
             what,
             Edn.print(name),

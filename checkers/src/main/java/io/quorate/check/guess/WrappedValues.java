@@ -42,8 +42,8 @@ final class WrappedValues {
             file,
             0,
             String.format(
-                "%s returns %s, but only single values were written; write as value only the one"
-                    + " that was read",
+                "%s returns %s, but only single values were written; put only the value that was"
+                    + " read in the value field",
                 call.f(), Edn.print(call.output())));
       }
     }

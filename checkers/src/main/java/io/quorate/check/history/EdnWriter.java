@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** A history as EDN maps, one a line. */
+/** Writes a history as EDN maps, one per line. */
 final class EdnWriter {
   private static final Pattern KEYWORD_NAME =
       Pattern.compile("[A-Za-z*+!_?<>=$&%.][A-Za-z0-9*+!_?<>=$&%.#:/'-]*");

@@ -189,12 +189,12 @@ public final class History {
   /** Returns a copy with one position (from 0, or {@link Event#NO_POSITION}) per operation. */
   public History withPositions(long[] places) {
     if (places.length != size()) {
-      throw new IllegalArgumentException(places.length + " places for " + this);
+      throw new IllegalArgumentException(places.length + " positions for " + this);
     }
     boolean any = false;
     for (long place : places) {
       if (place < Event.NO_POSITION) {
-        throw new IllegalArgumentException("no place " + place);
+        throw new IllegalArgumentException("invalid position " + place);
       }
       any |= place != Event.NO_POSITION;
     }

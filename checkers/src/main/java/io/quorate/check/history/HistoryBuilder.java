@@ -173,13 +173,13 @@ public final class HistoryBuilder {
     if (open == null) {
       return String.format(
           "process %d completes %s (%s) but has none pending; the line that invokes it is missing"
-              + " or stands later",
+              + " or comes later",
           event.process(), event.f(), event.type().word());
     }
     if (!open.f().equals(event.f())) {
       return String.format(
-          "process %d completes %s while its pending operation is %s; each completion repeats the"
-              + " function of its invocation",
+          "process %d completes %s while its pending operation is %s; each completion must repeat"
+              + " the function of its invocation",
           event.process(), event.f(), open.f());
     }
     String contradiction =

@@ -27,7 +27,7 @@ public sealed interface HistoryEvent permits Event {
   /** The result in an {@code OK} event, otherwise the argument. */
   @Nullable Object value();
 
-  /** Why a {@code FAIL} or {@code INFO} came about, where it is known. */
+  /** The reason for a {@code FAIL} or {@code INFO}, if known. */
   @Nullable Object error();
 
   /** Nanoseconds from an origin of the recorder's choice, or {@link #NO_TIME}. */

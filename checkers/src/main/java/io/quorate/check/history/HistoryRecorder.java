@@ -56,7 +56,8 @@ public final class HistoryRecorder {
    */
   public void position(int operation, long position) {
     if (operation < 0 || operation >= builder.operations() || position < 0) {
-      throw new IllegalArgumentException("no place " + position + " for operation " + operation);
+      throw new IllegalArgumentException(
+          "invalid position " + position + " for operation " + operation);
     }
     builder.setPosition(operation, position);
   }
@@ -74,7 +75,7 @@ public final class HistoryRecorder {
     return builder.operations();
   }
 
-  /** What was recorded until now; operations still pending are taken as crashed. */
+  /** Returns the history so far, in which pending operations count as crashed. */
   public History history() {
     return builder.build();
   }

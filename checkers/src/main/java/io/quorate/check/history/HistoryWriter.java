@@ -21,7 +21,7 @@ public final class HistoryWriter {
     AtomicFile.write(file, out -> EdnWriter.write(history, out));
   }
 
-  /** Writes EDN maps, one a line; does not close {@code out}. */
+  /** Writes EDN maps, one per line; does not close {@code out}. */
   public static void writeEdn(History history, Appendable out) {
     EdnWriter.write(history, out);
   }
@@ -30,7 +30,7 @@ public final class HistoryWriter {
     AtomicFile.write(file, out -> JsonWriter.write(history, out));
   }
 
-  /** Writes JSON objects, one a line; does not close {@code out}. */
+  /** Writes JSON objects, one per line; does not close {@code out}. */
   public static void writeJsonLines(History history, Writer out) {
     try {
       JsonWriter.write(history, out);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A history as JSON objects, one a line. */
+/** Writes a history as JSON objects, one per line. */
 final class JsonWriter {
   private static final JsonFactory FACTORY = new JsonFactory();
 

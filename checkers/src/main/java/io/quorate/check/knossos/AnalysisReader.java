@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts Knossos' analysis of an invalid partition into a {@link DeadEnd}. */
 final class AnalysisReader {
-  private static final String NOT_TOLD = "not told by Knossos";
+  private static final String NOT_TOLD = "not reported by Knossos";
 
   private final History history;
   private final Query query;
@@ -49,7 +49,7 @@ final class AnalysisReader {
     FinalPath finalPath = longestPath(Interop.field(analysis, "final-paths"));
     // Nothing came before, so nothing changed.
     String state =
-        placed == 0 && finalPath.placed().isEmpty() ? "as it was at first" : finalPath.state();
+        placed == 0 && finalPath.placed().isEmpty() ? "the initial one" : finalPath.state();
     return new DeadEnd(
         query.partition(),
         placed,
@@ -63,7 +63,7 @@ final class AnalysisReader {
     if (operation != null && Interop.field(operation, "index") instanceof Number index) {
       return index.intValue();
     }
-    throw new IllegalStateException("Knossos names no operation that it stopped at");
+    throw new IllegalStateException("Knossos did not report where it stopped");
   }
 
   /** Knossos' paths are unordered, so ties are broken by operation id. */

@@ -34,9 +34,9 @@ final class KnossosRun {
         case Competition.Answer.Valid _ -> {
           if (query.droppedReads() > 0) {
             note(
-                "Knossos finds an order, but has no words for "
+                "Knossos finds an order, but cannot express "
                     + query.droppedReads()
-                    + " observations, such as failed cas, that it was not told");
+                    + " observations, such as a failed cas, which were left out");
           } else {
             decided.incrementAndGet();
           }

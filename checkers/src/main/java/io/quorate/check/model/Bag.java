@@ -83,6 +83,6 @@ final class Bag implements ContainerState {
       }
     }
     String text = Edn.print(values);
-    return gone == 0 ? text : text + ", of which " + gone + " gone, nobody knows which";
+    return gone == 0 ? text : text + ", of which " + gone + " are gone (it is unknown which)";
   }
 }

@@ -6,17 +6,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue, a stack, a priority queue or a bag: values are put into it and taken from it.
+ * A queue, a stack, a priority queue or a bag.
  *
  * <ul>
- *   <li>A call that puts has the value as its argument, which is not nil; one that takes has the
- *       value as its result.
+ *   <li>A put has a non-nil value as its argument; a take has the value as its result.
  *   <li>A take that returned <b>nil</b> found the container empty, under every reading.
- *   <li>A <b>failed</b> put changed nothing and is left out. A failed take too, but under {@link
+ *   <li>A <b>failed</b> put is ignored. So is a failed take, except that under {@link
  *       FailedTake#SAW_EMPTY} it found the container empty.
- *   <li>A <b>crashed</b> put may take effect at any time after its invocation or never. A crashed
- *       take likewise: if it took effect, it took the value whose turn it was, and from a bag any
- *       value; from an empty container it took nothing and cannot be noticed.
+ *   <li>A <b>crashed</b> put or take may take effect at any time after its invocation, or never.
+ *       Such a take removes the next value (any value from a bag), or nothing if there is none.
  * </ul>
  */
 record ContainerModel(String name, Kind kind, ContainerState init, Verbs verbs, Reading reading)

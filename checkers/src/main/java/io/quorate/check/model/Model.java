@@ -5,7 +5,7 @@ import io.quorate.check.history.Edn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential specification of an object: a deterministic state machine. Write one's own by
+ * The sequential specification of an object: a deterministic state machine. Write your own by
  * implementing {@link #name}, {@link #init} and {@link #step}; the rest have defaults that fit
  * immutable states with value equality.
  *
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * whose behaviour is not deterministic is modelled by a state that is the set of the states it may
  * be in. Methods may be called from any thread.
  *
- * <p>Outcomes: a call with outcome {@code OK} has a result that the model must agree to; a call
- * with outcome {@code FAIL} changed nothing; a call with outcome {@code INFO} has no result, and
- * its {@code step} says what it does <em>if</em> it takes effect, which the engine may also choose
+ * <p>Outcomes: a call with outcome {@code OK} has a result that the model must accept; a call with
+ * outcome {@code FAIL} changed nothing; a call with outcome {@code INFO} has no result, and its
+ * {@code step} says what it does <em>if</em> it takes effect, which the engine may also choose
  * never to happen.
  *
  * @param <S> the state, never null

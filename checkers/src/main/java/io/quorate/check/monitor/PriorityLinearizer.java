@@ -66,7 +66,7 @@ final class PriorityLinearizer implements ContainerMonitor.Linearizer {
       if (lifetimes.slice.valueAt(lifetimes.valueOf(value)) instanceof Long number) {
         return number;
       }
-      throw new IllegalStateException("a priority queue has whole numbers only");
+      throw new IllegalStateException("a priority queue holds only whole numbers");
     }
 
     /** Returns whether every take has a suitable gap. */

@@ -43,8 +43,7 @@ final class EdnHistory {
       case '/' -> comment();
       case 0 ->
           throw source.malformed(
-              "bytes of zero, as a crash leaves them where a file was not yet written; take them"
-                  + " out if no event is missing");
+              "zero bytes, which a crash can leave in a file; remove them if no event is missing");
       case ')', ']', '}' ->
           throw source.malformed(
               "an unexpected " + (char) c + " where an event must be a map; is a bracket missing?");
@@ -123,7 +122,7 @@ final class EdnHistory {
       if (!(field instanceof EdnReader.Discarded)) {
         Object content = edn.valueOf(field);
         if (!raw.set(name(field), content)) {
-          throw source.malformed("an event has " + Edn.print(field) + " twice; leave one of them");
+          throw source.malformed("an event has " + Edn.print(field) + " twice; remove one of them");
         }
       }
     }

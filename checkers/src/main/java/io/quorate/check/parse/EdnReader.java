@@ -3,6 +3,7 @@ package io.quorate.check.parse;
 import io.quorate.check.guess.Vocabulary;
 import io.quorate.check.history.Canonical;
 import io.quorate.check.history.Edn;
+import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.Symbol;
 import io.quorate.check.history.Tagged;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads EDN values (https://github.com/edn-format/edn). Whole numbers that fit are {@code Long};
- * collections are immutable; metadata is passed over. Nesting, tokens and strings are bounded.
+ * collections are immutable; metadata is skipped. Nesting, tokens and strings are bounded.
  */
 final class EdnReader {
   /** What {@link #form} returns for a form that is marked to be discarded. */
@@ -27,9 +28,13 @@ final class EdnReader {
 
   private static final int DEPTH_MAX = 256;
 
+  /** Leaves room for a tag before each bracket. */
+  private static final int FORMS_MAX = 2 * DEPTH_MAX + 2;
+
   private final Source source;
   private final EdnTokens tokens;
   private int depth;
+  private int forms;
 
   EdnReader(Source source) {
     this.source = source;
@@ -59,7 +64,20 @@ final class EdnReader {
   }
 
   @Nullable Object form() throws IOException {
-    int c = peekForm();
+    // Tags, metadata and optionals nest without brackets.
+    if (++forms > FORMS_MAX) {
+      throw tooDeep();
+    }
+    Object form = formAt(peekForm());
+    forms--;
+    return form;
+  }
+
+  private MalformedHistory tooDeep() {
+    return source.malformed("values are nested deeper than " + DEPTH_MAX);
+  }
+
+  private @Nullable Object formAt(int c) throws IOException {
     return switch (c) {
       case Source.END -> throw source.malformed("the text ends where a value is missing");
       case '{' -> map();
@@ -77,7 +95,7 @@ final class EdnReader {
         yield form();
       }
       case ')', ']', '}' ->
-          throw source.malformed("an unexpected " + (char) c + "; a bracket is one too many");
+          throw source.malformed("an unexpected " + (char) c + "; remove the extra bracket");
       default -> {
         Object value = tokens.value();
         yield value instanceof Symbol word ? optional(word) : value;
@@ -104,7 +122,7 @@ final class EdnReader {
   void open() throws IOException {
     source.read();
     if (++depth > DEPTH_MAX) {
-      throw source.malformed("values are nested deeper than " + DEPTH_MAX);
+      throw tooDeep();
     }
   }
 

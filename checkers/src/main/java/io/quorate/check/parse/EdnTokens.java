@@ -77,7 +77,7 @@ final class EdnTokens {
       case "Inf" -> Double.POSITIVE_INFINITY;
       case "-Inf" -> Double.NEGATIVE_INFINITY;
       case "NaN" -> Double.NaN;
-      default -> throw source.malformed("##" + name + " is no value");
+      default -> throw source.malformed("##" + name + " is not a value");
     };
   }
 
@@ -317,7 +317,7 @@ final class EdnTokens {
     }
     if (BEGINS_WITH_ZERO.matcher(text).matches() && WHOLE.matcher(text).matches()) {
       throw source.malformed(
-          text + " is not a number: one that begins with 0 is octal; leave that 0 out");
+          text + " is not a number: one that begins with 0 is octal; remove the leading 0");
     }
     var radix = RADIX.matcher(text);
     return radix.matches() ? ofRadix(radix.group(1), radix.group(2), radix.group(3), text) : null;

@@ -55,7 +55,7 @@ final class JsonHistory {
       }
     } catch (JsonProcessingException e) {
       String reason = e.getOriginalMessage().lines().findFirst().orElse("malformed");
-      throw malformed("no JSON: " + withoutInternals(reason));
+      throw malformed("invalid JSON: " + withoutInternals(reason));
     }
   }
 
@@ -83,7 +83,7 @@ final class JsonHistory {
       String field = json.currentName();
       json.nextToken();
       if (!raw.set(field, value())) {
-        throw malformed("an event has \"" + field + "\" twice; leave one of them");
+        throw malformed("an event has \"" + field + "\" twice; remove one of them");
       }
     }
     sink.accept(raw);

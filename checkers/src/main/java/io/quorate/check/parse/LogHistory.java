@@ -24,12 +24,19 @@ final class LogHistory {
   private static final Pattern COMPLETED =
       Pattern.compile("(?:.*\\s-)?\\s*(\\S+)\\s+:(ok|fail)\\s+:\\S.*");
 
+  /** An invocation in EDN or JSON. The events in Jepsen's printed analysis are indented. */
+  private static final Pattern OTHER_FORMAT =
+      Pattern.compile("\\{[^{}]*[:\"]type\"?[\\s:]+\"?invoke\\b");
+
   private static final int WORDS_MAX = 40;
 
   private final BufferedReader reader;
   private final EventSink sink;
   private final RawEvent raw;
   private boolean hasEvents;
+
+  /** The first line with an event in another format, or 0. */
+  private long otherFormatLine;
 
   LogHistory(BufferedReader reader, EventSink sink) {
     this.reader = reader;
@@ -50,9 +57,15 @@ final class LogHistory {
           sink.file(),
           0,
           String.format(
-              "holds no operations as a log has them, and begins with '%s', as EDN and JSON do not;"
-                  + " take out what stands before the events",
+              "is not EDN, JSON or a Jepsen log: it begins with '%s'; remove any text before the"
+                  + " events",
               words.length() > WORDS_MAX ? words.substring(0, WORDS_MAX) + "…" : words));
+    }
+    if (otherFormatLine > 0) {
+      throw new MalformedHistory(
+          sink.file(),
+          otherFormatLine,
+          "an event in EDN or JSON among log lines; use one format for all events");
     }
   }
 
@@ -62,6 +75,9 @@ final class LogHistory {
     boolean event = before != null && before.find() && PROCESS.matcher(before.group(1)).matches();
     if (before == null || !event) {
       requireNonEvent(line, number);
+      if (otherFormatLine == 0 && OTHER_FORMAT.matcher(line).lookingAt()) {
+        otherFormatLine = number;
+      }
       return;
     }
     hasEvents = true;

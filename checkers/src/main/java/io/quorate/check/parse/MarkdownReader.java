@@ -95,7 +95,7 @@ final class MarkdownReader extends Reader {
     for (String next = nextLine(); next != null; next = nextLine()) {
       if (FENCE.matcher(next).matches()) {
         throw new MalformedHistory(
-            name, number, "a second block of Markdown code; leave only one of them");
+            name, number, "a second block of Markdown code; keep only one of them");
       }
     }
   }

@@ -38,11 +38,11 @@ public final class Parsers {
     String beginning = MarkdownReader.peek(reader, LOOK_AHEAD_CHARS);
     if (PYTHON.matcher(beginning).lookingAt()) {
       throw new MalformedHistory(
-          name, 0, "has dictionaries as Python prints them; write them by json.dumps");
+          name, 0, "has Python dictionaries instead of JSON; write them with json.dumps");
     }
     HistoryFormat format = HistoryFormat.of(beginning);
     if (format == null) {
-      throw new MalformedHistory(name, 0, "holds no events");
+      throw new MalformedHistory(name, 0, "has no events");
     }
     return format;
   }
@@ -54,7 +54,7 @@ public final class Parsers {
     try {
       Object value = reader.read();
       if (reader.peekForm() != Source.END) {
-        throw new IllegalArgumentException("there is more behind the first value");
+        throw new IllegalArgumentException("there is more text after the first value");
       }
       return value;
     } catch (MalformedHistory e) {

@@ -61,12 +61,12 @@ public record FailingStretch(
         fromStart
             ? "From the initial state"
             : states == 1
-                ? "From the only state that there can be"
-                : "From whichever of " + states + " states there can be");
+                ? "From the only possible state"
+                : "From any of the " + states + " possible states");
     text.append(", no order places");
     lines(text, within);
     if (!around.isEmpty()) {
-      text.append("\nwith or without what is pending at its ends");
+      text.append("\nwith or without the operations that are pending at its ends");
       lines(text, around);
     }
     return text.toString();

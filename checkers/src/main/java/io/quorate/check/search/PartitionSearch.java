@@ -77,6 +77,6 @@ final class PartitionSearch<S> {
   }
 
   DeadEnd deadEnd() {
-    return Objects.requireNonNull(deadEnd, "the search has not ended");
+    return Objects.requireNonNull(deadEnd, "the search did not finish");
   }
 }

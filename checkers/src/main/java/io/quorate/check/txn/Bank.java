@@ -62,8 +62,7 @@ final class Bank {
       }
     }
     if (reads == 0) {
-      findings.remark(
-          "no read" + group.named() + " returned, so the history says nothing of the balances");
+      findings.remark("no read" + group.named() + " returned, so the balances cannot be checked");
     }
     boolean allEmpty = reads > 0 && firstRead == null;
     if (allEmpty) {
@@ -133,7 +132,7 @@ final class Bank {
     total = expected;
     if (sum != expected) {
       found(
-          AnomalyKind.WRONG_TOTAL, op, "the balances sum up to " + sum + " instead of " + expected);
+          AnomalyKind.WRONG_TOTAL, op, "the balances add up to " + sum + " instead of " + expected);
     }
   }
 

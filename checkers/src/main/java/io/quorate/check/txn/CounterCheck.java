@@ -66,8 +66,7 @@ final class CounterCheck {
       }
     }
     if (reads == 0) {
-      findings.remark(
-          "no read" + group.named() + " returned, so the history says nothing of the counter");
+      findings.remark("no read" + group.named() + " returned, so the counter cannot be checked");
     }
     return new Tally(reads, 0, false, true);
   }
@@ -123,8 +122,7 @@ final class CounterCheck {
           AnomalyKind.OUT_OF_BOUNDS,
           List.of(op),
           String.format(
-              "%d was read, where only %d to %d can have been",
-              seen, possible.lower, possible.upper));
+              "%d was read, but only %d to %d was possible", seen, possible.lower, possible.upper));
     }
   }
 

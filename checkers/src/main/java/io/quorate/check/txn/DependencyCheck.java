@@ -36,8 +36,8 @@ final class DependencyCheck {
     if (txns.ambiguousVersions() > 0) {
       findings.remark(
           txns.ambiguousVersions()
-              + " values were written to the same key more than once, so that no read tells which"
-              + " write it saw; nothing was concluded from them");
+              + " values were written to the same key more than once, so their reads cannot be"
+              + " matched to a write; nothing was inferred from them");
     }
     History history = txns.history;
     int[] committed = IntStream.range(0, history.size()).filter(txns::isCommitted).toArray();
@@ -46,7 +46,7 @@ final class DependencyCheck {
     Graph graph = new Graph(history.size(), edges, meter);
     CycleSearch.run(graph, new Descriptions(txns), findings, meter);
     if (committed.length == 0) {
-      findings.remark("no transaction committed, so the history says nothing of them");
+      findings.remark("no transaction committed, so there is nothing to check");
     }
     Boolean explained = findings.isRuledOut(terms.level()) ? Boolean.FALSE : explained(graph);
     boolean proven = Boolean.TRUE.equals(explained);

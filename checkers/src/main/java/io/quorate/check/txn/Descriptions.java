@@ -52,8 +52,8 @@ record Descriptions(TxnTable txns) {
 
   String kept(int session) {
     return switch (session) {
-      case Edges.PROCESS -> " that keeps each process's own";
-      case Edges.REALTIME -> " that puts what ended before what began later";
+      case Edges.PROCESS -> " that respects process order";
+      case Edges.REALTIME -> " that respects real-time order";
       default -> "";
     };
   }

@@ -92,13 +92,14 @@ final class FullSet {
     }
     if (!stable) {
       findings.remark(
-          "no element was read to the end, so nothing is known of what the set"
+          "no element survived to its last read, so the set"
               + group.named()
-              + " holds");
+              + " cannot be checked");
     }
     if (unexpected > 0) {
       findings.remark(
-          unexpected + " elements were read that nobody tried to add; Jepsen's check ignores them");
+          unexpected
+              + " elements were read that no client tried to add; Jepsen's check ignores them");
     }
     return new Tally(elements.size() + reads.size(), 0, false, stable);
   }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class InitialValues {
   static final String REMARK =
-      "some keys are taken to have begun with what was read of them and nobody wrote; if they began"
-          + " otherwise, say their initial value (--initial)";
+      "some keys are assumed to start with values that were read but never written; if they"
+          + " started otherwise, pass --initial";
 
   private static final int[] NOTHING = {};
   private static final int NONE = -1;

@@ -95,7 +95,7 @@ public record Judgement(
   private String valid(String what) {
     String of = " in " + judged + (judged == 1 ? " operation" : " operations");
     if (level == null) {
-      return "valid " + what + ": nothing amiss" + of;
+      return "valid " + what + ": no anomalies" + of;
     }
     String found = counts.isEmpty() ? "" : "; it allows " + tally();
     return proven
@@ -106,13 +106,13 @@ public record Judgement(
   private String unknown() {
     String reason =
         switch (why) {
-          case TIME -> "the time budget is spent";
-          case MEMORY -> "the memory budget is spent";
+          case TIME -> "the time budget ran out";
+          case MEMORY -> "the memory budget ran out";
           case CANCELLED -> "cancelled";
-          case UNSUITED -> "this history cannot be judged so";
-          case null -> "the history does not tell";
+          case UNSUITED -> "this check cannot decide the history";
+          case null -> "the history has too little information";
         };
-    String found = counts.isEmpty() ? "nothing forbidden was found until then" : "found " + tally();
+    String found = counts.isEmpty() ? "no forbidden anomaly was found so far" : "found " + tally();
     return "unknown: " + reason + (why == null ? "" : "; " + found);
   }
 

@@ -23,8 +23,7 @@ record LastReadSet(History history, KeyGroup group, Findings findings, BudgetMet
     meter.reserve(BYTES_PER_ELEMENT * group.operations().size());
     int read = lastRead();
     if (read < 0) {
-      findings.remark(
-          "no read returned, so nothing is known of what the set" + group.named() + " holds");
+      findings.remark("no read returned, so the set" + group.named() + " cannot be checked");
       return new Tally(0, 0, false, false);
     }
     Set<@Nullable Object> tried = new HashSet<>();
@@ -73,7 +72,7 @@ record LastReadSet(History history, KeyGroup group, Findings findings, BudgetMet
             AnomalyKind.UNEXPECTED_ELEMENT,
             List.of(read),
             String.format(
-                "the last read, T%d, has %s, which nobody had tried to add",
+                "the last read, T%d, has %s, which no client had tried to add",
                 read, Edn.print(element)));
       }
     }

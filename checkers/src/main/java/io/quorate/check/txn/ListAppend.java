@@ -168,7 +168,7 @@ final class ListAppend {
         AnomalyKind.INTERNAL,
         List.of(op),
         String.format(
-            "T%d read %s of key %s, where by its own steps it was to read %s%s",
+            "T%d read %s of key %s, but its own steps require %s%s",
             op,
             txns.list(step.key, list),
             txns.key(step.key),
@@ -233,7 +233,7 @@ final class ListAppend {
             AnomalyKind.INCOMPATIBLE_ORDER,
             List.of(read.op, other),
             String.format(
-                "T%d read %s of key %s and T%d read %s, and neither begins with the other",
+                "T%d read %s of key %s and T%d read %s, and neither is a prefix of the other",
                 read.op, txns.list(key, list), txns.key(key), other, txns.list(key, most)));
       }
     }
@@ -309,7 +309,7 @@ final class ListAppend {
             AnomalyKind.INCOMPATIBLE_ORDER,
             both,
             String.format(
-                "T%d read %s of key %s, where %s stands out of the order in which T%d appended",
+                "T%d read %s of key %s, where %s is not in the order in which T%d appended",
                 longestBy[key],
                 txns.list(key, versions),
                 txns.key(key),
@@ -338,7 +338,7 @@ final class ListAppend {
             AnomalyKind.DIRTY_UPDATE,
             both,
             String.format(
-                "T%d appended %s to key %s behind %s, which T%d appended and which was aborted",
+                "T%d appended %s to key %s after %s, which T%d appended and which was aborted",
                 writer,
                 txns.value(version),
                 txns.key(txns.keyOf(version)),

@@ -55,7 +55,7 @@ final class LongFork {
     }
     groups.forEach(this::compare);
     if (reads == 0) {
-      findings.remark("no read returned, so the history says nothing of an order of writes");
+      findings.remark("no read returned, so the order of writes cannot be checked");
     }
     return new Tally(reads, 0, false, true);
   }

@@ -78,8 +78,8 @@ final class RwRegister {
           unwritten.size()
               + " values were read that no transaction of the history wrote, "
               + txns.value(unwritten.iterator().next())
-              + " among them; if nobody else writes, that is an anomaly (--closed-world), unless the"
-              + " registers began so: then say their initial value (--initial)");
+              + " among them; pass --closed-world if there are no other writers, or --initial"
+              + " if these are initial values");
     }
   }
 
@@ -123,7 +123,7 @@ final class RwRegister {
         AnomalyKind.INTERNAL,
         List.of(op),
         String.format(
-            "T%d read %s of key %s, where by its own steps it was to read %s",
+            "T%d read %s of key %s, but its own steps require %s",
             op,
             txns.value(step.key, step.version),
             txns.key(step.key),

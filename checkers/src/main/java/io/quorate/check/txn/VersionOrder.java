@@ -145,8 +145,8 @@ record VersionOrder(TxnTable txns, KeyOrder order, Findings findings, BudgetMete
       account.add(
           String.format(
               pair.earlier() == pair.later()
-                  ? "T%d met %s and left %4$s"
-                  : "T%d met %s and T%d, after that, %s",
+                  ? "T%d accessed %s and left %4$s"
+                  : "T%d accessed %s before T%d accessed %s",
               pair.earlier(),
               txns.value(pair.before()),
               pair.later(),

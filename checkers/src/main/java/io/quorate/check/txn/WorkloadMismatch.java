@@ -9,7 +9,7 @@ public final class WorkloadMismatch extends RuntimeException {
   WorkloadMismatch(Workload workload, Operation operation, String expected) {
     super(
         String.format(
-            "%s, does not belong in a %s history (%s); choose the history's own model",
+            "%s, does not belong in a %s history (%s); choose the model that fits the history",
             operation.introduction(), workload.word(), expected));
   }
 }

@@ -16,7 +16,7 @@ public record Budget(
 
   public Budget {
     if (timeNs < 0 || memoryBytes < 0) {
-      throw new IllegalArgumentException("a budget is not negative");
+      throw new IllegalArgumentException("a budget must not be negative");
     }
   }
 

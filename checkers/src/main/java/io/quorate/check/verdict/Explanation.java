@@ -31,7 +31,7 @@ final class Explanation {
   }
 
   private static String leftOut(int count) {
-    return count > 0 ? "; " + count + " that failed or tell nothing are left out" : "";
+    return count > 0 ? "; " + count + " failed or had no observable effect" : "";
   }
 
   private static String invalid(DeadEnd end) {
@@ -52,10 +52,10 @@ final class Explanation {
     StringBuilder text = new StringBuilder("unknown: ");
     text.append(
         switch (v.why()) {
-          case TIME -> "the time budget is spent";
-          case MEMORY -> "the memory budget is spent";
+          case TIME -> "the time budget ran out";
+          case MEMORY -> "the memory budget ran out";
           case CANCELLED -> "cancelled";
-          case UNSUITED -> "the history cannot be judged so";
+          case UNSUITED -> "this check cannot decide the history";
         });
     if (v.why() == Exhaustion.UNSUITED) {
       return text.toString();
@@ -75,7 +75,7 @@ final class Explanation {
               about(end), end.placed(), end.total()));
       text.append(prefix(end, "the furthest order that was reached places"));
       text.append("the state is then ").append(end.state());
-      text.append("; what may follow was not searched to its end");
+      text.append("; the search stopped there");
     }
     return text.toString();
   }
@@ -94,7 +94,7 @@ final class Explanation {
     StringBuilder text = new StringBuilder();
     int from = Math.max(0, prefix.size() - PREFIX_SHOWN);
     text.append(places).append(' ').append(operations(size));
-    text.append(size - prefix.size() + from > 0 ? ", at last\n" : ":\n");
+    text.append(size - prefix.size() + from > 0 ? ", ending with\n" : ":\n");
     for (Operation operation : prefix.subList(from, prefix.size())) {
       text.append(operation.row()).append('\n');
     }
@@ -110,7 +110,10 @@ final class Explanation {
     text.append(end.stuck().isEmpty() ? "" : ", and of the operations that might come next");
     for (Stuck stuck : end.stuck()) {
       text.append('\n').append(stuck.operation().row());
-      text.append(stuck.refused() ? "  -- refused in this state" : "  -- possible, leads nowhere");
+      text.append(
+          stuck.refused()
+              ? "  -- rejected in this state"
+              : "  -- possible, but leads to a dead end");
       text.append(stuck.why() == null ? "" : ": " + stuck.why());
     }
     return text.toString();

@@ -352,7 +352,7 @@
 
   const describe = op => `operation ${op}, process ${D.processes[D.lane[op]]}, events ${D.from[op]} to `
     + `${D.to[op] >= 0 ? D.to[op] : 'none'}: ${D.calls[D.call[op]]}${D.notesOf[op] ? ' (' + D.notesOf[op] + ')' : ''}`
-    + ['', ', placed', ', failed', ', crashed', ', cannot be placed: it leads nowhere', ', cannot be placed: refused here'][state[op]];
+    + ['', ', placed', ', failed', ', crashed', ', cannot be placed: it leads to a dead end', ', cannot be placed: rejected here'][state[op]];
 
   function select(op, reveal) {
     selected = op;
@@ -467,7 +467,7 @@
       const op = (selected + i) % N;
       if (D.calls[D.call[op]].includes(what)) { select(op, true); return; }
     }
-    $('said').textContent = `No operation has ${what}.`;
+    $('said').textContent = `No operation matches ${what}.`;
   });
   const button = (text, action) => {
     const b = document.createElement('button');
@@ -477,14 +477,14 @@
   };
   D.anomalies.forEach((a, i) => button(`${a.kind}: ${a.account.split('\n')[0]}`, () => choose(i)));
   D.stuck.slice(0, 50).forEach(([op, refused]) =>
-    button(`${D.calls[D.call[op]]} (process ${D.processes[D.lane[op]]}): ${refused ? 'refused here' : 'leads nowhere'}`,
+    button(`${D.calls[D.call[op]]} (process ${D.processes[D.lane[op]]}): ${refused ? 'rejected here' : 'leads to a dead end'}`,
       () => { select(op, true); showOps([op]); }));
   $('headline').textContent = D.headline;
   $('headline').className = D.verdict;
   $('explanation').textContent = D.explanation;
   const legend = [['--plain', 'succeeded'], ['--placed', 'placed in the order that is drawn'], ['--failed', 'failed'],
-    ['--crashed', 'crashed: its outcome is unknown'], ['--stuck', 'might come next, but leads nowhere'],
-    ['--refused', 'refused by the state at the end of the order'], ['--note', 'fault or annotation'],
+    ['--crashed', 'crashed: its outcome is unknown'], ['--stuck', 'might come next, but leads to a dead end'],
+    ['--refused', 'rejected by the state at the end of the order'], ['--note', 'fault or annotation'],
     ['--window', 'the shortest stretch that fails by itself']];
   for (const [colour, text] of legend) {
     const item = document.createElement('li'), patch = document.createElement('i');

@@ -220,7 +220,7 @@ class AsPeopleSaveThemTest {
       assertWrites6(read(text + "```\n"));
       assertThatExceptionOfType(MalformedHistory.class)
           .isThrownBy(() -> read("```\n" + text + "```\nand\n```\n" + text + "```\n"))
-          .withMessage("h:6: a second block of Markdown code; leave only one of them");
+          .withMessage("h:6: a second block of Markdown code; keep only one of them");
     }
   }
 
@@ -230,7 +230,7 @@ class AsPeopleSaveThemTest {
     for (String text : List.of(MAPS, JSON)) {
       assertThatExceptionOfType(MalformedHistory.class)
           .isThrownBy(() -> read("\n" + words + "\n" + text))
-          .withMessageStartingWith("h: holds no operations")
+          .withMessageStartingWith("h: is not EDN, JSON or a Jepsen log")
           .withMessageContaining("begins with '" + words + "'");
     }
   }
@@ -256,7 +256,7 @@ class AsPeopleSaveThemTest {
   void damageIsNamed() {
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> read(MAPS + "\0\0"))
-        .withMessageStartingWith("h:3: bytes of zero");
+        .withMessageStartingWith("h:3: zero bytes");
     String curly = JSON.replaceAll("\"(\\w+)\"", "\u201c$1\u201d");
     assertThat(read(curly).calls()).isEqualTo(read(JSON).calls());
   }
@@ -313,6 +313,6 @@ class AsPeopleSaveThemTest {
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> read("{:process 1, :type :ok, " + event + "}"))
         .withMessageContaining("h:1: ")
-        .withMessageContaining("nor does anybody invoke anything");
+        .withMessageContaining("the history has no invocations");
   }
 }

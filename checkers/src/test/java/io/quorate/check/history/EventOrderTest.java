@@ -70,7 +70,7 @@ class EventOrderTest {
 
   @Test
   void indexesThatGiveNoOrderAreRefused() {
-    assertRefused(BY_CLIENT.replace("index 13", "index 11"), 6, "index 11 is that of line 2, too");
+    assertRefused(BY_CLIENT.replace("index 13", "index 11"), 6, "index 11 is also on line 2");
     assertRefused(BY_CLIENT.replace(", :index 11", ""), 2, "an event without an index");
   }
 

@@ -99,8 +99,8 @@ class MalformedHistoryTest {
       quoteCharacter = '~',
       textBlock =
           """
-          {"process":0,"type":"ok","f":"read","value":} | 2 | no JSON: Unexpected character
-          {"process":0,"type":"ok","f":"read"           | 2 | no JSON: Unexpected end-of-input
+          {"process":0,"type":"ok","f":"read","value":} | 2 | invalid JSON: Unexpected character
+          {"process":0,"type":"ok","f":"read"           | 2 | invalid JSON: Unexpected end-of-input
           {"process":0,"type":"ok","f":"write"}         | 2 | while its pending operation is read
           {"process":0.5,"type":"sideways","f":"write"} | 2 | type "sideways"
           {"process":"-1","type":"invoke","f":"read"}    | 2 | process "-1" is not a whole number; number
@@ -136,11 +136,11 @@ class MalformedHistoryTest {
       delimiter = '|',
       textBlock =
           """
-          ''               | holds no events
-          ; nothing        | holds no events
-          ,; nothing       | holds no events
-          some other text  | holds no operations
-          []               | holds no operations
+          ''               | has no events
+          ; nothing        | has no events
+          ,; nothing       | has no events
+          some other text  | is not EDN, JSON or a Jepsen log
+          []               | has no client operations
           {}               | no type
           }{               | h.edn:1: an unexpected }
           """)
@@ -271,7 +271,7 @@ class MalformedHistoryTest {
     String deep = "{:process 0 :type :ok :f :read :value " + "[".repeat(100_000);
     assertMalformed(OK_LINE + deep, 2, "nested deeper than 256");
     String deepJson = "{\"process\":0,\"value\":" + "[".repeat(100_000);
-    assertMalformed(deepJson, 1, "no JSON");
+    assertMalformed(deepJson, 1, "invalid JSON");
   }
 
   @Test

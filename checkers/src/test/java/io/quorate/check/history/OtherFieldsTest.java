@@ -39,7 +39,7 @@ class OtherFieldsTest {
           invoke write vlaue=5, ok write                                           | 1 | write has no value, but an unknown field "vlaue"
           invoke write value=null number=5, ok write number=5                      | 1 | write has no value, but an unknown field "number"
           invoke write value=1, ok write, invoke write vaule=2, ok write           | 3 | write has no value, but an unknown field "vaule"
-          invoke write value=5, ok write, invoke read, ok read got=5               | 4 | say so by --field got=value, and otherwise by --field got=none
+          invoke write value=5, ok write, invoke read, ok read got=5               | 4 | pass --field got=value, and otherwise --field got=none
           invoke dequeue, ok dequeue item=5                                        | 2 | dequeue has no value, but an unknown field "item"
           invoke put key="a" value=1, ok put, invoke get kye="a", ok get value=1   | 3 | get has no key, but an unknown field "kye"
           """)

@@ -146,7 +146,7 @@ class OtherFormsTest {
   void whatPythonPrintsIsRefusedWithTheCause() {
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> read("{'process': 0, 'type': 'invoke', 'f': 'read', 'value': None}"))
-        .withMessageContaining("write them by json.dumps");
+        .withMessageContaining("write them with json.dumps");
   }
 
   @ParameterizedTest

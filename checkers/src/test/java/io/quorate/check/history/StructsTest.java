@@ -68,9 +68,9 @@ class StructsTest {
       quoteCharacter = '~',
       textBlock =
           """
-          {"Op":1,"Key":"x","Value":"5"} > {"Value":""}        | an operation with Op 1 for its function, which only its program knows
-          {"Op":"get","Key":"x"} > {"Value":"","Ok":false}     | get returned Ok false, which may say
-          {"Op":"put","Key":"x","Value":"5"} > {"Ok":false}    | each put returned Ok false, which may say
+          {"Op":1,"Key":"x","Value":"5"} > {"Value":""}        | an operation with Op 1 for its function, which is not a name
+          {"Op":"get","Key":"x"} > {"Value":"","Ok":false}     | get returned Ok false, which may mean
+          {"Op":"put","Key":"x","Value":"5"} > {"Ok":false}    | each put returned Ok false, which may mean
           {"Op":"put","Value":1} > {} ; {"Op":"get"} > {"A":1} | get returns {"A" 1}, but only single values were
           """)
   void whatNobodyCanKnowIsNamed(String operations, String reason) {

@@ -95,10 +95,10 @@ class WholeOperationsTest {
       quoteCharacter = '~',
       textBlock =
           """
-          "return" | "res":"failure"   | an unknown field "res", and that says "failure"
-          "return" | "how":"timed out" | say so by --field how=status, and otherwise by --field how=none
-          "return" | "committed":false | say so by --field committed=success, and otherwise
-          "return" | "Pending":true    | say so by --field Pending=error, and otherwise
+          "return" | "res":"failure"   | an unknown field "res" set to "failure"
+          "return" | "how":"timed out" | pass --field how=status, and otherwise --field how=none
+          "return" | "committed":false | pass --field committed=success, and otherwise
+          "return" | "Pending":true    | pass --field Pending=error, and otherwise
           "ok"     | "error":"timeout" | ended with ok and the error "timeout"
           "ok"     | "err":"rejected"  | ended with ok and the error "rejected"
           """)
@@ -117,7 +117,7 @@ class WholeOperationsTest {
     String text = "{\"op\":\"write\",\"value\":1,\"start\":1,\"" + name + "\":2}";
     assertThatExceptionOfType(MalformedHistory.class)
         .isThrownBy(() -> read(text))
-        .withMessageContaining("h:1: an operation that began and never ended, as all do here");
+        .withMessageContaining("h:1: no operation has an end time");
   }
 
   @ParameterizedTest

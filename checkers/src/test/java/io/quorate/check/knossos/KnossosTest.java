@@ -52,7 +52,7 @@ class KnossosTest {
     assertThat(answer.engine()).isEqualTo(Engine.KNOSSOS);
     assertThat(answer.verdict()).isInstanceOf(Verdict.Invalid.class);
     assertThat(answer.verdict().explanation())
-        .contains("up to the return of", "read → 0", "the state is then 1", "-- refused");
+        .contains("up to the return of", "read → 0", "the state is then 1", "-- rejected");
   }
 
   @Test
@@ -112,7 +112,7 @@ class KnossosTest {
     Answer answer = Checker.judge(failedCas, model, Engine.KNOSSOS, ENOUGH);
 
     assertThat(((Verdict.Unknown) answer.verdict()).why()).isEqualTo(Exhaustion.UNSUITED);
-    assertThat(answer.remark()).contains("has no words for 1");
+    assertThat(answer.remark()).contains("cannot express 1");
   }
 
   @Test

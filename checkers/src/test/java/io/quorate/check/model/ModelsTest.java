@@ -97,7 +97,7 @@ class ModelsTest {
     Call crash = crashed("dequeue", null);
     assertThat(after(bag, two[0], two[1], take("dequeue", 2L))).isEqualTo("[1]");
     assertThat(after(bag, two[0], two[1], crash))
-        .isEqualTo("[1 2], of which 1 gone, nobody knows which");
+        .isEqualTo("[1 2], of which 1 are gone (it is unknown which)");
     assertThat(after(bag, two[0], two[1], crash, take("dequeue", 1L))).isEqualTo("[]");
     assertThat(after(bag, two[0], two[1], crash, take("dequeue", 2L), take("dequeue", null)))
         .isEqualTo("[]");

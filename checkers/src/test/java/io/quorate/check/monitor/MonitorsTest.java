@@ -68,7 +68,7 @@ class MonitorsTest {
     assertThat(verdict == null ? "" : verdict.explanation())
         .contains("up to the return of", "read → 1", "operation 2")
         .contains("the longest order places 2 operations:", "write 1", "write 2")
-        .contains("the state is then 2", "-- refused in this state");
+        .contains("the state is then 2", "-- rejected in this state");
   }
 
   @Test

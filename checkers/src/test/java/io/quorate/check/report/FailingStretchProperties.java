@@ -106,11 +106,11 @@ class FailingStretchProperties {
     assertThat(Objects.requireNonNull(stretch).explanation())
         .isEqualTo(
             """
-            the shortest stretch that fails by itself: events 4001 to 4005. From whichever of 7 \
-            states there can be, no order places
+            the shortest stretch that fails by itself: events 4001 to 4005. From any of the 7 \
+            possible states, no order places
               operation 2001  process 2    events 4001..4003  write 5
               operation 2002  process 1    events 4004..4005  read → 6
-            with or without what is pending at its ends
+            with or without the operations that are pending at its ends
               operation 2000  process 0    events 4000..4002  write 3\
             """);
   }

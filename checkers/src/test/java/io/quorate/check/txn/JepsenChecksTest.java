@@ -53,7 +53,7 @@ class JepsenChecksTest {
 
     lines[5] = "0 ok read {0 5, 1 10}";
     assertThat(check(Workload.BANK, lines).explanation())
-        .contains("not a valid bank", "wrong-total: the balances sum up to 15 instead of 10");
+        .contains("not a valid bank", "wrong-total: the balances add up to 15 instead of 10");
     lines[5] = "0 ok read {0 -5, 1 15}";
     assertThat(check(Workload.BANK, lines).counts()).containsOnlyKeys(AnomalyKind.NEGATIVE_BALANCE);
     assertThat(check(Workload.BANK, Terms.DEFAULT.withNegativeBalances(), lines).ruling())
@@ -96,7 +96,7 @@ class JepsenChecksTest {
     assertThat(check(Workload.COUNTER, lines).ruling()).isEqualTo(Ruling.VALID);
     lines[9] = "4 ok read -8";
     assertThat(check(Workload.COUNTER, lines).explanation())
-        .contains("-8 was read, where only -7 to 3 can have been");
+        .contains("-8 was read, but only -7 to 3 was possible");
   }
 
   @Test
@@ -120,7 +120,8 @@ class JepsenChecksTest {
     lines[5] = "2 fail read nil";
     Judgement unread = check(Workload.SET, lines);
     assertThat(unread.ruling()).isEqualTo(Ruling.UNKNOWN);
-    assertThat(unread.explanation()).contains("the history does not tell", "no read returned");
+    assertThat(unread.explanation())
+        .contains("the history has too little information", "no read returned");
   }
 
   @Test

@@ -52,7 +52,7 @@ class KeyedChecksTest {
             "read [:s nil] → [:s {1 30, 2 40}]",
             "read [:n nil] → [:n {1 30, 2 40}]");
     assertThat(wrong.counts()).containsOnlyKeys(AnomalyKind.WRONG_TOTAL);
-    assertThat(wrong.explanation()).contains("sum up to 70 instead of 7");
+    assertThat(wrong.explanation()).contains("add up to 70 instead of 7");
   }
 
   @Test
@@ -92,7 +92,7 @@ class KeyedChecksTest {
     Judgement unread =
         check(Workload.SET, "add [1 7] → [1 7]", "add [2 8] → [2 8]", "read [1 nil] → [1 [7]]");
     assertThat(unread.ruling()).isEqualTo(Ruling.UNKNOWN);
-    assertThat(unread.explanation()).contains("nothing is known of what the set of key 2 holds");
+    assertThat(unread.explanation()).contains("the set of key 2 cannot be checked");
   }
 
   @Test

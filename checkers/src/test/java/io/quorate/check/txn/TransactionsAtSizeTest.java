@@ -23,7 +23,7 @@ class TransactionsAtSizeTest {
     assertThat(slow.ruling()).isEqualTo(Ruling.UNKNOWN);
     assertThat(slow.why()).isEqualTo(Exhaustion.TIME);
     assertThat(slow.explanation())
-        .isEqualTo("unknown: the time budget is spent; nothing forbidden was found until then");
+        .isEqualTo("unknown: the time budget ran out; no forbidden anomaly was found so far");
 
     Judgement small =
         Transactions.check(history, Workload.LIST_APPEND, AMPLE.withMemoryBytes(100_000));
