@@ -625,8 +625,9 @@
     <profile>
       <id>libraries</id>
       <properties>
-        <!-- Whoever installs changes nothing: no Error Prone. -->
+        <!-- Installing changes no source, so it needs neither Error Prone nor the format check. -->
         <linter>-g</linter>
+        <format.skip>true</format.skip>
       </properties>
       <build>
         <plugins>
