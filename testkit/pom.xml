@@ -13,6 +13,7 @@
   <description>Tests of a service, state machine or protocol of one's own under faults, in any test framework.</description>
 
   <dependencies>
+    <!-- Tests of nodes are written against its types. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>paxos-node</artifactId>
@@ -36,11 +37,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>checkers</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>trunk</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
