@@ -20,7 +20,7 @@ public record Ballot(int round, int node) implements Comparable<Ballot> {
 
   public Ballot {
     if (round < 0 || node < 0 || node > NODE_MASK) {
-      throw new IllegalArgumentException("no such ballot: round " + round + ", node " + node);
+      throw new IllegalArgumentException("invalid ballot: round " + round + ", node " + node);
     }
   }
 

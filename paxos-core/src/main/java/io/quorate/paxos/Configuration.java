@@ -10,8 +10,8 @@ import java.util.TreeSet;
  * Configurations}).
  *
  * @param version 0 for the first, and one more for each that follows
- * @param acceptors node ids of those whose votes count, at least one, distinct, ascending
- * @param learners node ids of those who act on what is delivered, distinct, ascending. An acceptor
+ * @param acceptors ids of the nodes whose votes count, at least one, distinct, ascending
+ * @param learners ids of the nodes that act on delivered values, distinct, ascending. An acceptor
  *     follows the log whether or not it is a learner: it must know which configuration governs a
  *     slot.
  * @param quorums sizes for as many members as there are acceptors
@@ -30,7 +30,7 @@ public record Configuration(
     }
     if (quorums.members() != acceptors.size()) {
       throw new IllegalArgumentException(
-          quorums + " is not for " + acceptors.size() + " acceptors");
+          quorums + " does not match " + acceptors.size() + " acceptors");
     }
   }
 
@@ -47,7 +47,7 @@ public record Configuration(
     return List.copyOf(nodes);
   }
 
-  /** The first configuration of a group in which everybody plays both roles. */
+  /** The first configuration of a group in which every member plays both roles. */
   public static Configuration of(List<Integer> members, Quorums quorums) {
     return new Configuration(0, members, members, quorums);
   }

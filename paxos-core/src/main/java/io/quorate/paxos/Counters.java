@@ -40,7 +40,7 @@ public final class Counters {
     return counts.oversized;
   }
 
-  /** Times that this replica stood for election. */
+  /** Times that this replica became a candidate. */
   public long candidacies() {
     return counts.candidacies;
   }
@@ -50,22 +50,22 @@ public final class Counters {
     return counts.electionsWon;
   }
 
-  /** Times that this replica, leading, began to hand over. */
+  /** Hand-overs that this replica began as leader. */
   public long handOversBegun() {
     return counts.handOversBegun;
   }
 
-  /** Times that it went on leading, because its successor did not take over in time. */
+  /** Hand-overs abandoned because the successor did not take over in time. */
   public long handOversGivenUp() {
     return counts.handOversGivenUp;
   }
 
-  /** Elections won because the leader before had handed over to this replica. */
+  /** Elections won because the previous leader had handed over to this replica. */
   public long handOversTaken() {
     return counts.handOversTaken;
   }
 
-  /** Pre-votes held because the link to the leader was said to be down. */
+  /** Pre-votes held because the link to the leader was reported down. */
   public long pollsAtHints() {
     return counts.preVotesAtHints;
   }
@@ -110,12 +110,12 @@ public final class Counters {
     return counts.readsAnswered;
   }
 
-  /** Of the reads answered, those that a lease allowed to answer without asking anybody. */
+  /** Of the reads answered, those served from a lease, without a heartbeat round. */
   public long readsByLease() {
     return counts.readsByLease;
   }
 
-  /** Rounds begun because reads waited. */
+  /** Heartbeat rounds started for waiting reads. */
   public long readRounds() {
     return counts.readRounds;
   }
@@ -131,8 +131,7 @@ public final class Counters {
   }
 
   /**
-   * Times that a lease granted to another leader kept this member from standing, supporting or
-   * promising.
+   * Times that a lease granted to another leader kept this member from starting or supporting a pre-vote, or from promising.
    */
   public long heldByPledge() {
     return counts.heldByLease;

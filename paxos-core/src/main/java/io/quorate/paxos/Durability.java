@@ -1,6 +1,6 @@
 package io.quorate.paxos;
 
-/** What a node still knows when it starts again; the same for all members of a group. */
+/** What a node keeps across a restart; the same for all members of a group. */
 public enum Durability {
   /**
    * Promises, votes and deliveries are kept by its host, and are durable before anything that

@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The effects of a step, in order; {@link Effect} says what the order binds a host to, above all
+ * The effects of a step, in order; {@link Effect} says what the order requires of a host, above all
  * what must wait for a {@link Effect.Store}. A host may keep one and {@link #clear} it between
  * steps. Not thread-safe.
  */

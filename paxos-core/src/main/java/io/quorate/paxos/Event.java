@@ -23,11 +23,11 @@ public sealed interface Event {
    */
   record Link(int node, boolean up) implements Event {}
 
-  /** The host itself asks a question of the state machine, as a READ message would. */
+  /** The host itself queries the state machine, as a READ message would. */
   record Asked(Value query) implements Event {}
 
   /**
-   * The host itself asks for a value to be ordered, as a CLIENT message would. This is the only way
+   * The host itself submits a value to be ordered, as a CLIENT message would. This is the only way
    * to request a configuration change. A request repeated with the same session and sequence is
    * executed once, even with a new leader.
    */

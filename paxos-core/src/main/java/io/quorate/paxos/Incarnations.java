@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * Without Stable Storage", DISC 2017; there: crash vector). Vectors merge by taking the later of
  * each.
  *
- * <p>Nodes that are not known to have started again are left out: while nobody has, all share
+ * <p>Nodes that are not known to have restarted are left out. Until one restarts, all share
  * {@link #FIRST}, which costs nothing, here and on the wire.
  *
  * <p>Incarnations count from 1 as unsigned 32-bit numbers. Immutable.
  */
 public final class Incarnations {
 
-  /** Nobody is known to have started more than once. */
+  /** No node is known to have started more than once. */
   public static final Incarnations FIRST = new Incarnations(new int[0], new int[0]);
 
   private final int[] nodes;
@@ -107,7 +107,7 @@ public final class Incarnations {
     return Arrays.hashCode(nodes) * 31 + Arrays.hashCode(incarnations);
   }
 
-  /** Node and incarnation of those known to have started again, {@code 2:3 5:2}; else empty. */
+  /** Node and incarnation of those known to have restarted, {@code 2:3 5:2}; else empty. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

@@ -1,13 +1,13 @@
 package io.quorate.paxos;
 
 /**
- * How long a member that answers a leader's heartbeat promises nobody else, so that the leader may
- * answer reads alone meanwhile. Off unless asked for: it is the only part of the protocol that
+ * How long a member that answers a leader's heartbeat refuses other candidates, so that the leader may
+ * answer reads alone meanwhile. Off by default: it is the only part of the protocol that
  * trusts clocks, and wrong clocks make reads stale (never writes wrong).
  *
  * <p>A member's time is its ticks alone. <strong>The bound</strong>: between any two events that a
  * member takes in, a time <i>d</i> apart that is measured in ticks of a perfect clock, its host
- * gives it between (1 − ρ) <i>d</i> − 1 and (1 + ρ) <i>d</i> + 1 ticks. A host that stood still
+ * gives it between (1 − ρ) <i>d</i> − 1 and (1 + ρ) <i>d</i> + 1 ticks. A host that was paused
  * must therefore give the ticks that it owes, or as many as a lease has, before anything else that
  * has waited.
  *
@@ -38,10 +38,10 @@ public record Lease(int ticks, int driftPpm) {
   /** No leases: every read costs a share in a round. */
   public static final Lease NONE = new Lease(0, 0);
 
-  /** Highest bound that can be stated: clocks that are off by a half. */
+  /** The highest drift allowed: 50%. */
   public static final int DRIFT_PPM_MOST = 500_000;
 
-  /** Longest lease that can be stated. */
+  /** The longest lease allowed. */
   public static final int TICKS_MOST = 1 << 24;
 
   private static final long MILLION = 1_000_000;
@@ -49,15 +49,11 @@ public record Lease(int ticks, int driftPpm) {
   public Lease {
     if (ticks < 0 || ticks > TICKS_MOST || driftPpm < 0 || driftPpm > DRIFT_PPM_MOST) {
       throw new IllegalArgumentException(
-          "a lease of " + ticks + " ticks, clocks off by " + driftPpm + " ppm");
+          "a lease of %d ticks with a clock drift of %d ppm is out of range: ticks must be 0 to %d, and drift 0 to %d".formatted(ticks, driftPpm, TICKS_MOST, DRIFT_PPM_MOST));
     }
     if (ticks > 0 && worth(ticks, driftPpm) < 1) {
       throw new IllegalArgumentException(
-          "a lease of "
-              + ticks
-              + " ticks is worth nothing, clocks being off by "
-              + driftPpm
-              + " ppm");
+          "a lease of %d ticks is too short for a clock drift of %d ppm".formatted(ticks, driftPpm));
     }
   }
 

@@ -11,8 +11,7 @@ import io.quorate.paxos.message.MessageSizes;
  *     while the slot a window below it may still be needed
  * @param sessionsMax sessions remembered; the one unused for longest, in log order, goes first
  * @param snapshotBytesMax largest snapshot that is fetched from another member
- * @param inFlightSlots slots that a leader has proposed and not delivered at once, at least 1; what
- *     is asked meanwhile waits. As many as the window or more: nothing waits
+ * @param inFlightSlots slots that a leader has proposed and not delivered at once, at least 1; further requests wait. If it is at least the window, none waits
  * @param batchValues values that wait and then share a slot, 1 to {@value #BATCH_VALUES_MOST}
  * @param stepBytes bytes of state that one step writes for a checkpoint or a snapshot, at least 1;
  *     a machine that is not a {@link io.quorate.paxos.machine.PiecewiseStateMachine} writes all at
@@ -27,7 +26,7 @@ public record Limits(
     int batchValues,
     int stepBytes) {
 
-  /** Room for a promise with a value of some use. */
+  /** Enough for a promise with a short value. */
   public static final int MESSAGE_BYTES_LEAST = 256;
 
   /** The longest message of wire version 1. */
@@ -37,7 +36,7 @@ public record Limits(
   public static final int LONG_MESSAGE_BYTES_MOST =
       MessageSizes.HEADER + MessageSizes.LONG_LENGTH + MessageSizes.LONG_VALUE_MAX;
 
-  /** What a switch could ever hold. */
+  /** More than any switch could hold. */
   public static final int WINDOW_SLOTS_MOST = 1 << 24;
 
   /** Most values in a slot. */
@@ -67,22 +66,22 @@ public record Limits(
   public Limits {
     if (messageBytesMax < MESSAGE_BYTES_LEAST || messageBytesMax > LONG_MESSAGE_BYTES_MOST) {
       throw new IllegalArgumentException(
-          "messages of %d bytes, not %d to %d"
+          "the message size is %d bytes, but must be %d to %d"
               .formatted(messageBytesMax, MESSAGE_BYTES_LEAST, LONG_MESSAGE_BYTES_MOST));
     }
     if (windowSlots < 1 || windowSlots > WINDOW_SLOTS_MOST) {
       throw new IllegalArgumentException(
-          "a window of %d slots, not 1 to %d".formatted(windowSlots, WINDOW_SLOTS_MOST));
+          "the window is %d slots, but must be 1 to %d".formatted(windowSlots, WINDOW_SLOTS_MOST));
     }
     if (sessionsMax < 1 || snapshotBytesMax < 1) {
-      throw new IllegalArgumentException("sessions and snapshots need at least one place");
+      throw new IllegalArgumentException("sessionsMax and snapshotBytesMax must be at least 1");
     }
     if (stepBytes < 1) {
-      throw new IllegalArgumentException("steps that write " + stepBytes + " bytes, not 1 or more");
+      throw new IllegalArgumentException("stepBytes is " + stepBytes + ", but must be at least 1");
     }
     if (inFlightSlots < 1 || batchValues < 1 || batchValues > BATCH_VALUES_MOST) {
       throw new IllegalArgumentException(
-          "%d slots in flight with %d values each, not 1 or more with 1 to %d"
+          "%d slots in flight with %d values each: slots must be at least 1, and values 1 to %d"
               .formatted(inFlightSlots, batchValues, BATCH_VALUES_MOST));
     }
   }

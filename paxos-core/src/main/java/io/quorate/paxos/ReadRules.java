@@ -13,7 +13,7 @@ public record ReadRules(int waitingMax, Lease lease) {
 
   public ReadRules {
     if (waitingMax < 1) {
-      throw new IllegalArgumentException("no room for a single read: " + waitingMax);
+      throw new IllegalArgumentException("waitingMax is " + waitingMax + ", but must be at least 1");
     }
   }
 }

@@ -83,7 +83,7 @@ public final class Rebuild {
   public static Replica furthest(List<Replica> survivors) {
     return survivors.stream()
         .max(Comparator.comparingLong(Replica::nextSlot))
-        .orElseThrow(() -> new IllegalArgumentException("nobody has survived"));
+        .orElseThrow(() -> new IllegalArgumentException("there are no surviving stores to rebuild from"));
   }
 
   /**
@@ -158,18 +158,16 @@ public final class Rebuild {
 
   private static void require(ReplicaConfig each, ReplicaConfig former, ReplicaConfig next) {
     if (each.group() != former.group() || each.durability() == Durability.VOLATILE) {
-      throw new IllegalArgumentException("survivors are of one group, which keeps what it says");
+      throw new IllegalArgumentException("all survivors must belong to one durable group");
     }
     if (next.group() == former.group()) {
       throw new IllegalArgumentException(
-          "the new group needs another id than "
-              + former.group()
-              + ", lest members of the former one take part in it");
+          "the new group needs an id other than " + former.group() + ", so that members of the old group cannot join it");
     }
     Limits had = each.limits();
     Limits has = next.limits();
     if (has.windowSlots() < had.windowSlots() || has.sessionsMax() < had.sessionsMax()) {
-      throw new IllegalArgumentException("%s is less than there was, %s".formatted(has, had));
+      throw new IllegalArgumentException("the new limits %s are smaller than the old ones, %s".formatted(has, had));
     }
     // Sessions keep only the start of a result that was too long; a longer message would carry it.
     if (has.messageBytesMax() != had.messageBytesMax()) {

@@ -52,7 +52,7 @@ public final class Replica {
    * @param machine executes delivered values and makes replies; null when the host acts on
    *     deliveries itself. It has executed nothing yet.
    * @param random a generator for this replica alone, seeded differently for each start
-   * @param recovered what the node's store gave back. At the first start it is the record that the
+   * @param recovered the records read from the node's store. At the first start it is the record that the
    *     host has written ({@link Bootstrap}); nothing, if the members are to infer whether the
    *     group is new
    * @throws IllegalArgumentException if no earlier start of this member can have written it
@@ -75,7 +75,7 @@ public final class Replica {
       boolean isHosted) {
     boolean isVolatile = config.durability() == Durability.VOLATILE;
     if (isVolatile && !recovered.records().isEmpty()) {
-      throw new IllegalArgumentException("a volatile member has no store that gives back anything");
+      throw new IllegalArgumentException("a volatile member has no store, but was given records");
     }
     if (incarnation == 0) {
       throw new IllegalArgumentException(
@@ -115,7 +115,7 @@ public final class Replica {
       Recovered recovered) {
     if (recovered.records().isEmpty()) {
       throw new IllegalArgumentException(
-          "the store of a hosted replica begins with Bootstrap.hostedGroup");
+          "the store of a hosted replica must begin with Bootstrap.hostedGroup");
     }
     return new Replica(config, incarnation, machine, random, recovered, true);
   }
@@ -314,7 +314,7 @@ public final class Replica {
     return configurations.objection(next, nextSlot());
   }
 
-  /** The node that this replica believes to lead; 0 if it trusts nobody. */
+  /** The node that this replica believes to lead; 0 if it knows of no leader. */
   public int trusted() {
     return parts.leadership.trusted();
   }
@@ -328,7 +328,7 @@ public final class Replica {
     return parts.handOver.isUnderWay();
   }
 
-  /** True if this replica stands for election. */
+  /** True if this replica is a candidate. */
   public boolean isCandidate() {
     return parts.leadership.candidate() != null;
   }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  *     log (see {@link Configurations})
  * @param timing intervals in ticks
  * @param limits bounds on memory and messages
- * @param durability what a node still knows when it starts again
+ * @param durability what a node keeps across a restart
  * @param succession who should lead, if it matters
  * @param reads how reads without a slot are served
  */
@@ -57,19 +57,19 @@ public record ReplicaConfig(
         && MessageSizes.HEADER + MessageSizes.ofIncarnations(members.size())
             > limits.messageBytesMax()) {
       throw new IllegalArgumentException(
-          "messages of %d bytes cannot tell how often each of %d members has started"
+          "messages of %d bytes are too short for the incarnations of %d members"
               .formatted(limits.messageBytesMax(), members.size()));
     }
     if ((succession.preferred() != 0 && !members.contains(succession.preferred()))
         || (succession.backup() != 0 && !members.contains(succession.backup()))) {
-      throw new IllegalArgumentException(succession + " names no members of " + members);
+      throw new IllegalArgumentException(succession + " names a node that is not among the members " + members);
     }
     if (!members.containsAll(initial.acceptors()) || !members.containsAll(initial.learners())) {
-      throw new IllegalArgumentException(initial + " has others than the members " + members);
+      throw new IllegalArgumentException(initial + " names a node that is not among the members " + members);
     }
     if (initial.version() != 0 || !initial.isAcceptor(firstLeader)) {
       throw new IllegalArgumentException(
-          "first leader " + firstLeader + " must vote at first, but there is " + initial);
+          "first leader " + firstLeader + " must be an acceptor of the initial configuration, " + initial);
     }
   }
 

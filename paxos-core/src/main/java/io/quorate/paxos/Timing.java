@@ -8,7 +8,7 @@ package io.quorate.paxos;
  *     a silent node
  * @param electionTicksMax the longest election timeout; the number is drawn again for each leader
  *     and candidacy
- * @param retransmitTicks after which what was not answered is sent again
+ * @param retransmitTicks after which an unanswered message is sent again
  */
 public record Timing(
     int heartbeatTicks, int electionTicksMin, int electionTicksMax, int retransmitTicks) {

@@ -146,7 +146,7 @@ public sealed class Value {
     return this instanceof Noop;
   }
 
-  /** True if it is not for the service except for the group itself: its next configuration. */
+  /** True if it is the group's next configuration, and not a command for the service. */
   public boolean isChange() {
     return this instanceof Change;
   }

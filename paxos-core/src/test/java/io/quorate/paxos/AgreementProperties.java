@@ -29,7 +29,7 @@ final class AgreementProperties {
   private static int changes;
   private static int handOversTaken;
   private static int handOversGivenUp;
-  private static int pollsAtHints;
+  private static int preVotesAtHints;
   private static int expired;
   private static int batched;
   private static int reads;
@@ -47,7 +47,7 @@ final class AgreementProperties {
     changes += summary.changes();
     handOversTaken += summary.handOversTaken();
     handOversGivenUp += summary.handOversGivenUp();
-    pollsAtHints += summary.pollsAtHints();
+    preVotesAtHints += summary.preVotesAtHints();
     expired += summary.expired();
     batched += summary.batched();
     reads += summary.reads();
@@ -67,7 +67,7 @@ final class AgreementProperties {
     assertThat(changes).isGreaterThan(Rounds.least(200));
     assertThat(handOversTaken).isGreaterThan(Rounds.least(500));
     assertThat(handOversGivenUp).isGreaterThan(Rounds.least(100));
-    assertThat(pollsAtHints).isGreaterThan(Rounds.least(1_000));
+    assertThat(preVotesAtHints).isGreaterThan(Rounds.least(1_000));
     assertThat(expired).isGreaterThan(Rounds.least(1_000));
     assertThat(batched).isGreaterThan(Rounds.least(1_000));
     assertThat(reads).isGreaterThan(Rounds.least(1_000));

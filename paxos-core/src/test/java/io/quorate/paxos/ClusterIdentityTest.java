@@ -53,8 +53,8 @@ final class ClusterIdentityTest {
     hosts.startWith(3, group(1, "theirs", foreignWrites).copy(3));
 
     assertThat(hosts.ask("get k")).isEqualTo(UNANSWERED);
-    assertThat(hosts.replica(1).trouble()).contains("member 3", "another group's");
-    assertThat(hosts.replica(3).trouble()).contains("member 1", "another group's");
+    assertThat(hosts.replica(1).trouble()).contains("member 3", "belongs to another group");
+    assertThat(hosts.replica(3).trouble()).contains("member 1", "belongs to another group");
     hosts.restart(2);
     assertThat(hosts.ask("get k")).isEqualTo("ok ours");
     assertThat(Stream.of(1, 2, 3).filter(node -> hosts.replica(node).isDisowned()))

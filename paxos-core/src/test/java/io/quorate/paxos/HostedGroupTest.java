@@ -166,9 +166,9 @@ class HostedGroupTest {
     growToThree();
     peers.stop(1);
     Replica restarted = start(500);
-    Message canvass = new Message.Canvass(new Ballot(1, 9), 0);
+    Message preVote = new Message.Canvass(new Ballot(1, 9), 0);
 
-    peers.step(restarted, new Event.Received(new Envelope(1, 77, 9, 1, canvass)));
+    peers.step(restarted, new Event.Received(new Envelope(1, 77, 9, 1, preVote)));
     peers.go(100);
 
     assertThat(ask("get k")).isEqualTo("ok v");

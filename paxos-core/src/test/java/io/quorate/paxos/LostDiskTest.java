@@ -133,7 +133,7 @@ final class LostDiskTest {
     peers.go(30);
 
     Replica back = peers.replica(3);
-    assertThat(back.trouble()).contains("another group's");
+    assertThat(back.trouble()).contains("belongs to another group");
     Message trust = new Message.Trust(new Ballot(9, 1), 9, 9, 0);
     assertThat(back.step(new Event.Received(new Envelope(1, 1, 1, trust)))).isEmpty();
     assertThat(back.quietTicks()).isPositive();
@@ -297,7 +297,7 @@ final class LostDiskTest {
     c.restart(2);
     go(c, 300);
     assertThat(c.leader()).isZero();
-    assertThat(c.replica(1).trouble()).contains("waits until more members", "[3]");
+    assertThat(c.replica(1).trouble()).contains("waits for the state of more members", "[3]");
 
     c.restart(3);
     go(c, 300);

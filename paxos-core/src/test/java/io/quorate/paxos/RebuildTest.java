@@ -130,7 +130,7 @@ final class RebuildTest {
     now.start(started(next(3), c.stored(3)));
     now.go(50);
 
-    assertThat(now.replica(3).trouble()).contains("another group's");
+    assertThat(now.replica(3).trouble()).contains("belongs to another group");
   }
 
   @Test
@@ -187,14 +187,14 @@ final class RebuildTest {
     put(1);
     List<Replica> left = List.of(survivor(2));
     assertThatThrownBy(() -> Rebuild.checkpoint(left, next(1).withGroup(FORMER)))
-        .hasMessageContaining("another id");
+        .hasMessageContaining("an id other than");
     assertThatThrownBy(
             () -> Rebuild.checkpoint(left, next(1).withLimits(next(1).limits().withWindowSlots(8))))
-        .hasMessageContaining("less than there was");
+        .hasMessageContaining("smaller than the old ones");
     Limits longer = next(1).limits().withMessageBytesMax(9_000);
     assertThatThrownBy(() -> Rebuild.checkpoint(left, next(1).withLimits(longer)))
         .hasMessageContaining("must keep messages of");
     assertThatThrownBy(() -> Rebuild.checkpoint(List.of(), next(1)))
-        .hasMessageContaining("nobody has survived");
+        .hasMessageContaining("no surviving stores");
   }
 }

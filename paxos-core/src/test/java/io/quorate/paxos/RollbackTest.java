@@ -387,7 +387,7 @@ final class RollbackTest {
   }
 
   @Test
-  void aStoreOfTheReleasedVersionThatHoldsOnlyAStartIsNotEmpty() {
+  void aStoreOfCommit8906a56ThatHoldsOnlyAStartIsNotEmpty() {
     ReplicaConfig config = ReplicaConfig.durable(2, 3);
     Recovered released = new Recovered(List.of(new StoreRecord.Started(1)));
 

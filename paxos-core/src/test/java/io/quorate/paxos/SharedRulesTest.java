@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Members that are configured otherwise do not hear each other, and say why. */
+/** Members with different settings do not hear each other, and say why. */
 final class SharedRulesTest {
 
   private static final Ballot NEXT = new Ballot(1, 2);
@@ -38,7 +38,7 @@ final class SharedRulesTest {
     assertThat(trust(own + 1)).isEmpty();
     assertThat(follower.trusted()).isEqualTo(1);
     assertThat(follower.counters().configuredOtherwise()).isOne();
-    assertThat(follower.trouble()).startsWith("member 2 is configured otherwise");
+    assertThat(follower.trouble()).startsWith("member 2 has different settings");
 
     assertThat(trust(own)).isNotEmpty();
     assertThat(follower.trusted()).isEqualTo(2);
@@ -69,7 +69,7 @@ final class SharedRulesTest {
     peers.go(500);
 
     assertThat(peers.replica(4).nextSlot()).isZero();
-    assertThat(peers.replica(4).trouble()).contains("configured otherwise");
+    assertThat(peers.replica(4).trouble()).contains("different settings");
   }
 
   @Test
@@ -116,7 +116,7 @@ final class SharedRulesTest {
     start(peers, withStandby(4, 2));
 
     assertThat(peers.replica(4).nextSlot()).isZero();
-    assertThat(peers.leader().trouble()).startsWith("member 4 is configured otherwise");
+    assertThat(peers.leader().trouble()).startsWith("member 4 has different settings");
     start(peers, withStandby(4, 100));
     assertThat(peers.replica(4).stateDigest()).isEqualTo(peers.leader().stateDigest());
     assertThat(peers.leader().trouble()).isNull();
@@ -132,7 +132,7 @@ final class SharedRulesTest {
     assertThat(rules.refuse(1, 1, new Trust(NEXT, 0, 0, 0, own + 1))).isTrue();
     assertThat(rules.refuse(1, 1, new Trust(NEXT, 0, 0, 0, own))).isFalse();
 
-    assertThat(rules.objection()).startsWith("member 1 is configured otherwise");
+    assertThat(rules.objection()).startsWith("member 1 has different settings");
   }
 
   /** Its disk was emptied, too, so that it counts its starts from one again. */
@@ -188,7 +188,7 @@ final class SharedRulesTest {
 
     assertThatThrownBy(() -> started(other, stored))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("configured otherwise");
+        .hasMessageContaining("different settings");
     assertThat(started(config, stored).nextSlot()).isZero();
   }
 

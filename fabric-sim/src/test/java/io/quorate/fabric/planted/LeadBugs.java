@@ -15,7 +15,7 @@ final class LeadBugs {
                       + " has.")
               .in(
                   "paxos/membership/HandOver",
-                  "if (leading.followers().deliveredBelow(heir) >= leading.nextSlot() &&",
+                  "if (leading.followers().deliveredBelow(successor) >= leading.nextSlot() &&",
                   "if ("),
           named(
                   "handed-over-before-drained",
@@ -26,8 +26,8 @@ final class LeadBugs {
                   "} else {")
               .in(
                   "paxos/membership/HandOver",
-                  "if (leading.followers().deliveredBelow(heir) >= leading.nextSlot()",
-                  "if (leading.followers().deliveredBelow(heir) >= learner.nextSlot()"),
+                  "if (leading.followers().deliveredBelow(successor) >= leading.nextSlot()",
+                  "if (leading.followers().deliveredBelow(successor) >= learner.nextSlot()"),
           named(
                   "handed-back-too-soon",
                   "A server gives the lead back as soon as the switch is heard of.")

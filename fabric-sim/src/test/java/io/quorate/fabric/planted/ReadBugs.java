@@ -57,12 +57,12 @@ final class ReadBugs {
                   "A leader counts its lease from when it is answered, not from when it asked.")
               .in(
                   "paxos/consensus/Rounds",
-                  "pledged[member] = Math.max(pledged[member], round);",
-                  "pledged[member] = tick << COUNT_BITS | LAST_OF_TICK;")
+                  "granted[member] = Math.max(granted[member], round);",
+                  "granted[member] = tick << COUNT_BITS | LAST_OF_TICK;")
               .in(
                   "paxos/consensus/Rounds",
-                  "return pledged[member] == echoed[member];",
-                  "return pledged[member] >= echoed[member];"),
+                  "return granted[member] == echoed[member];",
+                  "return granted[member] >= echoed[member];"),
           named(
                   "hand-over-frees-any-lease",
                   "A ballot that is handed over ends a pledge to whomever.")

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches missed values. A replica learns that a slot is chosen from a quorum of LEARNs or from a
- * heartbeat, and asks for the value if it is still missing after a retransmission interval.
+ * heartbeat, and requests the value if it is still missing after a retransmission interval.
  */
 public final class CatchUp {
 
@@ -155,7 +155,7 @@ public final class CatchUp {
     }
   }
 
-  /** Being behind is ordinary for the time of a round trip; only lasting backlog is repaired. */
+  /** Lagging by a round trip is normal; only a lasting backlog is repaired. */
   public void tick(EffectSink out) {
     server.tick(out);
     if (!isBehind()) {
@@ -183,15 +183,15 @@ public final class CatchUp {
     }
   }
 
-  /** Why this member stays behind, for the operator; null if nothing keeps it. */
+  /** Why this member cannot catch up, for the operator; null if it can. */
   public @Nullable String objection() {
     Refused last = refused;
     if (last != null && last.slot() > learner.nextSlot()) {
       return "it stays behind at slot %d: %s".formatted(learner.nextSlot(), last.reason());
     }
     return lag.isLasting()
-        ? "it does not catch up: the others order faster than it can be told; let clients ask for less"
-            + " until it has"
+        ? "it does not catch up: the group orders values faster than it can fetch them; reduce the"
+ + " load until it has caught up"
         : null;
   }
 
@@ -300,7 +300,7 @@ public final class CatchUp {
       refused =
           new Refused(
               name.slot(),
-              "the state of %d bytes is more than its limit of %d"
+              "the snapshot of %d bytes exceeds its limit of %d"
                   .formatted(name.totalBytes(), config.limits().snapshotBytesMax()));
       return;
     }
@@ -362,7 +362,7 @@ public final class CatchUp {
         if (current.refusal() != null) {
           refused =
               new Refused(
-                  current.slot(), "it cannot read the others' snapshot: " + current.refusal());
+                  current.slot(), "it cannot read the snapshot that it received: " + current.refusal());
         }
       } else {
         counts.snapshotsInstalled++;

@@ -84,7 +84,7 @@ final class Download {
     return missing() >= pieces;
   }
 
-  /** What to ask for now; null if enough is in flight. */
+  /** The next request; null if enough is in flight. */
   @Nullable Fetch ask() {
     flowControl.came(missing());
     long from = flowControl.next(missing(), pieces);

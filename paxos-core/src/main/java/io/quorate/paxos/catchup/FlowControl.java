@@ -10,8 +10,7 @@ import java.util.function.LongToIntFunction;
  * distant member would never catch up.
  *
  * <p>It starts with one batch in flight, doubles that every round trip, and halves it after a
- * timeout (Jacobson, "Congestion Avoidance and Control", SIGCOMM 1988, slow start). What a sender
- * gives is bounded by its {@link RepairQueue}, too.
+ * timeout (Jacobson, "Congestion Avoidance and Control", SIGCOMM 1988, slow start). The sender's rate is bounded by its {@link RepairQueue}, too.
  *
  * <p>Answers mostly arrive in order. A batch that much later ones overtake is considered lost and
  * requested again at once (as with the duplicate acknowledgements of RFC 5681, section 3.2).
@@ -20,7 +19,7 @@ import java.util.function.LongToIntFunction;
  */
 final class FlowControl {
 
-  /** What one message asks for at most; the answer is as many messages. */
+  /** The most items that one message requests; the answer is as many messages. */
   static final int BATCH = 32;
 
   /** The most batches in flight. */
@@ -64,7 +63,7 @@ final class FlowControl {
     this.width = batch;
   }
 
-  /** How many a message asks for. */
+  /** The number of items that one message requests. */
   int batch() {
     return batch;
   }

@@ -54,7 +54,7 @@ final class Snapshots {
   private final NavigableMap<Integer, Long> waiting = new TreeMap<>();
 
   /**
-   * @param repairQueue shared with whatever else is given to those that catch up
+   * @param repairQueue shared with the values that are sent to lagging members
    */
   Snapshots(Member member, StateCopies copies, RepairQueue repairQueue) {
     this.repairQueue = repairQueue;
@@ -134,7 +134,7 @@ final class Snapshots {
   }
 
   /**
-   * Forgets a snapshot that is old and that nobody asks for any more, and one that was given up.
+   * Discards a snapshot that is old and unused, and a copy that was abandoned.
    */
   void tick() {
     copy = copies.isUnderWay() ? copy : null;

@@ -107,7 +107,7 @@ public final class StateCopies {
   /** What keeps the state from being written, for the operator; null if nothing does. */
   public @Nullable String objection() {
     return isTooLarge
-        ? "its state is more than 2 GiB, too much for a checkpoint, and for members that lag behind"
+        ? "its state exceeds 2 GiB, which is too large for a checkpoint or a snapshot"
         : null;
   }
 }

@@ -90,7 +90,7 @@ public final class StateCopy {
     isTooLarge = true;
   }
 
-  /** True if it was given up: no array could hold it. */
+  /** True if it was abandoned because no array could hold it. */
   public boolean isTooLarge() {
     return isTooLarge;
   }

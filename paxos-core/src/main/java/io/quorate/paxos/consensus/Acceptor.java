@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory of the protocol: what was promised, and what was voted for.
+ * The acceptor's state: the highest ballot that it has promised, and its vote in each slot.
  *
  * <p>Two rules make Paxos safe ("Paxos Made Simple", section 2.2): an acceptor never votes in a
  * ballot below the one it has promised, and it reports every vote with its promise.
@@ -31,7 +31,7 @@ public final class Acceptor {
   private long promised;
 
   /**
-   * @param initial the first leader's ballot: everybody boots having promised it, which is why that
+   * @param initial the first leader's ballot: every member boots having promised it, which is why that
    *     leader needs no phase 1
    * @param windowSlots consecutive slots whose votes it holds
    * @param messageBytesMax largest message; a promise that would be longer is cut into pages
@@ -179,12 +179,12 @@ public final class Acceptor {
    *
    * @param incarnation the asker's incarnation or nonce
    * @param fromSlot as asked for
-   * @param endSlot votes from there on need not be told
+   * @param endSlot votes from there on are left out
    * @param watermark as this replica knows it
    * @param deliveredBelow every slot below it is delivered here
    * @param known what goes with the last page
    */
-  public Recovered tell(
+  public Recovered recoveryPage(
       int incarnation,
       long fromSlot,
       long endSlot,

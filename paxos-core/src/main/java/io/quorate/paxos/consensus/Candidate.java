@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase 1 of one ballot: collects promises, each in pages, and for every slot the vote of the
+ * The proposer's state in phase 1 of one ballot: collects promises, each in pages, and for every slot the vote of the
  * highest ballot.
  *
- * <p>A page is asked for only when the one before has come, so a long history never floods a link,
+ * <p>A page is requested only when the previous one has arrived, so a long history never floods a link,
  * and a lost page costs one repetition.
  */
 public final class Candidate {
@@ -37,7 +37,7 @@ public final class Candidate {
 
   /**
    * @param ballot owned by this node, higher than any it has seen
-   * @param handedOver the ballot whose owner has this node take its place; null if none has
+   * @param handedOver the ballot of the leader that has handed over to this node, or null
    * @param fromSlot every slot below it is known to be chosen here
    * @param windowSlots slots above {@code fromSlot} that a vote may be for
    * @param epochs the configurations that govern these slots, as far as it is known; a quorum of
@@ -64,7 +64,7 @@ public final class Candidate {
   }
 
   /** True if the previous leader has handed over to this node. */
-  boolean isHeir() {
+  boolean isSuccessor() {
     return handedOver != null;
   }
 
@@ -78,9 +78,9 @@ public final class Candidate {
     return nextPage(member) == COMPLETE;
   }
 
-  /** What to ask the member next. */
-  public Prepare ask(int member) {
-    assert !isComplete(member) : "nothing to ask of a member that has told everything";
+  /** The PREPARE that requests the member's next page. */
+  public Prepare nextPrepare(int member) {
+    assert !isComplete(member) : "the member's promise is already complete";
     return new Prepare(ballot, nextPage(member), handedOver, rulesHash);
   }
 
@@ -89,9 +89,9 @@ public final class Candidate {
   }
 
   /**
-   * Takes a page in.
+   * Adds a page of the member's promise.
    *
-   * @return true if it was the page that was asked for; a repeated or foreign one changes nothing
+   * @return true if it was the requested page; a repeated or foreign one changes nothing
    */
   public boolean promise(int member, Promise page) {
     if (!page.ballot().equals(ballot) || page.fromSlot() != nextPage(member)) {
@@ -142,7 +142,7 @@ public final class Candidate {
     return chosenBelow > fromSlot;
   }
 
-  /** Every slot below this one is chosen, by what the members have told. */
+  /** Every slot below this one is chosen, according to the promises. */
   public long chosenBelow() {
     return chosenBelow;
   }
@@ -165,7 +165,7 @@ public final class Candidate {
 
   /**
    * The only value that may be proposed for the slot: that of the highest vote, or a no-op where no
-   * promise told of a vote, since then nothing can have been chosen in a lower ballot.
+   * promise reported a vote, since then nothing can have been chosen in a lower ballot.
    */
   public Value valueFor(long slot) {
     Vote vote = highest.get(slot);

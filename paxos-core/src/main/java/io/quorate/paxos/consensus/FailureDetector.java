@@ -94,8 +94,7 @@ public final class FailureDetector {
   }
 
   /**
-   * This node stands for election. If no member has said anything since it last did, it may be that
-   * it hears nobody; the others may hear it all the same, and each candidacy disturbs them. So it
+   * This node starts a pre-vote. If no message has arrived since its last one, it may be able to send but not to receive, and each attempt disturbs the others. So it
    * waits twice as long before the next, up to 2<sup>{@value #BACK_OFF_MAX}</sup> times.
    */
   void beganPreVote() {
@@ -104,7 +103,7 @@ public final class FailureDetector {
     rearm();
   }
 
-  /** A member said something, whatever it was. */
+  /** Notes a message of any kind from any member. */
   void heardMember() {
     heardAnybody = true;
     if (backOff > 0) {

@@ -67,7 +67,7 @@ public final class Heartbeats {
     }
   }
 
-  /** Sends a last heartbeat to removed members. Its watermark tells them to stop standing. */
+  /** Sends a last heartbeat to removed members. Its watermark tells them not to become candidates. */
   private void farewell(Leader leading, EffectSink out) {
     List<Integer> now = activeMembers.audience();
     if (now.size() < audience.size()) {
@@ -80,7 +80,7 @@ public final class Heartbeats {
     audience = now;
   }
 
-  /** Asks all, between heartbeats, in a round that has just begun. */
+  /** Sends an extra heartbeat to all, for a round that has just begun. */
   public void ask(Leader leading, EffectSink out) {
     out.add(new Effect.Broadcast(trust(leading)));
   }

@@ -5,7 +5,7 @@ import io.quorate.paxos.Timing;
 import java.util.List;
 
 /**
- * The owner of a ballot that a quorum has promised. It assigns each slot once, and times heartbeats
+ * The proposer's state in phase 2: it owns a ballot that a quorum has promised. It assigns each slot once, and times heartbeats
  * and retransmissions.
  */
 public final class Leader {

@@ -36,7 +36,7 @@ public final class Leadership {
   /** True while some candidate, perhaps this node, is fetching further pages of votes. */
   private boolean paging;
 
-  /** Ticks for which this node leaves it to others to stand. */
+  /** Ticks for which this node does not start a pre-vote. */
   private int restTicks;
 
   public Leadership(Member member, FailureDetector detector) {
@@ -74,12 +74,12 @@ public final class Leadership {
     return leader;
   }
 
-  /** This node's candidacy; null while it does not stand for election. */
+  /** This node's candidacy; null while it is not a candidate. */
   public @Nullable Candidate candidate() {
     return candidate;
   }
 
-  /** The node that is believed to lead; 0 if nobody. */
+  /** The node that is believed to lead; 0 if none is known. */
   public int trusted() {
     return trusted;
   }
@@ -115,7 +115,7 @@ public final class Leadership {
     }
   }
 
-  // ---------------------------------------------------------------- to lead
+  // ---------------------------------------------------------------- leading
 
   /** Every member starts having promised the first leader's ballot, so it may lead at once. */
   public void boot(EffectSink out) {
@@ -141,7 +141,7 @@ public final class Leadership {
     }
   }
 
-  /** The leader has been silent for too long: this node trusts nobody. */
+  /** The leader has been silent for too long: this node stops trusting it. */
   public void suspect(EffectSink out) {
     paging = false;
     trust(0, out);
@@ -166,7 +166,7 @@ public final class Leadership {
     return elected;
   }
 
-  // ---------------------------------------------------------------- to follow
+  // ---------------------------------------------------------------- following
 
   /** Follows the owner of the promised ballot, which was just heard to lead. */
   void follow(Ballot ballot, EffectSink out) {
@@ -252,7 +252,7 @@ public final class Leadership {
   }
 
   /**
-   * Steps down. Before it stands again, this node lets the others' leases end and an election pass.
+   * Steps down. Before it becomes a candidate again, this node lets the others' leases end and an election pass.
    */
   public void abdicate(EffectSink out) {
     Lease lease = config.reads().lease();
@@ -261,7 +261,7 @@ public final class Leadership {
     trust(0, out);
   }
 
-  /** True while this node may not stand because it has recently stepped down. */
+  /** True while this node may not become a candidate because it has recently stepped down. */
   boolean isResting() {
     return restTicks > 0;
   }
@@ -273,7 +273,7 @@ public final class Leadership {
     detector.rearm();
   }
 
-  /** This node's phase 1 has got a page of votes, and asks for the next. */
+  /** This node's phase 1 has received a page of votes, and requests the next. */
   void turnPage() {
     paging = true;
   }

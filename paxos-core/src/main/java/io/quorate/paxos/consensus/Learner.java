@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>LEARN carries no value, so a quorum can be known before the value is. The value then comes
  * from an ACCEPT or from this member's acceptor's vote: any value proposed in the chosen ballot
  * <em>or a higher one</em> is the chosen value, because a later leader can only have proposed that
- * one again. Failing both, the value is asked for.
+ * one again. Failing both, the value is fetched from another member.
  */
 public final class Learner {
 
@@ -89,7 +89,7 @@ public final class Learner {
     return decisions.voters(slot) >= configurations.at(slot).phase2();
   }
 
-  /** The chosen value, or null if it is not known here, or no more. */
+  /** The chosen value, or null if it is unknown or discarded. */
   public @Nullable Value chosen(long slot) {
     return decisions.chosen(slot);
   }

@@ -67,9 +67,9 @@ public final class Phase1 {
     member.counts().candidacies++;
     leadership.becomeCandidate(candidate, out);
     int self = members.selfIndex();
-    out.add(new Effect.Broadcast(candidate.ask(self)));
+    out.add(new Effect.Broadcast(candidate.nextPrepare(self)));
     while (!candidate.isComplete(self)) {
-      candidate.promise(self, page(candidate.ask(self).fromSlot()));
+      candidate.promise(self, page(candidate.nextPrepare(self).fromSlot()));
     }
     takeOverIfElected(candidate, out);
   }
@@ -118,7 +118,7 @@ public final class Phase1 {
     takeOverIfElected(candidate, out);
     if (leadership.candidate() == candidate && !candidate.isComplete(index)) {
       leadership.turnPage();
-      out.add(new Effect.Send(members.node(index), candidate.ask(index)));
+      out.add(new Effect.Send(members.node(index), candidate.nextPrepare(index)));
     }
     return 0;
   }
@@ -126,7 +126,7 @@ public final class Phase1 {
   private void takeOverIfElected(Candidate candidate, EffectSink out) {
     if (candidate.hasQuorum()) {
       member.counts().electionsWon++;
-      member.counts().handOversTaken += candidate.isHeir() ? 1 : 0;
+      member.counts().handOversTaken += candidate.isSuccessor() ? 1 : 0;
       Leader leader = proposer.takeOver(candidate, out);
       if (leader != null) {
         onElected.accept(leader, out);
@@ -139,7 +139,7 @@ public final class Phase1 {
     for (int node : member.activeMembers().audience()) {
       int index = members.indexOf(node);
       if (!candidate.isComplete(index)) {
-        out.add(new Effect.Send(node, candidate.ask(index)));
+        out.add(new Effect.Send(node, candidate.nextPrepare(index)));
       }
     }
   }

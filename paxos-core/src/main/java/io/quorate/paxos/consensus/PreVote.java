@@ -13,7 +13,7 @@ final class PreVote {
   private final BitSet supporters = new BitSet();
 
   /**
-   * @param ballot that would be stood for
+   * @param ballot that the candidate would use
    * @param epochs the configurations that govern the slots open to the candidate
    */
   PreVote(Ballot ballot, List<Epoch> epochs) {
@@ -30,7 +30,7 @@ final class PreVote {
     supporters.set(member);
   }
 
-  /** True if the member with this index has said so. */
+  /** True if the member with this index supports it. */
   boolean supports(int member) {
     return supporters.get(member);
   }

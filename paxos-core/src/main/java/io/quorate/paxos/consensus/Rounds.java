@@ -4,7 +4,7 @@ import io.quorate.paxos.QuorumSystem;
 import java.util.Arrays;
 
 /**
- * Rounds of heartbeats by which a leader learns that it led at a time after it asked: each
+ * Rounds of heartbeats by which a leader confirms that it still leads: each
  * heartbeat may carry a round's number, and each answer echoes it.
  *
  * <p>A round is confirmed once it, or a later one, is answered by members among whom every phase-1
@@ -25,7 +25,7 @@ public final class Rounds {
   private long[] echoed;
 
   /** The latest round that each member has echoed with a grant. */
-  private long[] pledged;
+  private long[] granted;
 
   private final int self;
   private long tick = 1;
@@ -39,14 +39,14 @@ public final class Rounds {
    */
   Rounds(int members, int self) {
     this.echoed = new long[members];
-    this.pledged = new long[members];
+    this.granted = new long[members];
     this.self = self;
   }
 
   /** Makes room for a group that has grown to this size. */
   void grow(int size) {
     echoed = Arrays.copyOf(echoed, size);
-    pledged = Arrays.copyOf(pledged, size);
+    granted = Arrays.copyOf(granted, size);
   }
 
   /** One tick of the leader's clock. */
@@ -110,7 +110,7 @@ public final class Rounds {
     }
     echoed[member] = Math.max(echoed[member], round);
     if (leaseGrant) {
-      pledged[member] = Math.max(pledged[member], round);
+      granted[member] = Math.max(granted[member], round);
     }
   }
 
@@ -121,7 +121,7 @@ public final class Rounds {
 
   /** True unless the member was bound to another leader when it answered last. */
   public boolean isFree(int member) {
-    return pledged[member] == echoed[member];
+    return granted[member] == echoed[member];
   }
 
   /**
@@ -129,8 +129,8 @@ public final class Rounds {
    * this many ticks ago.
    */
   public boolean areFresh(int ticks, QuorumSystem quorums) {
-    pledged[self] = tick << COUNT_BITS | LAST_OF_TICK; // It relies on itself as of now.
-    long oldest = quorums.reachedInEveryPhase1Quorum(pledged);
+    granted[self] = tick << COUNT_BITS | LAST_OF_TICK; // It relies on itself as of now.
+    long oldest = quorums.reachedInEveryPhase1Quorum(granted);
     return oldest != NONE && tick - (oldest >>> COUNT_BITS) <= ticks;
   }
 }

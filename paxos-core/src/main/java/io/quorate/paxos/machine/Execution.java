@@ -92,7 +92,7 @@ public final class Execution {
   /** The machine's answer to a question, as of the slots executed so far; changes nothing. */
   public byte[] query(byte[] question) {
     if (machine == null) {
-      throw new AssertionError("a question, and no machine to answer it");
+      throw new AssertionError("there is no state machine to answer the query");
     }
     return machine.query(question);
   }

@@ -29,7 +29,7 @@ final class ExecutionLoading implements Loading {
     if (machineState != null) {
       boolean hasMore = machineState.load(in);
       if (in.remaining() < trailingBytes || (!hasMore && in.remaining() > trailingBytes)) {
-        throw new IllegalArgumentException("a snapshot whose state has another length");
+        throw new IllegalArgumentException("the snapshot's state differs in length from its length field");
       }
       return hasMore;
     }

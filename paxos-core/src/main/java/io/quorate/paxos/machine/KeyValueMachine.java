@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key-value store spoken to in words, one command a datagram:
+ * A key-value store with text commands, one in each datagram:
  *
  * <pre>
  *   get K              ok V | nil

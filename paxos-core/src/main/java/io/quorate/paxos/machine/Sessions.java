@@ -169,7 +169,7 @@ public final class Sessions {
       }
       SessionWindow window = SessionWindow.read(in);
       if (sessions.windows.get(window.session()) != null) {
-        throw new IllegalArgumentException("a snapshot with a session that is there twice");
+        throw new IllegalArgumentException("the snapshot lists a session twice");
       }
       sessions.windows.add(window);
       left--;

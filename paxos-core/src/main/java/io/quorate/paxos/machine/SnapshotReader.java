@@ -99,6 +99,6 @@ public final class SnapshotReader {
   }
 
   private static IllegalArgumentException cutShort() {
-    return new IllegalArgumentException("a snapshot is cut short");
+    return new IllegalArgumentException("the snapshot is truncated");
   }
 }

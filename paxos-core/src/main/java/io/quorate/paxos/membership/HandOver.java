@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Planned change of leaders (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 3.10,
  * leadership transfer): the leader proposes nothing new, waits until all that it proposed is chosen
- * and its successor has delivered it, and then tells the successor to stand at once, without a
+ * and its successor has delivered it, and then tells the successor to become a candidate at once, without a
  * pre-vote. The successor's phase 1 thus finds nothing to propose again.
  *
  * <p>Safety rests on the successor's ballot alone, which is higher and wins by the ordinary phase
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * resumes. That is safe: either no higher ballot has a quorum, or the leader's proposals get no
  * quorum of votes.
  *
- * <p>A successor that is bound to another leader, as after a start of its own, cannot stand yet, so
+ * <p>A successor that is bound to another leader, as after a start of its own, cannot become a candidate yet, so
  * the leader waits for it.
  *
  * <p>The release of the lease is final. Members that have promised their leader a lease, and would
@@ -46,10 +46,10 @@ public final class HandOver {
   private final Timing timing;
   private final Counts counts;
 
-  /** What is being handed over; null while nothing is. */
+  /** The leadership that is being handed over; null if there is none. */
   private @Nullable Leader leader;
 
-  private int heir = NOBODY;
+  private int successor = NOBODY;
   private boolean asked;
   private boolean offered;
   private int ticksLeft;
@@ -79,12 +79,12 @@ public final class HandOver {
     if (leading == null || isUnderWay() || index < 0 || index == members.selfIndex()) {
       return;
     }
-    if (!mayBeHeir(node, leading)) {
+    if (!maySucceed(node, leading)) {
       return;
     }
     counts.handOversBegun++;
     leader = leading;
-    heir = index;
+    successor = index;
     asked = false;
     offered = false;
     ticksLeft = timing.electionTicksMin();
@@ -93,7 +93,7 @@ public final class HandOver {
   }
 
   /** True if the node is an acceptor of both the current and the newest configuration. */
-  private boolean mayBeHeir(int node, Leader leading) {
+  private boolean maySucceed(int node, Leader leading) {
     return configurations.epochAt(leading.nextSlot()).configuration().isAcceptor(node)
         && configurations.newest().configuration().isAcceptor(node);
   }
@@ -112,8 +112,8 @@ public final class HandOver {
     if (leadership.leader() != leading) {
       leader = null;
     } else if (learner.nextSlot() >= leading.nextSlot()) {
-      if (leading.followers().deliveredBelow(heir) >= leading.nextSlot()
-          && leading.rounds().isFree(heir)) {
+      if (leading.followers().deliveredBelow(successor) >= leading.nextSlot()
+          && leading.rounds().isFree(successor)) {
         offer(leading, out);
       } else if (!asked) {
         asked = true;
@@ -129,7 +129,7 @@ public final class HandOver {
     repeatIn = timing.retransmitTicks();
     leading.releaseLease();
     Message turn = new Message.HandOver(leading.ballot(), leading.nextSlot());
-    out.add(new Effect.Send(members.node(heir), turn));
+    out.add(new Effect.Send(members.node(successor), turn));
   }
 
   /** One tick of a node that leads. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes of the configuration as values: what a leader refuses to propose, and what a delivered
  * one does. A change is a request like any other: it has a session and a sequence, is executed once
- * however often it is asked for, and has a result, a line of text.
+ * however often it is requested, and has a result, a line of text.
  */
 public final class Reconfiguration {
 

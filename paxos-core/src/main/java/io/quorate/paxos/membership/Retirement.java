@@ -47,7 +47,7 @@ public final class Retirement {
       leadership.abdicate(out);
     } else {
       retiring = leader;
-      handOver.begin(heir(leader.followers(), leader.nextSlot()), out);
+      handOver.begin(successor(leader.followers(), leader.nextSlot()), out);
     }
   }
 
@@ -55,17 +55,17 @@ public final class Retirement {
    * The most advanced acceptor of both the current and the newest configuration; 0 if there is
    * none.
    */
-  private int heir(Followers followers, long next) {
-    int heir = 0;
+  private int successor(Followers followers, long next) {
+    int successor = 0;
     long furthest = -1;
     Configuration now = configurations.epochAt(next).configuration();
     for (int node : configurations.newest().configuration().acceptors()) {
       long delivered = followers.deliveredBelow(members.indexOf(node));
       if (node != members.self() && now.isAcceptor(node) && delivered > furthest) {
-        heir = node;
+        successor = node;
         furthest = delivered;
       }
     }
-    return heir;
+    return successor;
   }
 }

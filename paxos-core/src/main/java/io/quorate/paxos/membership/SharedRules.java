@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that all members must share, because they decide what is executed, who votes and how
  * long a lease lasts. Leaders and candidates send a hash of them, and messages from members with
- * another hash are dropped. Members of the released version send none, and are trusted.
+ * another hash are dropped. Members that run commit 8906a56 send none, and are trusted.
  */
 public final class SharedRules {
 
@@ -151,7 +151,7 @@ public final class SharedRules {
   public @Nullable String objection() {
     for (int index = 0; index < differingIn.length; index++) {
       if (differingIn[index] != 0) {
-        return "member %d is configured otherwise: %s must be the same on all"
+        return "member %d has different settings: %s must be the same on all"
             .formatted(members.node(index), WHAT);
       }
     }
@@ -161,7 +161,7 @@ public final class SharedRules {
   /** Why a member that is behind takes no values, for the operator; null if it takes them. */
   public @Nullable String unconfirmed() {
     return hasRefusedValues && !areConfirmed
-        ? "it stays behind until it hears a leader, with whose settings it must compare its own"
+        ? "it cannot catch up until it hears a leader, because it must first compare its settings with the leader's"
         : null;
   }
 }

@@ -89,7 +89,7 @@ public final class Transition {
     this.proposer = proposer;
   }
 
-  /** The first slot that the leader may not give out yet; beyond all slots if there is none. */
+  /** The first slot whose acceptors have not promised yet; beyond all slots if there is none. */
   long authorityEnd(Leader leading) {
     return configurations.endOf(leading.version());
   }
@@ -118,7 +118,7 @@ public final class Transition {
   /**
    * Asks for the followers' progress once before the last slot, without waiting for a heartbeat.
    */
-  private void askHowFar(Leader leading, EffectSink out) {
+  private void requestProgress(Leader leading, EffectSink out) {
     long slot = leading.nextSlot();
     if (learner.nextSlot() == slot && askedAt != slot && isTooEarly(leading, slot)) {
       askedAt = slot;
@@ -149,7 +149,7 @@ public final class Transition {
       done = -1;
     }
     if (authorityEnd(leading) != Long.MAX_VALUE && asking == null && found == null) {
-      ask(leading, out);
+      prepare(leading, out);
     }
     fill(leading, out);
   }
@@ -159,16 +159,16 @@ public final class Transition {
     proceed(leading, out);
     Candidate open = asking;
     if (open != null && --repeatIn <= 0) {
-      askThoseWhoOwe(open, out);
+      repeatPrepare(open, out);
     }
   }
 
   // ---------------------------------------------------------------- phase 1
 
-  private void ask(Leader leading, EffectSink out) {
+  private void prepare(Leader leading, EffectSink out) {
     Epoch next = configurations.newest();
     if (next.configuration().version() != leading.version() + 1) {
-      leadership.abdicate(out); // Others have got further than this ballot ever did.
+      leadership.abdicate(out); // A higher ballot has made a further change.
       return;
     }
     Candidate open =
@@ -188,18 +188,18 @@ public final class Transition {
     int self = members.selfIndex();
     while (!open.isComplete(self)) {
       open.promise(
-          self, acceptor.page(open.ask(self).fromSlot(), window.watermark(), incarnations.get()));
+          self, acceptor.page(open.nextPrepare(self).fromSlot(), window.watermark(), incarnations.get()));
     }
-    askThoseWhoOwe(open, out);
+    repeatPrepare(open, out);
     finish(leading, open, out);
   }
 
-  private void askThoseWhoOwe(Candidate open, EffectSink out) {
+  private void repeatPrepare(Candidate open, EffectSink out) {
     repeatIn = config.timing().retransmitTicks();
     for (int node : configurations.newest().configuration().acceptors()) {
       int member = members.indexOf(node);
       if (!open.isComplete(member)) {
-        out.add(new Effect.Send(node, open.ask(member)));
+        out.add(new Effect.Send(node, open.nextPrepare(member)));
       }
     }
   }
@@ -225,7 +225,7 @@ public final class Transition {
       return open.chosenBelow();
     }
     if (!open.isComplete(member)) {
-      out.add(new Effect.Send(sender, open.ask(member)));
+      out.add(new Effect.Send(sender, open.nextPrepare(member)));
     }
     finish(leading, open, out);
     return 0;
@@ -260,7 +260,7 @@ public final class Transition {
       Value value = known == null || slot < known.fromSlot() ? Value.NOOP : known.valueFor(slot);
       proposer.proposeAnew(leading, slot, chosen == null ? value : chosen, out);
     }
-    askHowFar(leading, out);
+    requestProgress(leading, out);
     if (leading.nextSlot() >= foundEnd) {
       found = null;
     }

@@ -93,7 +93,7 @@ public sealed interface Message {
   }
 
   /**
-   * Before phase 1a: would the receiver promise this ballot, or does it hear a leader?
+   * The request of a pre-vote, before phase 1a: would the receiver promise this ballot, or does it hear a leader?
    *
    * @param rules as {@link Trust} has them
    */
@@ -105,11 +105,11 @@ public sealed interface Message {
     }
   }
 
-  /** A pre-vote from a member that hears no leader. It is not a promise. */
+  /** The answer to a pre-vote, from a member that hears no leader. It is not a promise. */
   record Support(Ballot ballot) implements Message {}
 
   /**
-   * Phase 1a: asks for a promise and for the votes at {@code fromSlot} and above.
+   * Phase 1a: requests a promise, and the votes at {@code fromSlot} and above.
    *
    * @param handedOver the ballot whose owner has told the sender to take its place, which releases
    *     everybody from a lease promised to that ballot; null for an ordinary candidacy
@@ -196,7 +196,7 @@ public sealed interface Message {
   /**
    * A client's request was refused and has had no effect, unless it had been executed before.
    *
-   * @param leader whom the sender trusts to lead, 0 if nobody
+   * @param leader the node that the sender believes to lead; 0 if it knows of none
    * @param horizon of {@link Reason#EXPIRED}: the client goes on above it; else 0
    */
   record Refusal(long session, long sequence, Reason reason, int leader, long horizon)
@@ -209,9 +209,9 @@ public sealed interface Message {
 
     /** Why; {@code code} is what the wire carries. */
     public enum Reason {
-      /** The sender does not lead; {@code leader} is whom it trusts, 0 if nobody. */
+      /** The sender does not lead; {@code leader} names the one that does, or is 0. */
       NOT_LEADER(1),
-      /** Too many slots are open; ask again later. */
+      /** Too many slots are open; retry later. */
       BUSY(2),
       /** The sequence is older than the session's memory reaches. */
       STALE(3),
@@ -222,9 +222,9 @@ public sealed interface Message {
        * not be any more; or its sequence leaps too far.
        */
       EXPIRED(5),
-      /** The leader stepped down before it could answer a read; ask again. */
+      /** The leader stepped down before it could answer a read; retry. */
       READ_ABANDONED(7),
-      /** An earlier change of the configuration is not in force yet; ask again later. */
+      /** An earlier change of the configuration is not in force yet; retry later. */
       CHANGING(6),
       /** The requested configuration cannot follow the present one. */
       UNFIT(8);
@@ -241,7 +241,7 @@ public sealed interface Message {
     }
   }
 
-  /** A learner asks for chosen values, {@code count} slots from {@code fromSlot} on. */
+  /** A learner requests chosen values, {@code count} slots from {@code fromSlot} on. */
   record Repair(long fromSlot, int count) implements Message {}
 
   /** The slot is chosen, with this value; the answer to {@link Repair}. */
@@ -299,7 +299,7 @@ public sealed interface Message {
     }
   }
 
-  /** Asks for the parts of a snapshot from an offset on. */
+  /** Requests the parts of a snapshot from an offset on. */
   record Fetch(SnapshotName snapshot, int offset) implements Message {}
 
   /**
@@ -327,8 +327,7 @@ public sealed interface Message {
    * @param votes ascending by slot, all at {@code fromSlot} or above; at least one, if not last
    * @param last no vote lies beyond this page that was cast before the first page was asked for
    * @param watermark as {@link Trust} has it
-   * @param deliveredBelow every slot below it is delivered by the sender; votes for those are not
-   *     told
+   * @param deliveredBelow every slot below it is delivered by the sender; votes for those are left out
    * @param known goes with the last page only
    */
   record Recovered(
@@ -347,7 +346,7 @@ public sealed interface Message {
 
     public Recovered {
       votes = List.copyOf(votes);
-      assert last || !votes.isEmpty() : "nothing to tell, and yet more to come";
+      assert last || !votes.isEmpty() : "only the last page may have no votes";
     }
 
     /** Where the next page begins; meaningless when {@code last}. */

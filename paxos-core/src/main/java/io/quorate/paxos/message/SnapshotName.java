@@ -12,7 +12,7 @@ public record SnapshotName(long slot, int totalBytes, int checksum) {
 
   public SnapshotName {
     if (slot < 1 || totalBytes < 1) {
-      throw new IllegalArgumentException("a snapshot of nothing: slot " + slot);
+      throw new IllegalArgumentException("a snapshot must not be empty: slot " + slot);
     }
   }
 }

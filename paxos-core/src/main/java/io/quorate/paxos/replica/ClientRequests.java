@@ -58,7 +58,7 @@ final class ClientRequests {
     this.inFlightSlots = member.config().limits().inFlightSlots();
   }
 
-  /** A client asks for a value to be ordered. */
+  /** Takes a client's request to order a value. */
   void request(Value value, EffectSink out) {
     Sessions.Admission known = groupState.look(value);
     switch (known) {
@@ -133,7 +133,7 @@ final class ClientRequests {
     }
   }
 
-  /** True while nobody waits for a slot. */
+  /** True while no request waits for a slot. */
   boolean isServed() {
     return requestQueue.isEmpty() && waitingChange.isEmpty();
   }
@@ -197,7 +197,7 @@ final class ClientRequests {
     if (leader != null && leader.nextSlot() < slot) {
       leadership.abdicate(out); // Others have chosen slots that it has not given out.
     } else if (leader != null) {
-      requestQueue.takeInHand(leader, slot, acceptor);
+      requestQueue.rebuildPending(leader, slot, acceptor);
     }
   }
 

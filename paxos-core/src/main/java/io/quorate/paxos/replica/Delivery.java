@@ -162,11 +162,11 @@ final class Delivery implements CatchUp.Receiver {
   void replay(EffectSink out) {
     long slot = learner.nextSlot();
     Value value = learner.deliverNext();
-    assert value != null : "a slot is replayed that is not known";
+    assert value != null : "the replayed slot has no value";
     deliverParts(null, slot, value.parts(), out);
   }
 
-  /** Tells the host of the configurations that are not the first, after a start. */
+  /** After a start, reports to the host the configurations that have followed the first. */
   void tellConfigurations(EffectSink out) {
     reconfiguration.tell(out);
   }

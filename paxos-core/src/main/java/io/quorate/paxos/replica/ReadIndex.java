@@ -22,15 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads that take no slot: the leader answers them from its own state, once that state is known to
- * hold everything that anybody could have been told of when the read arrived (the read index of
+ * hold everything that any client could have seen when the read arrived (the read index of
  * Raft: Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.4).
  *
  * <p>Three things make the answer linearizable:
  *
  * <ol>
  *   <li><em>The index.</em> Values are chosen in this leader's ballot, in slots that it gave out;
- *       in lower ballots, in slots below the end of its take-over, for any phase-1 quorum has told
- *       it of them; or in higher ballots. The first two lie below the slot that it gives out next,
+ *       in lower ballots, in slots below the end of its take-over, because every phase-1 quorum reports them; or in higher ballots. The first two lie below the slot that it gives out next,
  *       which is noted when the read arrives. A lower index would be wrong: another replica may
  *       deliver a slot before the leader does, and answer for it. A leader that may not give out
  *       its next slot, because a new configuration has still to promise it or votes that it found
@@ -109,7 +108,7 @@ final class ReadIndex {
     this.replies = replies;
   }
 
-  /** A client asks. The answer, if it can be given at once, comes with {@link #settle}. */
+  /** Takes a client's read. Even an immediate answer is sent by {@link #settle}. */
   void ask(Value query, EffectSink out) {
     Leader leader = leadership.leader();
     if (!groupState.hasMachine()) {

@@ -68,7 +68,7 @@ final class RequestQueue {
   }
 
   /** Rebuilds the leader's pending requests from the queue and its proposals from this slot on. */
-  void takeInHand(Leader leader, long fromSlot, Acceptor acceptor) {
+  void rebuildPending(Leader leader, long fromSlot, Acceptor acceptor) {
     PendingRequests pendingRequests = leader.pendingRequests();
     pendingRequests.clear();
     for (long slot = fromSlot; slot < leader.nextSlot(); slot++) {

@@ -138,7 +138,7 @@ public final class ClusterIdentity {
     int index = foreign.nextSetBit(0);
     return isOpen || index < 0
         ? null
-        : "its cluster id is %08x and that of member %d is %08x: one of the two stores is another group's"
+        : "its cluster id is %08x and that of member %d is %08x: one of the two stores belongs to another group"
             .formatted(id, members.node(index), foreignIds[index]);
   }
 }

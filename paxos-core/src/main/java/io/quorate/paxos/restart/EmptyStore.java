@@ -10,7 +10,7 @@ import java.util.BitSet;
  * other members decide among three cases:
  *
  * <ul>
- *   <li>Nobody remembers the member, and a recovery quorum ({@code state.ActiveMembers.areEnough})
+ *   <li>No other member remembers it, and a recovery quorum ({@code state.ActiveMembers.areEnough})
  *       knows of nothing ordered: the group is new. With three members this needs all, since one
  *       may have a log that the other two lost.
  *   <li>The group is running and the member has never voted: it recovers ({@link Recovery}) and
@@ -30,13 +30,13 @@ final class EmptyStore {
   /** Members whose store was also empty when they were last heard. */
   private final BitSet asking = new BitSet();
 
-  /** Members that have told anything, or asked. */
+  /** Members that have sent an answer or a RECOVER. */
   private final BitSet heard = new BitSet();
 
-  /** Somebody knows of something that was ordered. */
+  /** Some member knows of an ordered value. */
   private boolean isUnderWay;
 
-  /** Somebody else has heard of this member before. */
+  /** Another member has heard from this one before. */
   private boolean isRemembered;
 
   EmptyStore(Member member, Identity identity) {
@@ -63,7 +63,7 @@ final class EmptyStore {
   }
 
   /**
-   * A member has told what it has promised, how far it knows slots to be chosen, and whether it has
+   * A member has reported what it has promised, how far it knows slots to be chosen, and whether it has
    * voted.
    */
   void told(int index, Ballot promised, long chosenBelow, boolean hasVoted) {
@@ -76,7 +76,7 @@ final class EmptyStore {
     }
   }
 
-  /** True if the member with this index has told what it knows, or that it knows nothing. */
+  /** True if the member with this index has reported its state, or that it has none. */
   boolean hasHeard(int index) {
     return heard.get(index);
   }

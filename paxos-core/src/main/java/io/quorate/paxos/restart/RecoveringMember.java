@@ -129,8 +129,8 @@ public final class RecoveringMember {
   /** Why the recovery does not finish, for the operator; null if nothing is wrong. */
   public @Nullable String objection() {
     return recovery.hasLostPromises()
-        ? "it has lost its disk, and what it had promised: take its vote away, add it as a learner,"
-            + " and then give it a vote again"
+        ? "it has lost its disk, and its promises with it: remove it as an acceptor, add it as a"
+ + " learner, and then make it an acceptor again"
         : recovery.objection();
   }
 
@@ -144,7 +144,7 @@ public final class RecoveringMember {
     recovery.voidAnswer(index);
   }
 
-  /** Handles answers to its questions, and messages that reveal chosen values. */
+  /** Handles answers to its requests, and messages that reveal chosen values. */
   public void overhear(int sender, int index, Message message, EffectSink out) {
     switch (message) {
       case Message.Recover recover -> {

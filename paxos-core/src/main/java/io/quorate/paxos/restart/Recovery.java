@@ -47,13 +47,12 @@ import org.jspecify.annotations.Nullable;
  * when it answered X.
  *
  * <ul>
- *   <li><i>The same in which it spoke.</i> If it spoke first, its answer told X. If it answered
- *       first, it knew of X's incarnation i when it spoke, and its vector makes X's earlier word
- *       void: the set is not consistent.
+ *   <li><i>The same in which it spoke.</i> If it spoke first, its answer informed X. If it answered
+ *       first, it knew of X's incarnation i when it spoke, and its vector makes X's earlier message void: the set is not consistent.
  *   <li><i>A later one.</i> Then Y had recovered before it answered; X was the first to recover
- *       without, so Y knew, and told.
+ *       without, so Y knew, and reported it.
  *   <li><i>An earlier one.</i> Then Y recovered in between. <em>Lemma: it then knew of X's
- *       incarnation i</em>, and again its vector voids X's word. For X and Y had an informant Z in
+ *       incarnation i</em>, and again its vector voids X's message. For X and Y had an informant Z in
  *       common beside themselves: 2(r − 1) &gt; n − 2. If Z answered X first, its answer to Y named
  *       X's incarnation; if Y first, its answer to X named Y's, which voids Y's answer to X. And if
  *       Z itself recovered between the two, it kept what it knew, by the same lemma about an
@@ -63,8 +62,7 @@ import org.jspecify.annotations.Nullable;
  * <p>So with q = phase 1, no recovered member votes below a ballot that an earlier incarnation has
  * promised in a set that was counted, and no ballot that proposed anything is used twice by its
  * owner, who promised it first; with q = phase 2, a recovered member holds a vote of that ballot or
- * a higher one for the slot, or has delivered it and says so; with q = n − phase1 + 1, what a
- * watermark stands for remains true. {@link Quorums#recovery} is large enough for all three, and
+ * a higher one for the slot, or has delivered it and says so; with q = n − phase1 + 1, what a watermark guarantees remains true. {@link Quorums#recovery} is large enough for all three, and
  * for the lemma. Votes that another member cast are reported as the member's own. That is safe:
  * whatever was proposed in a ballot not below the one that has chosen, has the chosen value ("Paxos
  * Made Simple", P2b).
@@ -143,9 +141,7 @@ final class Recovery {
             .toList();
     return silent.isEmpty()
         ? null
-        : "its disk is empty, and so it waits until more members have told what they know: %s"
-                .formatted(silent)
-            + " have not";
+        : "its disk is empty, so it waits for the state of more members; no answer yet from " + silent;
   }
 
   /** True if this member has lost its disk and still has a vote. */
@@ -200,7 +196,7 @@ final class Recovery {
     }
     remembering.set(index);
     asking.clear(index);
-    judge(out);
+    reportIfLost(out);
   }
 
   /** Notes that a member is recovering too, unless its question is known to be stale. */
@@ -213,11 +209,11 @@ final class Recovery {
       }
     } else if (!remembering.get(index)) {
       asking.set(index);
-      judge(out);
+      reportIfLost(out);
     }
   }
 
-  private void judge(EffectSink out) {
+  private void reportIfLost(EffectSink out) {
     boolean now = !everywhere(rememberable());
     if (now != lost) {
       lost = now;
@@ -247,7 +243,7 @@ final class Recovery {
   }
 
   void onPage(int sender, int index, Recovered page, EffectSink out) {
-    // Members of the released version echo the incarnation instead of the nonce.
+    // Members that run commit 8906a56 echo the incarnation instead of the nonce.
     boolean isAnswer =
         page.incarnation() == incarnation
             || (emptyStore != null && page.incarnation() == identity.nonce());

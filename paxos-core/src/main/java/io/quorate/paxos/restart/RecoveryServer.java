@@ -86,6 +86,6 @@ public final class RecoveryServer {
     out.add(
         new Effect.Send(
             members.node(index),
-            acceptor.tell(echo, fromSlot, lostBelow[index], watermark, delivered, known)));
+            acceptor.recoveryPage(echo, fromSlot, lostBelow[index], watermark, delivered, known)));
   }
 }

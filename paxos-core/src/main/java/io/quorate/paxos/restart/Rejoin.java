@@ -53,7 +53,7 @@ public final class Rejoin {
   /** The longest pause between two questions to an absent node, in election timeouts. */
   private static final int PAUSE_TIMEOUTS_MAX = 4;
 
-  /** A node of the released version never answers, however often it is heard and asked. */
+  /** A node that runs commit 8906a56 never answers, however often it is heard and asked. */
   private static final int EARLY_REPEATS_MAX = 3;
 
   /** A node whose state is not fully merged yet. */
@@ -141,7 +141,7 @@ public final class Rejoin {
     isTiming = mayNeverBeAnswered();
   }
 
-  /** True if the member can elect itself, or its group may have members of the released version. */
+  /** True if the member can elect itself, or its group may have members that run commit 8906a56. */
   private boolean mayNeverBeAnswered() {
     Configuration current = member.configurations().newest().configuration();
     return identity.cluster().id() == Envelope.NO_CLUSTER_ID
@@ -160,7 +160,7 @@ public final class Rejoin {
     return mayVote;
   }
 
-  /** True if the member may promise and stand: the state of every reachable node is merged. */
+  /** True if the member may promise and become a candidate: the state of every reachable node is merged. */
   public boolean mayElect() {
     return pending.isEmpty()
         || (learner.nextSlot() >= settledBelow && pending.stream().allMatch(this::isAbsent));
@@ -178,7 +178,7 @@ public final class Rejoin {
       case Message.Recover recover -> recover.fromSlot() == 0 && !mayElect();
       case Message.Prepare _, Message.Canvass _, Message.Support _, Message.HandOver _ ->
           !mayElect();
-      // A NACK would depose the leader on the word of a store that is not checked yet.
+      // A NACK would depose the leader because of a store that is not checked yet.
       case Message.Trust trust -> !mayVote && acceptor.refuses(trust.ballot());
       default -> false;
     };
@@ -283,7 +283,7 @@ public final class Rejoin {
     return null;
   }
 
-  /** Takes an answer to this start: a page, or word that the node has nothing against the store. */
+  /** Takes an answer to this start: a page, or the verdict that the node accepts the store. */
   public void onAnswer(int index, int incarnation, Recovered answer, EffectSink out) {
     Peer peer = peer(index);
     if (peer == null) {

@@ -113,10 +113,7 @@ public final class Replay {
   private static void earlier(int before, int incarnation) {
     if (!Incarnations.isLater(before, incarnation)) {
       throw new IllegalArgumentException(
-          "incarnation "
-              + Integer.toUnsignedString(incarnation)
-              + ", but the store is of incarnation "
-              + Integer.toUnsignedString(before));
+          "incarnation %s must be higher than the store's incarnation %s".formatted(Integer.toUnsignedString(incarnation), Integer.toUnsignedString(before)));
     }
   }
 
@@ -188,7 +185,7 @@ public final class Replay {
   private void join(StoreRecord.Group group) {
     if (group.rules() != 0 && group.rules() != member.rulesHash()) {
       throw new IllegalArgumentException(
-          "the store was written by a member that was configured otherwise: %s must not change"
+          "the store was written with different settings: %s must not change"
               .formatted(SharedRules.WHAT));
     }
     isJoined |= group.rules() != 0;
@@ -202,6 +199,6 @@ public final class Replay {
   }
 
   private static IllegalArgumentException contradiction(String what) {
-    return new IllegalArgumentException("the store contradicts itself: " + what);
+    return new IllegalArgumentException("the store is inconsistent: " + what);
   }
 }

@@ -110,10 +110,8 @@ public final class StoreCheck {
     if (disowned != null || differing.isEmpty()) {
       return disowned;
     }
-    return "its log differs from that of member "
-        + member.members().node(differing.nextSetBit(0))
-        + ": the group went on with an older copy of a store and lost writes, or one store is"
-        + " another group's; keep all stores, and rebuild the group from the right ones";
+    return "its log differs from that of member " + member.members().node(differing.nextSetBit(0)) + ": the group continued with an older copy of a store and lost writes, or one store"
+ + " belongs to another group; keep all stores, and rebuild the group from the right ones";
   }
 
   // ---------------------------------------------------------------- the node that is asked
@@ -240,8 +238,8 @@ public final class StoreCheck {
           && (verdict.deliveredBelow() == AHEAD_OF_LEADER
               || differing.cardinality() > member.members().size() / 2)) {
         stop(
-            "its log differs from that of most members: its store is another group's, or they have"
-                + " lost writes; keep a copy of the store before you empty it",
+            "its log differs from that of most members: its store belongs to another group, or they have"
+                + " lost writes; keep a copy of the store before you erase it",
             out);
       }
       return false;
@@ -251,10 +249,10 @@ public final class StoreCheck {
           hasVoted
               ? "its store is an older copy, and it took part before member "
                   + member.members().node(index)
-                  + " could say so: writes may be lost and members may differ; keep all stores,"
+                  + " could report it: writes may be lost and members may differ; keep all stores,"
                   + " and rebuild the group from the right ones"
-              : "its store is an older copy, or another group's: put the right one back, or"
-                  + " empty it and start again",
+              : "its store is an older copy, or belongs to another group: restore the right one, or"
+ + " erase it and restart",
           out);
     }
     return !isDisowned() && !differing.get(index);

@@ -53,7 +53,7 @@ public final class ActiveMembers {
     return isNeeded;
   }
 
-  /** True if this node's vote counts somewhere: only then does it stand for election. */
+  /** True if this node's vote counts somewhere: only then may it become a candidate. */
   public boolean mayLead() {
     refresh();
     return mayLead;

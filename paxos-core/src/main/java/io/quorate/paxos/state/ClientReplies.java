@@ -36,7 +36,7 @@ public final class ClientReplies {
     }
   }
 
-  /** Answers a question as of the slots executed so far. */
+  /** Answers a read as of the slots executed so far. */
   public void read(Value query, int trusted, EffectSink out) {
     send(query, execution.query(query.bytes()), trusted, out);
   }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li><i>Nobody proposes unprepared</i>: a leader's phase 1 asks a phase-1 quorum of every
  *       configuration that governs a slot open to it. One that becomes known later begins beyond
  *       all slots that were open before; the leader asks its acceptors in its own ballot, and
- *       proposes nothing there until a quorum of them has promised and told its votes ({@code
+ *       proposes nothing there until a quorum of them has promised and reported its votes ({@code
  *       Transition}). Within a configuration, phase-1 and phase-2 quorums intersect (Howard, Malkhi
  *       and Spiegelman, "Flexible Paxos", 2016); across configurations they need not.
  * </ul>
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * ("Paxos Made Simple", section 2.2, P2b).
  *
  * <p><b>One at a time.</b> A change has effect only if it follows the newest configuration, which
- * it names by the version before its own, and stands in a slot that the newest governs already. So
+ * it names by the version before its own, and is chosen in a slot that the newest governs already. So
  * the slots that a replica can hold are governed by at most three configurations: the one that is
  * passing, the one in force, and the one to come. The test depends only on the log, so all members
  * agree on it.
@@ -154,7 +154,7 @@ public final class Epochs {
     return Long.MAX_VALUE;
   }
 
-  /** Those that govern any slot from {@code fromSlot} to {@code endSlot} − 1, by first slot. */
+  /** The epochs that govern any slot from {@code fromSlot} to {@code endSlot} − 1, by first slot. */
   public List<Epoch> governing(long fromSlot, long endSlot) {
     Epoch first = epochAt(fromSlot);
     return epochs.stream()
@@ -168,7 +168,7 @@ public final class Epochs {
   }
 
   /**
-   * Why a configuration could not follow in this slot, for the operator; null if it can.
+   * Why a configuration could not follow in this slot, for the operator; null if it can. The text becomes the result of the change and so part of the replicated state: all versions must word it alike.
    *
    * @param slot whose value it would be
    */
@@ -250,23 +250,23 @@ public final class Epochs {
   /**
    * Reads what another replica wrote; nothing changes here.
    *
-   * @throws IllegalArgumentException if these are no configurations of this group
+   * @throws IllegalArgumentException if these are not configurations of this group
    */
   Epochs read(SnapshotReader in) {
     int count = in.readInt();
     if (count < 1 || count > EPOCHS_MAX) {
-      throw new IllegalArgumentException("a snapshot of " + count + " configurations");
+      throw new IllegalArgumentException("the snapshot has " + count + " configurations");
     }
     List<Epoch> read = new ArrayList<>();
     for (int left = count; left > 0; left--) {
       long fromSlot = in.readLong();
       Configuration next = ConfigurationFormat.read(in.readBytes());
       if (next == null || stranger(next) != null) {
-        throw new IllegalArgumentException("a snapshot with a configuration of another group");
+        throw new IllegalArgumentException("the snapshot has a configuration of another group");
       }
       read.add(epoch(fromSlot, next));
       if (read.size() > 1 && !follow(read.get(read.size() - 2), read.getLast())) {
-        throw new IllegalArgumentException("a snapshot with configurations out of order");
+        throw new IllegalArgumentException("the snapshot's configurations are out of order");
       }
     }
     return new Epochs(this, read);

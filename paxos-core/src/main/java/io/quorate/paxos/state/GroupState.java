@@ -93,7 +93,7 @@ public final class GroupState {
         restored = configurations.read(in);
         int length = in.readInt();
         if (length != in.remaining()) {
-          throw new IllegalArgumentException("a snapshot of another length than it says");
+          throw new IllegalArgumentException("the snapshot's length differs from its length field");
         }
         return true;
       }

@@ -46,7 +46,7 @@ public final class MemberIndex {
     return nodes[index];
   }
 
-  /** Index of the member with this node id, −1 if it is a stranger. */
+  /** Index of the member with this node id, −1 if it is unknown. */
   public int indexOf(int node) {
     if (node > 0 && node <= nodes.length && nodes[node - 1] == node) {
       return node - 1; // Most groups number their nodes from 1.

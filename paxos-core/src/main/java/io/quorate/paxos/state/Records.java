@@ -70,8 +70,8 @@ public final class Records {
 
   /** True if these are the records of a member that takes part, and not of a recovering one. */
   public static boolean haveBegun(List<StoreRecord> found) {
-    // The released version leaves only starts until its first vote; this one marks an empty store
-    // before it records a start.
+    // A store of commit 8906a56 holds only starts until its first vote. Later versions mark an
+    // empty store before they record a start.
     boolean begun =
         !found.isEmpty() && found.stream().allMatch(StoreRecord.Started.class::isInstance);
     for (StoreRecord record : found) {
@@ -153,7 +153,7 @@ public final class Records {
   }
 
   public void checkpoint(StoreRecord.Checkpoint checkpoint, EffectSink out) {
-    assert durable : "a checkpoint of what is not kept";
+    assert durable : "a volatile member takes no checkpoints";
     isOutdated = false;
     checkpointBytes = write(checkpoint, out);
     logBytes = 0;

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * much of the log was durable when it was added, so a later record reveals damage. (Alagappan et
  * al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, section 3.3, on why a
  * checksum alone cannot tell. Damage to what was durable last, with nothing behind it, cannot be
- * told here either: a disk that loses what it has acknowledged and says nothing is beyond what a
- * log can mend.)
+ * told here either: a disk that loses what it has acknowledged and says nothing is beyond what a log can repair.)
  */
 public final class LogReader {
 
@@ -69,7 +68,7 @@ public final class LogReader {
     }
     String damage = damage(start, bytes, at, salt);
     if (start > 0 && (records.isEmpty() || !(records.getFirst() instanceof Checkpoint))) {
-      damage = "what was before it is trimmed, but this is no checkpoint";
+      damage = "the log is trimmed, but its first record is not a checkpoint";
       at = 0;
     }
     return damage == null
@@ -109,7 +108,7 @@ public final class LogReader {
     for (int at = bad + 1; at <= bytes.length - RecordCodec.HEADER_BYTES; at++) {
       long durableBelow = ByteBuffer.wrap(bytes).getLong(at + RecordCodec.DURABLE_BELOW);
       if (durableBelow > start + bad && isWhole(start, bytes, at, salt)) {
-        return "a bad record, durable before the one at " + (start + at) + " was added";
+        return "the record is corrupt, although it was durable before the one at " + (start + at) + " was added";
       }
     }
     return null;

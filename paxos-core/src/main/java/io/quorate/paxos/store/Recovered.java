@@ -3,7 +3,7 @@ package io.quorate.paxos.store;
 import java.util.List;
 
 /**
- * What a node's store gives back when the node starts.
+ * The records that a node reads from its store when it starts.
  *
  * @param records all that was durable, in the order in which it was written, from the last
  *     checkpoint on

@@ -71,7 +71,7 @@ final class ValueBytes {
     return read(in, null);
   }
 
-  /** Reads a value that stands behind another. */
+  /** Reads a value that follows another. */
   static @Nullable Value read(SnapshotReader in, @Nullable Value before) {
     int kind = in.readInt();
     if (kind == SAME && before != null) {

@@ -15,7 +15,7 @@
  * of its store. When there is room again the node starts again from its store.
  *
  * <p><b>Trimming.</b> Once a {@link io.quorate.paxos.store.StoreRecord.Checkpoint} is durable, what
- * stands before it in the log may be thrown away; not before. The replica takes one when it has
+ * precedes it in the log may be thrown away; not before. The replica takes one when it has
  * written as much since the last as that one took (and at least 4 KiB), and whenever it installs a
  * snapshot. The log thus needs room for about three checkpoints. The state of a {@link
  * io.quorate.paxos.machine.PiecewiseStateMachine} is written over many steps, and the checkpoint

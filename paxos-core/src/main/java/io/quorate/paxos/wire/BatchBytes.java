@@ -4,7 +4,7 @@ import io.quorate.paxos.BatchFormat;
 import io.quorate.paxos.Value;
 import java.util.List;
 
-/** {@link BatchFormat} under its released name. */
+/** {@link BatchFormat} under the name that commit 8906a56 offered. */
 public final class BatchBytes {
 
   public static final int ENTRY = BatchFormat.ENTRY;

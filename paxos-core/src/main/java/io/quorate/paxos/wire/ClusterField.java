@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The cluster id in the header. No four bytes are free in every type, so its place depends on the
- * type. Without an id a frame is exactly what the released version sends.
+ * type. Without an id a frame is exactly what commit 8906a56 sends.
  */
 final class ClusterField {
 

@@ -4,7 +4,7 @@ import io.quorate.paxos.Configuration;
 import io.quorate.paxos.ConfigurationFormat;
 import org.jspecify.annotations.Nullable;
 
-/** {@link ConfigurationFormat} under its released name. */
+/** {@link ConfigurationFormat} under the name that commit 8906a56 offered. */
 public final class ConfigurationBytes {
 
   private ConfigurationBytes() {}

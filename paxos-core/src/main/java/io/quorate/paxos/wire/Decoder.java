@@ -37,7 +37,7 @@ public final class Decoder {
   public static Decoded decode(int etherType, byte[] bytes, int at, int end) {
     EtherType type = EtherType.of(etherType);
     if (type == null) {
-      return new Malformed("EtherType is not one of ours");
+      return new Malformed("not a Quorate EtherType");
     }
     Malformed wrong = FrameCheck.header(type, bytes, at, end);
     return wrong == null ? body(type, bytes, at) : wrong;
@@ -58,7 +58,7 @@ public final class Decoder {
     int valueBytes = Layout.valueBytes(bytes, at);
     Incarnations known = Vectors.read(bytes, at);
     if (known == null || (known.size() != 0 && !FrameCheck.isCounted(type))) {
-      return new Malformed("incarnations cut short, not ascending, or where there can be none");
+      return new Malformed("incarnations truncated, not ascending, or not allowed here");
     }
     Malformed wrong = FrameCheck.content(type, bytes, at, known);
     if (wrong != null) {
@@ -165,7 +165,7 @@ public final class Decoder {
     boolean pledged = (field & Layout.NOT_PLEDGED) == 0;
     long round = field & ~Layout.NOT_PLEDGED;
     return round == 0 && !pledged
-        ? new Malformed("no pledge where none was asked for")
+        ? new Malformed("lease refused without a read round")
         : frame(type, bytes, at, new Message.Ack(ballot(bytes, at), slot, round, pledged, known));
   }
 
@@ -173,7 +173,7 @@ public final class Decoder {
     long aux = i64(bytes, at + Layout.AUX);
     long before = aux ^ Layout.HANDED_OVER;
     if (aux != 0 && (before < 0 || before >= Layout.HANDED_OVER)) {
-      return new Malformed("a ballot handed over that cannot be");
+      return new Malformed("invalid handed-over ballot");
     }
     Ballot handedOver = aux == 0 ? null : Ballot.ofPacked(before);
     return frame(
@@ -187,7 +187,7 @@ public final class Decoder {
     int total = i32(bytes, at + Layout.SNAPSHOT_BYTES);
     long offset = i64(bytes, at + Layout.AUX);
     if (slot < 1 || total < 1 || offset < 0 || offset >= total) {
-      return new Malformed("a snapshot of nothing, or an offset beyond its end");
+      return new Malformed("an empty snapshot, or an offset beyond its end");
     }
     SnapshotName name = new SnapshotName(slot, total, i32(bytes, at + Layout.SNAPSHOT_CHECKSUM));
     if (type == EtherType.FETCH) {
@@ -216,7 +216,7 @@ public final class Decoder {
     }
     boolean expired = reason == Reason.EXPIRED;
     if (valueBytes != (expired ? Layout.HORIZON_BYTES : 0)) {
-      return new Malformed("a refusal with a horizon where there is none, or without");
+      return new Malformed("a refusal with a missing or unexpected horizon");
     }
     return frame(
         type,

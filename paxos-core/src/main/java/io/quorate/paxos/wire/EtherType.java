@@ -50,7 +50,7 @@ public enum EtherType {
     return code;
   }
 
-  /** The type with this code, or null if it is not one of ours. */
+  /** The type with this code, or null if it is not a Quorate type. */
   public static @Nullable EtherType of(int code) {
     return (code & 0xFF00) == FAMILY ? BY_LOW_BYTE[code & 0xFF] : null;
   }

@@ -76,14 +76,14 @@ final class FrameCheck {
   private static @Nullable Malformed flags(EtherType type, byte[] bytes, int at, int valueBytes) {
     boolean noop = Layout.hasFlag(bytes, at, Layout.FLAG_NOOP);
     if (noop && (valueBytes != 0 || !mayBeNoop(type))) {
-      return new Malformed("no-op flag where there can be none");
+      return new Malformed("no-op flag not allowed here");
     }
     if (Layout.hasFlag(bytes, at, Layout.FLAG_BATCH) && (noop || !isWholeBatch(type, bytes, at))) {
-      return new Malformed("a batch that is cut short, or where there can be none");
+      return new Malformed("a batch that is truncated, or not allowed here");
     }
     boolean change = Layout.hasFlag(bytes, at, Layout.FLAG_CHANGE);
     if (change && (noop || Layout.hasFlag(bytes, at, Layout.FLAG_BATCH) || !mayBeNoop(type))) {
-      return new Malformed("change flag where there can be none");
+      return new Malformed("change flag not allowed here");
     }
     boolean paged = type == EtherType.PROMISE || type == EtherType.RECOVERED;
     if (!paged && Layout.hasFlag(bytes, at, Layout.FLAG_LAST)) {

@@ -6,7 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Where the fields of the fixed header stand; see docs/wire-format.md for the table. */
+/** The offsets of the fixed header's fields; see docs/wire-format.md for the table. */
 final class Layout {
 
   static final int MAGIC = 0;
@@ -61,7 +61,7 @@ final class Layout {
   static final int MAGIC_VALUE = 0x5150;
   static final int VERSION_1 = 1;
 
-  /** The length field is zero, and a longer one stands between the header and the value. */
+  /** The length field is zero, and a longer one lies between the header and the value. */
   static final int VERSION_2 = 2;
 
   static final int FLAG_NOOP = 1;

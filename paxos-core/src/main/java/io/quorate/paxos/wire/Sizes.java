@@ -3,7 +3,7 @@ package io.quorate.paxos.wire;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.message.MessageSizes;
 
-/** {@link MessageSizes} under its released name. */
+/** {@link MessageSizes} under the name that commit 8906a56 offered. */
 public final class Sizes {
 
   /** The fixed header, the same in every message. */

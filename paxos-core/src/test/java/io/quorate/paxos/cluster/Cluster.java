@@ -237,8 +237,8 @@ public final class Cluster {
     tick(node, setup.timing.electionTicksMax());
     for (Packet asked : matching("CANVASS " + node + "->*")) {
       inFlight().remove(asked);
-      Message.Canvass canvass = (Message.Canvass) asked.envelope().message();
-      step(node, new Event.Received(from(asked.to(), new Message.Support(canvass.ballot()))));
+      Message.Canvass preVote = (Message.Canvass) asked.envelope().message();
+      step(node, new Event.Received(from(asked.to(), new Message.Support(preVote.ballot()))));
     }
   }
 

@@ -70,7 +70,7 @@ public final class RandomSchedule {
       int changes,
       int handOversTaken,
       int handOversGivenUp,
-      int pollsAtHints,
+      int preVotesAtHints,
       int recordsLost,
       int checkpoints,
       int blackouts,
@@ -172,7 +172,7 @@ public final class RandomSchedule {
     int elections = cluster.counted(Counters::electionsWon);
     int handOversTaken = cluster.counted(Counters::handOversTaken);
     int handOversGivenUp = cluster.counted(Counters::handOversGivenUp);
-    int pollsAtHints = cluster.counted(Counters::pollsAtHints);
+    int preVotesAtHints = cluster.counted(Counters::pollsAtHints);
     Invariants seen = cluster.invariants();
     return new Summary(
         clients.issued(),
@@ -189,7 +189,7 @@ public final class RandomSchedule {
         seen.changes(),
         handOversTaken,
         handOversGivenUp,
-        pollsAtHints,
+        preVotesAtHints,
         cluster.ofDisks(Disk::recordsLost),
         cluster.ofDisks(Disk::checkpoints),
         disks.blackouts(),

@@ -86,18 +86,18 @@ final class CandidateTest {
     Promise further = new Promise(BALLOT, 10, List.of(), 11, false, 0, 0);
 
     assertThat(candidate.promise(0, still)).isFalse();
-    assertThat(candidate.ask(0).fromSlot()).isEqualTo(10);
+    assertThat(candidate.nextPrepare(0).fromSlot()).isEqualTo(10);
     assertThat(candidate.promise(0, further)).isTrue();
-    assertThat(candidate.ask(0).fromSlot()).isEqualTo(11);
+    assertThat(candidate.nextPrepare(0).fromSlot()).isEqualTo(11);
   }
 
   @Test
   void whoeverIsHandedTheLeadSaysSo() {
     Candidate heir = new Candidate(BALLOT, LOW, 10, 8, EPOCHS, 0);
 
-    assertThat(heir.isHeir()).isTrue();
-    assertThat(heir.ask(0).handedOver()).isEqualTo(LOW);
-    assertThat(candidate.isHeir()).isFalse();
-    assertThat(candidate.ask(0).handedOver()).isNull();
+    assertThat(heir.isSuccessor()).isTrue();
+    assertThat(heir.nextPrepare(0).handedOver()).isEqualTo(LOW);
+    assertThat(candidate.isSuccessor()).isFalse();
+    assertThat(candidate.nextPrepare(0).handedOver()).isNull();
   }
 }

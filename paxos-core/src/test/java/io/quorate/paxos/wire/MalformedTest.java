@@ -171,9 +171,9 @@ final class MalformedTest {
   void theBallotThatAHeirNamesIsOne() {
     Message prepare = new Message.Prepare(BALLOT, 5, new Ballot(2, 1));
     assertThat(reason(prepare, 0)).startsWith("decoded");
-    assertThat(reason(prepare, Layout.AUX + 2, 0)).startsWith("a ballot handed over");
-    assertThat(reason(prepare, Layout.AUX, 0x80)).startsWith("a ballot handed over");
-    assertThat(reason(prepare, Layout.AUX + 1, 1)).startsWith("a ballot handed over");
+    assertThat(reason(prepare, Layout.AUX + 2, 0)).startsWith("invalid handed-over ballot");
+    assertThat(reason(prepare, Layout.AUX, 0x80)).startsWith("invalid handed-over ballot");
+    assertThat(reason(prepare, Layout.AUX + 1, 1)).startsWith("invalid handed-over ballot");
   }
 
   @Test
@@ -221,7 +221,7 @@ final class MalformedTest {
   void onlyWhatHoldsAValueMayBeAChange() {
     assertThat(reason(ACCEPT, Layout.FLAGS, Layout.FLAG_CHANGE)).startsWith("decoded as");
     assertThat(reason(ACCEPT, Layout.FLAGS, Layout.FLAG_CHANGE | Layout.FLAG_NOOP))
-        .contains("flag where there can be none");
+        .contains("flag not allowed here");
     assertThat(reason(new Message.Client(VALUE), Layout.FLAGS, Layout.FLAG_CHANGE))
         .as("clients cannot ask for changes")
         .startsWith("change flag");
@@ -286,7 +286,7 @@ final class MalformedTest {
     assertThat(reason(trust, 0)).startsWith("decoded");
     assertThat(reason(trust, Layout.READ_ROUND, 0x80)).endsWith("read round out of range");
     assertThat(reason(new Message.Ack(BALLOT, 5, 0), Layout.READ_ROUND, 0x80))
-        .isEqualTo("no pledge where none was asked for");
+        .isEqualTo("lease refused without a read round");
   }
 
   @Test

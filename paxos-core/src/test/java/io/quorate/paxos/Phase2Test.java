@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Three members; an open slot is proposed again after eight ticks. */
-final class OrderingTest {
+final class Phase2Test {
 
   private static final int REPEAT = 8;
 
