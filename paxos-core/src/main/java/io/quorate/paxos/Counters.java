@@ -131,7 +131,8 @@ public final class Counters {
   }
 
   /**
-   * Times that a lease granted to another leader kept this member from starting or supporting a pre-vote, or from promising.
+   * Times that a lease granted to another leader kept this member from starting or supporting a
+   * pre-vote, or from promising.
    */
   public long heldByPledge() {
     return counts.heldByLease;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Without Stable Storage", DISC 2017; there: crash vector). Vectors merge by taking the later of
  * each.
  *
- * <p>Nodes that are not known to have restarted are left out. Until one restarts, all share
- * {@link #FIRST}, which costs nothing, here and on the wire.
+ * <p>Nodes that are not known to have restarted are left out. Until one restarts, all share {@link
+ * #FIRST}, which costs nothing, here and on the wire.
  *
  * <p>Incarnations count from 1 as unsigned 32-bit numbers. Immutable.
  */

@@ -1,15 +1,15 @@
 package io.quorate.paxos;
 
 /**
- * How long a member that answers a leader's heartbeat refuses other candidates, so that the leader may
- * answer reads alone meanwhile. Off by default: it is the only part of the protocol that
- * trusts clocks, and wrong clocks make reads stale (never writes wrong).
+ * How long a member that answers a leader's heartbeat refuses other candidates, so that the leader
+ * may answer reads alone meanwhile. Off by default: it is the only part of the protocol that trusts
+ * clocks, and wrong clocks make reads stale (never writes wrong).
  *
  * <p>A member's time is its ticks alone. <strong>The bound</strong>: between any two events that a
  * member takes in, a time <i>d</i> apart that is measured in ticks of a perfect clock, its host
- * gives it between (1 − ρ) <i>d</i> − 1 and (1 + ρ) <i>d</i> + 1 ticks. A host that was paused
- * must therefore give the ticks that it owes, or as many as a lease has, before anything else that
- * has waited.
+ * gives it between (1 − ρ) <i>d</i> − 1 and (1 + ρ) <i>d</i> + 1 ticks. A host that was paused must
+ * therefore give the ticks that it owes, or as many as a lease has, before anything else that has
+ * waited.
  *
  * <p><strong>What follows from it.</strong> A follower answers a TRUST at time <i>f</i> and grants
  * L ticks of its own. When it has counted L, at time <i>t</i>, L ≤ (1 + ρ)(<i>t</i> − <i>f</i>) +
@@ -49,11 +49,13 @@ public record Lease(int ticks, int driftPpm) {
   public Lease {
     if (ticks < 0 || ticks > TICKS_MOST || driftPpm < 0 || driftPpm > DRIFT_PPM_MOST) {
       throw new IllegalArgumentException(
-          "a lease of %d ticks with a clock drift of %d ppm is out of range: ticks must be 0 to %d, and drift 0 to %d".formatted(ticks, driftPpm, TICKS_MOST, DRIFT_PPM_MOST));
+          "a lease of %d ticks with a clock drift of %d ppm is out of range: ticks must be 0 to %d, and drift 0 to %d"
+              .formatted(ticks, driftPpm, TICKS_MOST, DRIFT_PPM_MOST));
     }
     if (ticks > 0 && worth(ticks, driftPpm) < 1) {
       throw new IllegalArgumentException(
-          "a lease of %d ticks is too short for a clock drift of %d ppm".formatted(ticks, driftPpm));
+          "a lease of %d ticks is too short for a clock drift of %d ppm"
+              .formatted(ticks, driftPpm));
     }
   }
 

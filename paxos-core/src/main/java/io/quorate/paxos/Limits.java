@@ -11,7 +11,8 @@ import io.quorate.paxos.message.MessageSizes;
  *     while the slot a window below it may still be needed
  * @param sessionsMax sessions remembered; the one unused for longest, in log order, goes first
  * @param snapshotBytesMax largest snapshot that is fetched from another member
- * @param inFlightSlots slots that a leader has proposed and not delivered at once, at least 1; further requests wait. If it is at least the window, none waits
+ * @param inFlightSlots slots that a leader has proposed and not delivered at once, at least 1;
+ *     further requests wait. If it is at least the window, none waits
  * @param batchValues values that wait and then share a slot, 1 to {@value #BATCH_VALUES_MOST}
  * @param stepBytes bytes of state that one step writes for a checkpoint or a snapshot, at least 1;
  *     a machine that is not a {@link io.quorate.paxos.machine.PiecewiseStateMachine} writes all at

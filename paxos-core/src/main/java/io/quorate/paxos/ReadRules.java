@@ -13,7 +13,8 @@ public record ReadRules(int waitingMax, Lease lease) {
 
   public ReadRules {
     if (waitingMax < 1) {
-      throw new IllegalArgumentException("waitingMax is " + waitingMax + ", but must be at least 1");
+      throw new IllegalArgumentException(
+          "waitingMax is " + waitingMax + ", but must be at least 1");
     }
   }
 }

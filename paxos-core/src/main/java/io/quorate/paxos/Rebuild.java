@@ -83,7 +83,8 @@ public final class Rebuild {
   public static Replica furthest(List<Replica> survivors) {
     return survivors.stream()
         .max(Comparator.comparingLong(Replica::nextSlot))
-        .orElseThrow(() -> new IllegalArgumentException("there are no surviving stores to rebuild from"));
+        .orElseThrow(
+            () -> new IllegalArgumentException("there are no surviving stores to rebuild from"));
   }
 
   /**
@@ -162,12 +163,15 @@ public final class Rebuild {
     }
     if (next.group() == former.group()) {
       throw new IllegalArgumentException(
-          "the new group needs an id other than " + former.group() + ", so that members of the old group cannot join it");
+          "the new group needs an id other than "
+              + former.group()
+              + ", so that members of the old group cannot join it");
     }
     Limits had = each.limits();
     Limits has = next.limits();
     if (has.windowSlots() < had.windowSlots() || has.sessionsMax() < had.sessionsMax()) {
-      throw new IllegalArgumentException("the new limits %s are smaller than the old ones, %s".formatted(has, had));
+      throw new IllegalArgumentException(
+          "the new limits %s are smaller than the old ones, %s".formatted(has, had));
     }
     // Sessions keep only the start of a result that was too long; a longer message would carry it.
     if (has.messageBytesMax() != had.messageBytesMax()) {

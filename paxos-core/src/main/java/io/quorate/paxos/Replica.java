@@ -52,9 +52,9 @@ public final class Replica {
    * @param machine executes delivered values and makes replies; null when the host acts on
    *     deliveries itself. It has executed nothing yet.
    * @param random a generator for this replica alone, seeded differently for each start
-   * @param recovered the records read from the node's store. At the first start it is the record that the
-   *     host has written ({@link Bootstrap}); nothing, if the members are to infer whether the
-   *     group is new
+   * @param recovered the records read from the node's store. At the first start it is the record
+   *     that the host has written ({@link Bootstrap}); nothing, if the members are to infer whether
+   *     the group is new
    * @throws IllegalArgumentException if no earlier start of this member can have written it
    */
   public Replica(

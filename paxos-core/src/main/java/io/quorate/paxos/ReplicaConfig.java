@@ -62,14 +62,19 @@ public record ReplicaConfig(
     }
     if ((succession.preferred() != 0 && !members.contains(succession.preferred()))
         || (succession.backup() != 0 && !members.contains(succession.backup()))) {
-      throw new IllegalArgumentException(succession + " names a node that is not among the members " + members);
+      throw new IllegalArgumentException(
+          succession + " names a node that is not among the members " + members);
     }
     if (!members.containsAll(initial.acceptors()) || !members.containsAll(initial.learners())) {
-      throw new IllegalArgumentException(initial + " names a node that is not among the members " + members);
+      throw new IllegalArgumentException(
+          initial + " names a node that is not among the members " + members);
     }
     if (initial.version() != 0 || !initial.isAcceptor(firstLeader)) {
       throw new IllegalArgumentException(
-          "first leader " + firstLeader + " must be an acceptor of the initial configuration, " + initial);
+          "first leader "
+              + firstLeader
+              + " must be an acceptor of the initial configuration, "
+              + initial);
     }
   }
 

@@ -2,7 +2,9 @@ package io.quorate.paxos;
 
 /**
  * Leader preferences for unequal members, such as a switch that is quick and may reboot, and a
- * server that is slow and steady. The backup has the shortest election timeout, so it is the first to become a candidate. The preferred leader gets the leadership back once it has followed steadily for {@code steadyTicks}.
+ * server that is slow and steady. The backup has the shortest election timeout, so it is the first
+ * to become a candidate. The preferred leader gets the leadership back once it has followed
+ * steadily for {@code steadyTicks}.
  *
  * <p>This affects only liveness. Every leader wins its ballot by phase 1, so members with different
  * successions would still agree.
@@ -20,7 +22,11 @@ public record Succession(int preferred, int backup, int steadyTicks) {
   public Succession {
     if (steadyTicks < 0 || (steadyTicks > 0 && preferred == 0)) {
       throw new IllegalArgumentException(
-          "cannot hand back to node " + preferred + " after " + steadyTicks + " ticks: that needs a preferred leader and a positive time");
+          "cannot hand back to node "
+              + preferred
+              + " after "
+              + steadyTicks
+              + " ticks: that needs a preferred leader and a positive time");
     }
     if (preferred != 0 && preferred == backup) {
       throw new IllegalArgumentException("node " + backup + " cannot be its own backup");

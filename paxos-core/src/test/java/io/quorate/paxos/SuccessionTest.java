@@ -12,7 +12,8 @@ final class SuccessionTest {
     assertThatThrownBy(() -> new Succession(1, 4, -1)).hasMessageContaining("-1 ticks");
     assertThatThrownBy(() -> new Succession(4, 4, 200)).hasMessageContaining("own backup");
     ReplicaConfig three = ReplicaConfig.of(1, 3);
-    assertThatThrownBy(() -> three.withSuccession(new Succession(1, 4, 200))).hasMessageContaining("not among the members");
+    assertThatThrownBy(() -> three.withSuccession(new Succession(1, 4, 200)))
+        .hasMessageContaining("not among the members");
     assertThatThrownBy(() -> three.withSuccession(new Succession(5, 1, 200)))
         .hasMessageContaining("not among the members");
   }

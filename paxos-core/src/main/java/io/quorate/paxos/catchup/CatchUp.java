@@ -191,7 +191,7 @@ public final class CatchUp {
     }
     return lag.isLasting()
         ? "it does not catch up: the group orders values faster than it can fetch them; reduce the"
- + " load until it has caught up"
+            + " load until it has caught up"
         : null;
   }
 
@@ -362,7 +362,8 @@ public final class CatchUp {
         if (current.refusal() != null) {
           refused =
               new Refused(
-                  current.slot(), "it cannot read the snapshot that it received: " + current.refusal());
+                  current.slot(),
+                  "it cannot read the snapshot that it received: " + current.refusal());
         }
       } else {
         counts.snapshotsInstalled++;

@@ -10,7 +10,8 @@ import java.util.function.LongToIntFunction;
  * distant member would never catch up.
  *
  * <p>It starts with one batch in flight, doubles that every round trip, and halves it after a
- * timeout (Jacobson, "Congestion Avoidance and Control", SIGCOMM 1988, slow start). The sender's rate is bounded by its {@link RepairQueue}, too.
+ * timeout (Jacobson, "Congestion Avoidance and Control", SIGCOMM 1988, slow start). The sender's
+ * rate is bounded by its {@link RepairQueue}, too.
  *
  * <p>Answers mostly arrive in order. A batch that much later ones overtake is considered lost and
  * requested again at once (as with the duplicate acknowledgements of RFC 5681, section 3.2).

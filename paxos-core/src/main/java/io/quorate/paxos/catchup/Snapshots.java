@@ -133,9 +133,7 @@ final class Snapshots {
     waiting.clear(); // A node that needs a later snapshot asks again.
   }
 
-  /**
-   * Discards a snapshot that is old and unused, and a copy that was abandoned.
-   */
+  /** Discards a snapshot that is old and unused, and a copy that was abandoned. */
   void tick() {
     copy = copies.isUnderWay() ? copy : null;
     SnapshotName kept = name;

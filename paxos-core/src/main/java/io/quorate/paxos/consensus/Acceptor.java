@@ -31,8 +31,8 @@ public final class Acceptor {
   private long promised;
 
   /**
-   * @param initial the first leader's ballot: every member boots having promised it, which is why that
-   *     leader needs no phase 1
+   * @param initial the first leader's ballot: every member boots having promised it, which is why
+   *     that leader needs no phase 1
    * @param windowSlots consecutive slots whose votes it holds
    * @param messageBytesMax largest message; a promise that would be longer is cut into pages
    * @param records stores its promises

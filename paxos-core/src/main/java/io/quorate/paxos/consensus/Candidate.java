@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proposer's state in phase 1 of one ballot: collects promises, each in pages, and for every slot the vote of the
- * highest ballot.
+ * The proposer's state in phase 1 of one ballot: collects promises, each in pages, and for every
+ * slot the vote of the highest ballot.
  *
- * <p>A page is requested only when the previous one has arrived, so a long history never floods a link,
- * and a lost page costs one repetition.
+ * <p>A page is requested only when the previous one has arrived, so a long history never floods a
+ * link, and a lost page costs one repetition.
  */
 public final class Candidate {
 

@@ -94,8 +94,9 @@ public final class FailureDetector {
   }
 
   /**
-   * This node starts a pre-vote. If no message has arrived since its last one, it may be able to send but not to receive, and each attempt disturbs the others. So it
-   * waits twice as long before the next, up to 2<sup>{@value #BACK_OFF_MAX}</sup> times.
+   * This node starts a pre-vote. If no message has arrived since its last one, it may be able to
+   * send but not to receive, and each attempt disturbs the others. So it waits twice as long before
+   * the next, up to 2<sup>{@value #BACK_OFF_MAX}</sup> times.
    */
   void beganPreVote() {
     backOff = heardAnybody ? 0 : Math.min(backOff + 1, BACK_OFF_MAX);

@@ -67,7 +67,9 @@ public final class Heartbeats {
     }
   }
 
-  /** Sends a last heartbeat to removed members. Its watermark tells them not to become candidates. */
+  /**
+   * Sends a last heartbeat to removed members. Its watermark tells them not to become candidates.
+   */
   private void farewell(Leader leading, EffectSink out) {
     List<Integer> now = activeMembers.audience();
     if (now.size() < audience.size()) {

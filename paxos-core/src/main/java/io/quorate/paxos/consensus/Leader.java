@@ -5,8 +5,8 @@ import io.quorate.paxos.Timing;
 import java.util.List;
 
 /**
- * The proposer's state in phase 2: it owns a ballot that a quorum has promised. It assigns each slot once, and times heartbeats
- * and retransmissions.
+ * The proposer's state in phase 2: it owns a ballot that a quorum has promised. It assigns each
+ * slot once, and times heartbeats and retransmissions.
  */
 public final class Leader {
 

@@ -252,7 +252,8 @@ public final class Leadership {
   }
 
   /**
-   * Steps down. Before it becomes a candidate again, this node lets the others' leases end and an election pass.
+   * Steps down. Before it becomes a candidate again, this node lets the others' leases end and an
+   * election pass.
    */
   public void abdicate(EffectSink out) {
     Lease lease = config.reads().lease();

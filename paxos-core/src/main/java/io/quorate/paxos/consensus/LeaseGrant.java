@@ -4,14 +4,15 @@ import io.quorate.paxos.Ballot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lease that a follower has granted. For the length of a lease after it answers a heartbeat, it does not become a candidate, and neither promises nor supports another node. It still follows a leader with a
- * higher ballot, but grants that one a lease only after this one has ended.
+ * The lease that a follower has granted. For the length of a lease after it answers a heartbeat, it
+ * does not become a candidate, and neither promises nor supports another node. It still follows a
+ * leader with a higher ballot, but grants that one a lease only after this one has ended.
  *
  * <p>The new leader may have been elected without this member. Keeping every grant to its end
  * avoids any reasoning about which quorum, of which configuration, elected it.
  *
- * <p>Only the holder can end a lease early: by becoming a candidate or leader in a higher ballot, or by
- * handing over.
+ * <p>Only the holder can end a lease early: by becoming a candidate or leader in a higher ballot,
+ * or by handing over.
  */
 public final class LeaseGrant {
 

@@ -3,7 +3,8 @@ package io.quorate.paxos.consensus;
 import io.quorate.paxos.Value;
 
 /**
- * The requests that a leader has taken and not yet delivered, so that a retry takes no second slot. The sessions remember those that are delivered.
+ * The requests that a leader has taken and not yet delivered, so that a retry takes no second slot.
+ * The sessions remember those that are delivered.
  *
  * <p>A hash table with linear probing in arrays (Knuth, "The Art of Computer Programming", volume
  * 3, section 6.4, algorithms L and R); it grows with the pending requests, which the caller bounds.

@@ -4,8 +4,8 @@ import io.quorate.paxos.QuorumSystem;
 import java.util.Arrays;
 
 /**
- * Rounds of heartbeats by which a leader confirms that it still leads: each
- * heartbeat may carry a round's number, and each answer echoes it.
+ * Rounds of heartbeats by which a leader confirms that it still leads: each heartbeat may carry a
+ * round's number, and each answer echoes it.
  *
  * <p>A round is confirmed once it, or a later one, is answered by members among whom every phase-1
  * quorum has one. Each of them had promised no higher ballot when it answered, so no leader of a

@@ -29,7 +29,8 @@ final class ExecutionLoading implements Loading {
     if (machineState != null) {
       boolean hasMore = machineState.load(in);
       if (in.remaining() < trailingBytes || (!hasMore && in.remaining() > trailingBytes)) {
-        throw new IllegalArgumentException("the snapshot's state differs in length from its length field");
+        throw new IllegalArgumentException(
+            "the snapshot's state differs in length from its length field");
       }
       return hasMore;
     }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Planned change of leaders (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 3.10,
  * leadership transfer): the leader proposes nothing new, waits until all that it proposed is chosen
- * and its successor has delivered it, and then tells the successor to become a candidate at once, without a
- * pre-vote. The successor's phase 1 thus finds nothing to propose again.
+ * and its successor has delivered it, and then tells the successor to become a candidate at once,
+ * without a pre-vote. The successor's phase 1 thus finds nothing to propose again.
  *
  * <p>Safety rests on the successor's ballot alone, which is higher and wins by the ordinary phase
  * 1; a hand-over that goes wrong at any point is at worst an election. The old leader still owns
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * resumes. That is safe: either no higher ballot has a quorum, or the leader's proposals get no
  * quorum of votes.
  *
- * <p>A successor that is bound to another leader, as after a start of its own, cannot become a candidate yet, so
- * the leader waits for it.
+ * <p>A successor that is bound to another leader, as after a start of its own, cannot become a
+ * candidate yet, so the leader waits for it.
  *
  * <p>The release of the lease is final. Members that have promised their leader a lease, and would
  * refuse others until it ends, need not refuse a successor: its PREPARE names the ballot that was

@@ -10,15 +10,15 @@ import io.quorate.paxos.state.EffectSink;
 import io.quorate.paxos.state.MemberIndex;
 
 /**
- * Hands the leadership back to the preferred leader once that has followed steadily for as long as {@link
- * Succession} says: it answers heartbeats, and has delivered what was delivered here an interval
- * before.
+ * Hands the leadership back to the preferred leader once that has followed steadily for as long as
+ * {@link Succession} says: it answers heartbeats, and has delivered what was delivered here an
+ * interval before.
  *
  * <p>A preferred leader that keeps failing must not stall the group each time. So every hand-back
  * doubles the time that this node requires before the next, up to {@value #DOUBLINGS_MAX} times; a
- * preferred leader that has led for the required time resets the time. Each node keeps its
- * own count, so of n members there are at most n hand-backs in the first such time, and fewer in
- * each that follows.
+ * preferred leader that has led for the required time resets the time. Each node keeps its own
+ * count, so of n members there are at most n hand-backs in the first such time, and fewer in each
+ * that follows.
  */
 public final class PreferredLeader {
 

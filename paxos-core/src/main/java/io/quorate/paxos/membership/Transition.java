@@ -188,7 +188,8 @@ public final class Transition {
     int self = members.selfIndex();
     while (!open.isComplete(self)) {
       open.promise(
-          self, acceptor.page(open.nextPrepare(self).fromSlot(), window.watermark(), incarnations.get()));
+          self,
+          acceptor.page(open.nextPrepare(self).fromSlot(), window.watermark(), incarnations.get()));
     }
     repeatPrepare(open, out);
     finish(leading, open, out);

@@ -93,7 +93,8 @@ public sealed interface Message {
   }
 
   /**
-   * The request of a pre-vote, before phase 1a: would the receiver promise this ballot, or does it hear a leader?
+   * The request of a pre-vote, before phase 1a: would the receiver promise this ballot, or does it
+   * hear a leader?
    *
    * @param rules as {@link Trust} has them
    */
@@ -327,7 +328,8 @@ public sealed interface Message {
    * @param votes ascending by slot, all at {@code fromSlot} or above; at least one, if not last
    * @param last no vote lies beyond this page that was cast before the first page was asked for
    * @param watermark as {@link Trust} has it
-   * @param deliveredBelow every slot below it is delivered by the sender; votes for those are left out
+   * @param deliveredBelow every slot below it is delivered by the sender; votes for those are left
+   *     out
    * @param known goes with the last page only
    */
   record Recovered(

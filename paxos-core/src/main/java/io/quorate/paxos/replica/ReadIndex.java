@@ -22,20 +22,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads that take no slot: the leader answers them from its own state, once that state is known to
- * hold everything that any client could have seen when the read arrived (the read index of
- * Raft: Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.4).
+ * hold everything that any client could have seen when the read arrived (the read index of Raft:
+ * Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.4).
  *
  * <p>Three things make the answer linearizable:
  *
  * <ol>
  *   <li><em>The index.</em> Values are chosen in this leader's ballot, in slots that it gave out;
- *       in lower ballots, in slots below the end of its take-over, because every phase-1 quorum reports them; or in higher ballots. The first two lie below the slot that it gives out next,
- *       which is noted when the read arrives. A lower index would be wrong: another replica may
- *       deliver a slot before the leader does, and answer for it. A leader that may not give out
- *       its next slot, because a new configuration has still to promise it or votes that it found
- *       there are still to be proposed, does not know what was chosen from there on, and takes no
- *       reads; a read that was taken before the leader had delivered that change is refused when it
- *       has.
+ *       in lower ballots, in slots below the end of its take-over, because every phase-1 quorum
+ *       reports them; or in higher ballots. The first two lie below the slot that it gives out
+ *       next, which is noted when the read arrives. A lower index would be wrong: another replica
+ *       may deliver a slot before the leader does, and answer for it. A leader that may not give
+ *       out its next slot, because a new configuration has still to promise it or votes that it
+ *       found there are still to be proposed, does not know what was chosen from there on, and
+ *       takes no reads; a read that was taken before the leader had delivered that change is
+ *       refused when it has.
  *   <li><em>The round.</em> A round of heartbeats that was begun after the read arrived is answered
  *       by members without whom no later leader can have been elected ({@link Rounds}). So nothing
  *       was chosen in a higher ballot, in the index or above, when the read arrived. All reads that

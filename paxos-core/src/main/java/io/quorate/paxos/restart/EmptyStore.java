@@ -63,8 +63,8 @@ final class EmptyStore {
   }
 
   /**
-   * A member has reported what it has promised, how far it knows slots to be chosen, and whether it has
-   * voted.
+   * A member has reported what it has promised, how far it knows slots to be chosen, and whether it
+   * has voted.
    */
   void told(int index, Ballot promised, long chosenBelow, boolean hasVoted) {
     heard.set(index);

@@ -130,7 +130,7 @@ public final class RecoveringMember {
   public @Nullable String objection() {
     return recovery.hasLostPromises()
         ? "it has lost its disk, and its promises with it: remove it as an acceptor, add it as a"
- + " learner, and then make it an acceptor again"
+            + " learner, and then make it an acceptor again"
         : recovery.objection();
   }
 

@@ -48,21 +48,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li><i>The same in which it spoke.</i> If it spoke first, its answer informed X. If it answered
- *       first, it knew of X's incarnation i when it spoke, and its vector makes X's earlier message void: the set is not consistent.
+ *       first, it knew of X's incarnation i when it spoke, and its vector makes X's earlier message
+ *       void: the set is not consistent.
  *   <li><i>A later one.</i> Then Y had recovered before it answered; X was the first to recover
  *       without, so Y knew, and reported it.
  *   <li><i>An earlier one.</i> Then Y recovered in between. <em>Lemma: it then knew of X's
- *       incarnation i</em>, and again its vector voids X's message. For X and Y had an informant Z in
- *       common beside themselves: 2(r − 1) &gt; n − 2. If Z answered X first, its answer to Y named
- *       X's incarnation; if Y first, its answer to X named Y's, which voids Y's answer to X. And if
- *       Z itself recovered between the two, it kept what it knew, by the same lemma about an
+ *       incarnation i</em>, and again its vector voids X's message. For X and Y had an informant Z
+ *       in common beside themselves: 2(r − 1) &gt; n − 2. If Z answered X first, its answer to Y
+ *       named X's incarnation; if Y first, its answer to X named Y's, which voids Y's answer to X.
+ *       And if Z itself recovered between the two, it kept what it knew, by the same lemma about an
  *       earlier pair of recoveries.
  * </ul>
  *
  * <p>So with q = phase 1, no recovered member votes below a ballot that an earlier incarnation has
  * promised in a set that was counted, and no ballot that proposed anything is used twice by its
  * owner, who promised it first; with q = phase 2, a recovered member holds a vote of that ballot or
- * a higher one for the slot, or has delivered it and says so; with q = n − phase1 + 1, what a watermark guarantees remains true. {@link Quorums#recovery} is large enough for all three, and
+ * a higher one for the slot, or has delivered it and says so; with q = n − phase1 + 1, what a
+ * watermark guarantees remains true. {@link Quorums#recovery} is large enough for all three, and
  * for the lemma. Votes that another member cast are reported as the member's own. That is safe:
  * whatever was proposed in a ballot not below the one that has chosen, has the chosen value ("Paxos
  * Made Simple", P2b).
@@ -141,7 +143,8 @@ final class Recovery {
             .toList();
     return silent.isEmpty()
         ? null
-        : "its disk is empty, so it waits for the state of more members; no answer yet from " + silent;
+        : "its disk is empty, so it waits for the state of more members; no answer yet from "
+            + silent;
   }
 
   /** True if this member has lost its disk and still has a vote. */

@@ -160,7 +160,10 @@ public final class Rejoin {
     return mayVote;
   }
 
-  /** True if the member may promise and become a candidate: the state of every reachable node is merged. */
+  /**
+   * True if the member may promise and become a candidate: the state of every reachable node is
+   * merged.
+   */
   public boolean mayElect() {
     return pending.isEmpty()
         || (learner.nextSlot() >= settledBelow && pending.stream().allMatch(this::isAbsent));

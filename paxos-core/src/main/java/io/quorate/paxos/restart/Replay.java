@@ -113,7 +113,8 @@ public final class Replay {
   private static void earlier(int before, int incarnation) {
     if (!Incarnations.isLater(before, incarnation)) {
       throw new IllegalArgumentException(
-          "incarnation %s must be higher than the store's incarnation %s".formatted(Integer.toUnsignedString(incarnation), Integer.toUnsignedString(before)));
+          "incarnation %s must be higher than the store's incarnation %s"
+              .formatted(Integer.toUnsignedString(incarnation), Integer.toUnsignedString(before)));
     }
   }
 

@@ -110,8 +110,10 @@ public final class StoreCheck {
     if (disowned != null || differing.isEmpty()) {
       return disowned;
     }
-    return "its log differs from that of member " + member.members().node(differing.nextSetBit(0)) + ": the group continued with an older copy of a store and lost writes, or one store"
- + " belongs to another group; keep all stores, and rebuild the group from the right ones";
+    return "its log differs from that of member "
+        + member.members().node(differing.nextSetBit(0))
+        + ": the group continued with an older copy of a store and lost writes, or one store"
+        + " belongs to another group; keep all stores, and rebuild the group from the right ones";
   }
 
   // ---------------------------------------------------------------- the node that is asked
@@ -252,7 +254,7 @@ public final class StoreCheck {
                   + " could report it: writes may be lost and members may differ; keep all stores,"
                   + " and rebuild the group from the right ones"
               : "its store is an older copy, or belongs to another group: restore the right one, or"
- + " erase it and restart",
+                  + " erase it and restart",
           out);
     }
     return !isDisowned() && !differing.get(index);

@@ -51,10 +51,10 @@ import org.jspecify.annotations.Nullable;
  * ("Paxos Made Simple", section 2.2, P2b).
  *
  * <p><b>One at a time.</b> A change has effect only if it follows the newest configuration, which
- * it names by the version before its own, and is chosen in a slot that the newest governs already. So
- * the slots that a replica can hold are governed by at most three configurations: the one that is
- * passing, the one in force, and the one to come. The test depends only on the log, so all members
- * agree on it.
+ * it names by the version before its own, and is chosen in a slot that the newest governs already.
+ * So the slots that a replica can hold are governed by at most three configurations: the one that
+ * is passing, the one in force, and the one to come. The test depends only on the log, so all
+ * members agree on it.
  *
  * <p><b>When a configuration ends.</b> Its members are needed until the next has taken over: until
  * every phase-1 quorum of the next has a member that has delivered every slot below its first. From
@@ -154,7 +154,9 @@ public final class Epochs {
     return Long.MAX_VALUE;
   }
 
-  /** The epochs that govern any slot from {@code fromSlot} to {@code endSlot} − 1, by first slot. */
+  /**
+   * The epochs that govern any slot from {@code fromSlot} to {@code endSlot} − 1, by first slot.
+   */
   public List<Epoch> governing(long fromSlot, long endSlot) {
     Epoch first = epochAt(fromSlot);
     return epochs.stream()
@@ -168,7 +170,9 @@ public final class Epochs {
   }
 
   /**
-   * Why a configuration could not follow in this slot, for the operator; null if it can. The text becomes the result of the change and so part of the replicated state: all versions must word it alike.
+   * Why a configuration could not follow in this slot, for the operator; null if it can. The text
+   * becomes the result of the change and so part of the replicated state: all versions must word it
+   * alike.
    *
    * @param slot whose value it would be
    */

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * much of the log was durable when it was added, so a later record reveals damage. (Alagappan et
  * al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, section 3.3, on why a
  * checksum alone cannot tell. Damage to what was durable last, with nothing behind it, cannot be
- * told here either: a disk that loses what it has acknowledged and says nothing is beyond what a log can repair.)
+ * told here either: a disk that loses what it has acknowledged and says nothing is beyond what a
+ * log can repair.)
  */
 public final class LogReader {
 
@@ -108,7 +109,9 @@ public final class LogReader {
     for (int at = bad + 1; at <= bytes.length - RecordCodec.HEADER_BYTES; at++) {
       long durableBelow = ByteBuffer.wrap(bytes).getLong(at + RecordCodec.DURABLE_BELOW);
       if (durableBelow > start + bad && isWhole(start, bytes, at, salt)) {
-        return "the record is corrupt, although it was durable before the one at " + (start + at) + " was added";
+        return "the record is corrupt, although it was durable before the one at "
+            + (start + at)
+            + " was added";
       }
     }
     return null;

@@ -131,7 +131,8 @@ public final class RecordCodec {
   /**
    * The record as bytes.
    *
-   * @param durableBelow every byte of the log below this offset is durable now; the offset at which the record is written is not less
+   * @param durableBelow every byte of the log below this offset is durable now; the offset at which
+   *     the record is written is not less
    * @param salt of the log: a number that no client knows, so that no value can pass for a record;
    *     0 if clients are trusted
    */

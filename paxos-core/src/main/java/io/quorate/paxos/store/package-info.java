@@ -15,8 +15,8 @@
  * of its store. When there is room again the node starts again from its store.
  *
  * <p><b>Trimming.</b> Once a {@link io.quorate.paxos.store.StoreRecord.Checkpoint} is durable, what
- * precedes it in the log may be thrown away; not before. The replica takes one when it has
- * written as much since the last as that one took (and at least 4 KiB), and whenever it installs a
+ * precedes it in the log may be thrown away; not before. The replica takes one when it has written
+ * as much since the last as that one took (and at least 4 KiB), and whenever it installs a
  * snapshot. The log thus needs room for about three checkpoints. The state of a {@link
  * io.quorate.paxos.machine.PiecewiseStateMachine} is written over many steps, and the checkpoint
  * comes when that is done.
