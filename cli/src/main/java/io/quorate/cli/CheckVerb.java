@@ -36,10 +36,10 @@ final class CheckVerb implements Callable<Integer> {
     verb.declare(spec);
     spec.usageMessage()
         .description(
-            "Reads histories as Jepsen and Knossos write them (EDN or JSON, also Jepsen's console"
-                + " log) and those that runs leave, and judges each by itself. The exit code is that"
-                + " of the worst: 2 if one cannot be used, else 1 if one is not valid, else 3 if one"
-                + " could not be decided within the budget.")
+            "Checks histories from Jepsen, Knossos (EDN, JSON or Jepsen's console log) and"
+                + " Quorate's own runs, each separately. The exit code is 2 if any history is"
+                + " unusable, otherwise 1 if any is invalid, otherwise 3 if any could not be"
+                + " decided.")
         .footer(
             "  ./quorate check runs/wan-three-1/history.edn",
             "  ./quorate check history.edn --model cas-register --initial 0",
@@ -54,20 +54,17 @@ final class CheckVerb implements Callable<Integer> {
             DeclaredOptions.words(
                 "HISTORY",
                 Path.class,
-                "Files, directories of files or of runs, and - for standard input; each history is"
-                    + " judged by itself.",
+                "History files, directories of histories or runs, or - for standard input.",
                 given -> named = given))
         .addOption(
             DeclaredOptions.flag(
-                "--json",
-                "Print a JSON object a line, one for each history.",
-                given -> json = given))
+                "--json", "Print one line of JSON for each history.", given -> json = given))
         .addOption(
             DeclaredOptions.value(
                 "--html",
                 "FILE",
                 Path.class,
-                "Write a page for a browser, too; of one history.",
+                "Also write an HTML timeline; for a single history only.",
                 given -> page = given));
   }
 
@@ -127,8 +124,8 @@ final class CheckVerb implements Callable<Integer> {
     if (page != null && files.size() > 1) {
       throw BadFile.whole(
           "--html " + page,
-          "a page is of one history, and there are " + files.size(),
-          "call it for each");
+          "a page shows one history, but there are " + files.size(),
+          "check them one at a time");
     }
   }
 
@@ -141,7 +138,7 @@ final class CheckVerb implements Callable<Integer> {
     if (files.stream().anyMatch(file -> isSame(page, file))) {
       what = "is the history itself";
     } else if (!Files.isRegularFile(page)) {
-      what = Files.isDirectory(page) ? "is a directory" : "is no regular file";
+      what = Files.isDirectory(page) ? "is a directory" : "is not a regular file";
     } else if (STREAMS.stream().anyMatch(stream -> isSame(page, stream))) {
       what = "is where standard output or standard error goes";
     }
@@ -166,7 +163,7 @@ final class CheckVerb implements Callable<Integer> {
         throw BadFile.whole(
             "--html " + page,
             "cannot be written: " + reason(e),
-            "name a file in a directory that can be");
+            "name a file in a writable directory");
       }
     }
   }

@@ -54,9 +54,8 @@ final class HistoryFiles {
   private HistoryFiles() {}
 
   /**
-   * Files as they are named; for a directory all files in it, and below it, that end as histories
-   * do, in the order of their names. A run's directory stands for the histories of its groups, and
-   * so does that of a Jepsen test.
+   * Keeps named files, and replaces each directory with the history files below it, sorted by name.
+   * In the directory of a run or a Jepsen test, only the recorded histories count.
    *
    * @param home the project's directory, or that of an installed program
    * @throws BadFile if there is no history in a directory, or it cannot be read
@@ -98,7 +97,7 @@ final class HistoryFiles {
     if (files.isEmpty()) {
       throw BadFile.whole(
           directory.toString(),
-          "is a directory without a file that ends in " + SUFFIXES,
+          "is a directory with no file that ends in " + SUFFIXES,
           "name a file");
     }
     return files;

@@ -120,30 +120,30 @@ final class BadInputTest {
           replay @half                                        | fabric.yaml: no such file
           replay                                              | RUN
           check @none.edn                                     | none.edn: no such file
-          check @taken                                        | taken: is a directory without a file
+          check @taken                                        | taken: is a directory with no file
           check @history.edn                                  | history.edn:1:
-          check @queue.edn                                    | its calls are those of fifo-queue, unordered-queue
-          check @strange.edn                                  | strange.edn: no model has all of its calls
-          check @queue.edn @strange.edn --html @page.html     | a page is of one history, and there are 2
+          check @queue.edn                                    | its calls fit several models: fifo-queue, unordered-queue
+          check @strange.edn                                  | strange.edn: no model supports all of its calls
+          check @queue.edn @strange.edn --html @page.html     | a page shows one history, but there are 2
           check @read.edn --html @none/page.html              | page.html: cannot be written:
           check @queue.edn --level serial                     | --level serial: no such level
           check @queue.edn --key-order lexical                | --key-order lexical: no such order
-          check @queue.edn --model bank --initial 3           | --initial 3: a bank has none
-          check @queue.edn --model register --level serializable | --level serializable: means nothing for a register;
-          check @read.edn --level serializable                | a register, which
-          check @read.edn --key-order unknown                 | --key-order unknown: means nothing for a register
-          check @read.edn --closed-world                      | --closed-world: means nothing for a register
-          check @read.edn --total 3                           | --total 3: means nothing for a register
-          check @read.edn --overdraft                         | --overdraft: means nothing for a register
-          check @read.edn --prompt                            | --prompt: means nothing for a register
-          check @bank.edn --initial 3                         | --initial 3: a bank has none, which
-          check @bank.edn --level serializable                | --level serializable: means nothing for a bank
-          check @bank.edn --model bank --reading strict       | --reading strict: means nothing for a bank
-          check @read.edn --model mutex --reading strict      | --reading strict: means nothing for a mutex
+          check @queue.edn --model bank --initial 3           | --initial 3: does not apply to bank
+          check @queue.edn --model register --level serializable | --level serializable: does not apply to register;
+          check @read.edn --level serializable                | register, the model of
+          check @read.edn --key-order unknown                 | --key-order unknown: does not apply to register
+          check @read.edn --closed-world                      | --closed-world: does not apply to register
+          check @read.edn --total 3                           | --total 3: does not apply to register
+          check @read.edn --overdraft                         | --overdraft: does not apply to register
+          check @read.edn --prompt                            | --prompt: does not apply to register
+          check @bank.edn --initial 3                         | --initial 3: does not apply to bank, the model of
+          check @bank.edn --level serializable                | --level serializable: does not apply to bank
+          check @bank.edn --model bank --reading strict       | --reading strict: does not apply to bank
+          check @read.edn --model mutex --reading strict      | --reading strict: does not apply to mutex
           check @bank.edn --total x                           | '--total': 'x' is not a whole number
           check @queue.edn --model bank                       | queue.edn: operation 0 of process 0, dequeue
-          check @queue.edn --model bank --engine search       | --engine search: judges no bank
-          check @queue.edn --model counter --initial x        | --initial x: a counter begins with
+          check @queue.edn --model bank --engine search       | --engine search: cannot check bank
+          check @queue.edn --model counter --initial x        | --initial x: a counter must start as
           check @queue.edn --model kv                         | dequeue
           check @open.json                                    | (start marker at line 1, column 25)
           check @deep.json                                    | exceeds the maximum allowed (1000)

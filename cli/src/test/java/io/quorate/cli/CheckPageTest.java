@@ -50,8 +50,8 @@ final class CheckPageTest {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/mkfifo")), "a FIFO needs mkfifo");
     assertThat(Invocation.of(temp, List.of("mkfifo", fifo.toString())).exitCode()).isZero();
     Path link = Files.createSymbolicLink(temp.resolve("link.html"), fifo);
-    refused(fifo, "is no regular file");
-    refused(link, "is no regular file");
+    refused(fifo, "is not a regular file");
+    refused(link, "is not a regular file");
     refused(temp, "is a directory");
     assertThat(Files.readAttributes(fifo, BasicFileAttributes.class).isOther()).isTrue();
     assertThat(link).isSymbolicLink();

@@ -74,7 +74,8 @@ final class ModelCheck {
   private CheckResult checkWorkload(History history, Workload workload) {
     if (settings.engine() != Engine.AUTO) {
       String engine = settings.engine().name().toLowerCase(Locale.ROOT);
-      throw new CannotCheck("--engine " + engine, "judges no " + workload.word(), "leave it out");
+      throw new CannotCheck(
+          "--engine " + engine, "cannot check " + workload.word(), "leave it out");
     }
     Terms terms = models.terms(history);
     Budget budget = Budget.of(settings.budget());

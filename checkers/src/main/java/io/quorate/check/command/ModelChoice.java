@@ -42,13 +42,15 @@ final class ModelChoice {
     List<String> names = Recognition.of(history);
     if (names.isEmpty()) {
       throw new CannotCheck(
-          file, "no model has all of its calls", "see docs/checkers.md for models");
+          file, "no model supports all of its calls", "see docs/checkers.md for models");
     }
     if (names.size() > 1) {
       throw new CannotCheck(
-          file, "its calls are those of " + String.join(", ", names), "say by --model of which");
+          file,
+          "its calls fit several models: " + String.join(", ", names),
+          "choose one with --model");
     }
-    requireOptionsFit(names.getFirst(), ", which " + file + " is of");
+    requireOptionsFit(names.getFirst(), ", the model of " + file);
     return names.getFirst();
   }
 
@@ -60,11 +62,11 @@ final class ModelChoice {
       builtIn("kv", null);
     } else if (!initial.equals("nil")) {
       throw new CannotCheck(
-          "--initial " + initial, "a " + model + " has none" + why, "leave it out");
+          "--initial " + initial, "does not apply to " + model + why, "leave it out");
     }
     for (String option : settings.modelOptions()) {
       if (!applies(option.split(" ", 2)[0], model)) {
-        throw new CannotCheck(option, "means nothing for a " + model + why, "leave it out");
+        throw new CannotCheck(option, "does not apply to " + model + why, "leave it out");
       }
     }
   }
@@ -94,7 +96,7 @@ final class ModelChoice {
       return Models.named(name, initialFor(name, history), settings.readingOrDefault());
     } catch (IllegalArgumentException e) {
       throw new CannotCheck(
-          "--initial " + initial, String.valueOf(e.getMessage()), "leave it out, or mend it");
+          "--initial " + initial, String.valueOf(e.getMessage()), "fix it or leave it out");
     }
   }
 
@@ -132,7 +134,7 @@ final class ModelChoice {
       return Edn.parse(text);
     } catch (IllegalArgumentException e) {
       throw new CannotCheck(
-          "--initial " + text, String.valueOf(e.getMessage()), "write it as EDN, or as a text");
+          "--initial " + text, String.valueOf(e.getMessage()), "write it as EDN or as plain text");
     }
   }
 }

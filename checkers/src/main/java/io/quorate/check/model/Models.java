@@ -62,7 +62,7 @@ public final class Models {
       case "log" -> empty(name, initial, log(reading));
       default ->
           throw new IllegalArgumentException(
-              "no model is named " + name + "; there are " + String.join(", ", NAMES));
+              "no model is named " + name + "; choose one of " + String.join(", ", NAMES));
     };
   }
 
@@ -147,7 +147,7 @@ public final class Models {
       case Long n -> new CounterModel(n);
       default ->
           throw new IllegalArgumentException(
-              "a counter begins with a whole number, not with " + Edn.print(initial));
+              "a counter must start as a whole number, not " + Edn.print(initial));
     };
   }
 
@@ -161,7 +161,7 @@ public final class Models {
       throw new IllegalArgumentException(
           "model "
               + name
-              + " has no initial value; it begins "
+              + " has no initial value; it starts "
               + (name.equals("mutex") ? "free" : "empty"));
     }
     return model;

@@ -219,7 +219,7 @@ class ModelsTest {
   void whatCannotBeginOtherwiseSaysSo() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Models.named("mutex", 1L, Reading.DEFAULT))
-        .withMessage("model mutex has no initial value; it begins free");
+        .withMessage("model mutex has no initial value; it starts free");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Models.named("counter", "x", Reading.DEFAULT))
         .withMessageContaining("whole number");
