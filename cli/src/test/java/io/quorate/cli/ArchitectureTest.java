@@ -317,6 +317,17 @@ final class ArchitectureTest {
   }
 
   @Test
+  void switchProcessesAndReplaysKnowNeitherWhatLaunchesNorWhatRunsThem() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("io.quorate.ovs.switchprocess..", "io.quorate.ovs.replay..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.quorate.ovs.launch..", "io.quorate.ovs.run..")
+        .check(OURS);
+  }
+
+  @Test
   void flowsProgramsAndTheApplicationKnowNeitherTheSimulatorNorWhatRunsIt() {
     noClasses()
         .that()
@@ -328,6 +339,7 @@ final class ArchitectureTest {
             "io.quorate.fabric.operate..",
             "io.quorate.fabric.packet..",
             "io.quorate.fabric.plan..",
+            "io.quorate.fabric.switchcontrol..",
             "io.quorate.fabric.switchprogram..")
         .should()
         .dependOnClassesThat()

@@ -231,7 +231,7 @@ public final class Journal {
     switch (LogReader.read(disk.start(), disk.read(), disk.salt())) {
       case LogReader.Intact(Recovered _, long sound, int _) when sound < durableBefore -> {
         damage =
-            "the log is whole up to byte %d, and was durable up to byte %d"
+            "the log is intact up to byte %d, but was durable up to byte %d"
                 .formatted(sound, durableBefore);
         return null;
       }

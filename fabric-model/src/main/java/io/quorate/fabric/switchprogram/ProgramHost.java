@@ -30,7 +30,7 @@ public interface ProgramHost {
   boolean handOver(Host to, byte[] frame);
 
   /** Reports that the ingress program has stamped a client's value. */
-  void submitted(Value value);
+  default void submitted(Value value) {}
 
   /** Redirects the switch's client flows to this node; 0 means no leader. */
   void leaderChanged(int leader, Ballot ballot);
@@ -54,8 +54,8 @@ public interface ProgramHost {
   void operatorAnswered(Message message);
 
   /** Reports a message about to be sent; {@code to} is 0 for a broadcast or a client. */
-  void sent(int to, Message message);
+  default void sent(int to, Message message) {}
 
   /** Reports a decoded Paxos message for this switch. */
-  void received(int from, Message message);
+  default void received(int from, Message message) {}
 }

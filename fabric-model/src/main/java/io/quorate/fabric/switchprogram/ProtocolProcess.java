@@ -175,7 +175,7 @@ public final class ProtocolProcess implements MemberProgram {
     }
     if (request.length < REQUEST_BYTES) {
       throw new IllegalArgumentException(
-          "what was decided is no client's request: " + request.length + " bytes");
+          "the decided value is not a client's request: " + request.length + " bytes");
     }
     ByteBuffer in = ByteBuffer.wrap(request);
     long session = in.getLong();

@@ -2,7 +2,6 @@ package io.quorate.fabric.switchprogram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.program.LogDisk;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -11,9 +10,7 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,72 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JournalTest {
 
   private static final Ballot BALLOT = new Ballot(1, 1);
-
-  /** A disk whose syncs are done when the test says so. */
-  private static final class HandDisk implements LogDisk {
-    byte[] bytes = new byte[0];
-    long start;
-    long durable;
-    int room = Integer.MAX_VALUE;
-    @Nullable Runnable sync;
-
-    @Override
-    public long start() {
-      return start;
-    }
-
-    @Override
-    public byte[] read() {
-      return bytes.clone();
-    }
-
-    @Override
-    public long durable() {
-      return durable;
-    }
-
-    @Override
-    public void cut(long end) {
-      bytes = Arrays.copyOf(bytes, (int) (end - start));
-    }
-
-    @Override
-    public void trim(long below) {
-      bytes = Arrays.copyOfRange(bytes, (int) (below - start), bytes.length);
-      start = below;
-    }
-
-    @Override
-    public boolean append(byte[] more) {
-      if (!hasRoom(more.length)) {
-        return false;
-      }
-      int before = bytes.length;
-      bytes = Arrays.copyOf(bytes, before + more.length);
-      System.arraycopy(more, 0, bytes, before, more.length);
-      return true;
-    }
-
-    @Override
-    public void sync(Runnable done) {
-      assertThat(sync).as("one at a time").isNull();
-      sync = done;
-    }
-
-    @Override
-    public boolean hasRoom(long more) {
-      return bytes.length + more <= room;
-    }
-
-    void done() {
-      Runnable now = sync;
-      assertThat(now).isNotNull();
-      sync = null;
-      if (now != null) {
-        now.run();
-      }
-    }
-  }
 
   private final HandDisk disk = new HandDisk();
   private final List<Effect> released = new ArrayList<>();

@@ -219,7 +219,7 @@ final class ControlPlane implements SwitchControl {
       reconcile();
     }
 
-    /** A paused switch accepts the redirect: only its process stands still. */
+    /** A paused switch accepts the redirect, as a live one does whose process is stopped. */
     private void deliver(FlowUpdate.Redirect redirect) {
       Agent target = agent(redirect.switchName());
       if (target.cuts > 0 || target.node.isDown()) {

@@ -86,7 +86,7 @@ final class SwitchCondition {
     faults.loseDisk();
   }
 
-  /** Of several images that were taken the first is put back, when the last fault ends. */
+  /** When the last of overlapping faults ends, the image of the first is restored. */
   void setDiskBack(boolean on) {
     if (on ? images++ == 0 : --images == 0) {
       faults.setDiskBack(on);

@@ -24,7 +24,7 @@ interface SwitchControl {
   /** Cuts or restores the channel. Cuts are counted: the channel works when all have ended. */
   void cut(SwitchNode node, boolean on);
 
-  /** Adds to the channel's latency; a negative value takes that back. */
+  /** Adds to the channel's latency; a negative value undoes that. */
   void delay(SwitchNode node, long changeNs);
 
   default void crashed(SwitchNode node) {}

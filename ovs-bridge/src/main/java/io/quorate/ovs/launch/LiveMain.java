@@ -10,6 +10,7 @@ import io.quorate.fabric.server.ServiceSource;
 import io.quorate.ovs.host.ClientProcess;
 import io.quorate.ovs.host.ExternalServer;
 import io.quorate.ovs.host.KeyValueServer;
+import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchMain;
 import io.quorate.ovs.topology.Deployment;
@@ -17,9 +18,6 @@ import io.quorate.ovs.topology.LiveNames;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Entry point of the child processes that {@code quorate live} starts. */
@@ -99,10 +97,6 @@ public final class LiveMain {
   }
 
   static void tell(String line) {
-    System.err.println(withTime(line));
-  }
-
-  public static String withTime(String line) {
-    return LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS) + " " + line;
+    System.err.println(LogLine.of(line));
   }
 }

@@ -36,7 +36,7 @@ final class InputDecoder {
     byte[] magic = new byte[InputEncoder.MAGIC.length];
     block.get(magic);
     if (!Arrays.equals(magic, InputEncoder.MAGIC)) {
-      throw new IllegalArgumentException("no input log");
+      throw new IllegalArgumentException("it is not an input log");
     }
     format = varint();
     if (format < InputEncoder.OLDEST_FORMAT || format > InputEncoder.FORMAT) {
@@ -80,7 +80,7 @@ final class InputDecoder {
     int kind = block.get();
     long timeNs = time();
     if (kind != InputEncoder.STARTED) {
-      throw new IllegalArgumentException("no start, but kind " + kind);
+      throw new IllegalArgumentException("expected a start record, found kind " + kind);
     }
     return new Start(
         timeNs, small(), block.getLong(), block.getLong(), count(), count(), registers());
@@ -89,7 +89,7 @@ final class InputDecoder {
   private long[] registers() {
     long count = count();
     if (count > Math.min(InputEncoder.REGISTERS_MAX, block.remaining() / Long.BYTES)) {
-      throw new IllegalArgumentException("a number of registers out of range: " + count);
+      throw new IllegalArgumentException("the number of registers is out of range: " + count);
     }
     long[] registers = new long[(int) count];
     for (int serviceIndex = 0; serviceIndex < registers.length; serviceIndex++) {
@@ -103,7 +103,7 @@ final class InputDecoder {
     int kind = block.get();
     time();
     if (kind != InputEncoder.CHUNK) {
-      throw new IllegalArgumentException("a start without its log, but kind " + kind);
+      throw new IllegalArgumentException("expected the log of a start, found kind " + kind);
     }
     return bytes(InputEncoder.CHUNK_BYTES);
   }
@@ -160,7 +160,7 @@ final class InputDecoder {
   private byte[] bytes(int max) {
     long length = count();
     if (length > Math.min(max, block.remaining())) {
-      throw new IllegalArgumentException("a length of " + length + " where it cannot be");
+      throw new IllegalArgumentException("invalid length " + length);
     }
     byte[] bytes = new byte[(int) length];
     block.get(bytes);
@@ -192,6 +192,6 @@ final class InputDecoder {
         return word;
       }
     }
-    throw new IllegalArgumentException("a number without an end");
+    throw new IllegalArgumentException("a number is not terminated");
   }
 }

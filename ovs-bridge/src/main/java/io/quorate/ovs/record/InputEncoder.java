@@ -96,7 +96,7 @@ final class InputEncoder {
   private void text(String text) {
     byte[] utf = text.getBytes(StandardCharsets.UTF_8);
     if (utf.length > InputHeader.TEXT_BYTES_MAX) {
-      throw new IllegalArgumentException("a header text of " + utf.length + " bytes");
+      throw new IllegalArgumentException("a header text is too long: " + utf.length + " bytes");
     }
     bytes(utf);
   }
@@ -115,7 +115,8 @@ final class InputEncoder {
       }
       case Input.Arrived arrived -> {
         if (arrived.frame().length > FRAME_BYTES_MAX) {
-          throw new IllegalArgumentException("a frame of " + arrived.frame().length + " bytes");
+          throw new IllegalArgumentException(
+              "a frame of " + arrived.frame().length + " bytes is too long");
         }
         begin(ARRIVED, arrived.timeNs());
         varint(arrived.program());
@@ -176,7 +177,7 @@ final class InputEncoder {
   private void add(int kind, long timeNs, Value value) {
     boolean asked = kind == ASKED && value.isChange();
     if (value.isNoop() || value.isBatch() || asked || value.bytes().length > VALUE_BYTES_MAX) {
-      throw new IllegalArgumentException("nobody asks for " + value);
+      throw new IllegalArgumentException("this value cannot be proposed: " + value);
     }
     begin(kind, timeNs);
     fixed(value.session());

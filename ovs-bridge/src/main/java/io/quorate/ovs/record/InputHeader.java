@@ -12,7 +12,7 @@ import java.util.HexFormat;
  *     is not the same run
  * @param switchName the instance's switch
  * @param node Paxos node id; 0 where there is no replica
- * @param serviceIndex of the service among the fabric's services, from 0
+ * @param serviceIndex from 0
  */
 public record InputHeader(String fabric, String switchName, int node, int serviceIndex) {
 
@@ -20,7 +20,7 @@ public record InputHeader(String fabric, String switchName, int node, int servic
 
   public InputHeader {
     if (node < 0 || serviceIndex < 0) {
-      throw new IllegalArgumentException("node " + node + ", place " + serviceIndex);
+      throw new IllegalArgumentException("node " + node + ", service index " + serviceIndex);
     }
   }
 

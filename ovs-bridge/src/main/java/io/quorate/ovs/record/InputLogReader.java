@@ -126,7 +126,7 @@ public final class InputLogReader implements AutoCloseable {
       return null;
     }
     if (now instanceof Input.Refused) {
-      throw bad("a refusal that belongs to no input");
+      throw bad("a refusal does not follow an input");
     }
     Input then = read();
     while (then instanceof Input.Refused refused) {
@@ -165,7 +165,7 @@ public final class InputLogReader implements AutoCloseable {
         }
       }
       if (ended) {
-        throw bad("something follows its end");
+        throw bad("there is data after its end record");
       }
       Input input = parser.peek() == InputEncoder.STARTED ? started() : parser.record();
       if (!started && input != null) {
@@ -178,7 +178,7 @@ public final class InputLogReader implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw bad(e.getMessage());
     } catch (IOException e) {
-      throw BadFile.whole(name, "cannot be read: " + e, "copy it to a disk that can be read");
+      throw BadFile.whole(name, "cannot be read: " + e, "check the file and its disk");
     }
   }
 
@@ -194,7 +194,7 @@ public final class InputLogReader implements AutoCloseable {
       }
       byte[] chunk = parser.chunk();
       if (chunk.length == 0 || chunk.length > start.logBytes() - log.size()) {
-        throw bad("the log of a start is longer than it says");
+        throw bad("the log of a start is longer than declared");
       }
       log.write(chunk, 0, chunk.length);
     }
@@ -262,6 +262,6 @@ public final class InputLogReader implements AutoCloseable {
     return BadFile.whole(
         name + ", block at byte " + blockAt,
         String.valueOf(what),
-        "it can be replayed up to there at most");
+        "only the inputs before this block can be replayed");
   }
 }

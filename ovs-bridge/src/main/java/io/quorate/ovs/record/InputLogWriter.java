@@ -108,7 +108,7 @@ public final class InputLogWriter implements AutoCloseable {
       channel = FileChannel.open(file, how, StandardOpenOption.WRITE);
     } catch (IOException e) {
       throw BadFile.whole(
-          file.toString(), "cannot be made: " + e, "name a new file in a folder that exists");
+          file.toString(), "cannot be created: " + e, "name a new file in a folder that exists");
     }
     InputLogWriter writer = new InputLogWriter(file, channel, options, digest, told);
     writer.block.header(header);
@@ -246,9 +246,9 @@ public final class InputLogWriter implements AutoCloseable {
         if (failed.get()) {
           // Nothing is recorded behind a hole.
         } else if (writtenBytes.get() + next.length > options.fileBytesMax()) {
-          end("is as long as it may be, " + options.fileBytesMax() + " bytes");
+          end("reached its size limit of " + options.fileBytesMax() + " bytes");
         } else if (freeBytes > 0 && disk.getUsableSpace() - next.length < freeBytes) {
-          end("may not take the last " + freeBytes + " bytes of its disk");
+          end("its disk has only " + freeBytes + " bytes left");
         } else {
           write(channel, next);
         }

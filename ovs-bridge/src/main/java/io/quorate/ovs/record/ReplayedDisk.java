@@ -37,7 +37,8 @@ public final class ReplayedDisk implements LogDisk {
   public void synced() {
     Runnable done = sync;
     if (done == null) {
-      throw new IllegalStateException("a sync was done that nobody has asked for in the replay");
+      throw new IllegalStateException(
+          "the recording completes a sync that the replay did not start");
     }
     sync = null;
     done.run();
@@ -68,7 +69,7 @@ public final class ReplayedDisk implements LogDisk {
   @Override
   public void cut(long at) {
     if (at != end) {
-      throw new IllegalStateException("the recorded log is whole up to byte " + at + " only");
+      throw new IllegalStateException("the recorded log is intact only up to byte " + at);
     }
   }
 
@@ -90,7 +91,7 @@ public final class ReplayedDisk implements LogDisk {
   @Override
   public void sync(Runnable done) {
     if (sync != null) {
-      throw new IllegalStateException("one sync at a time");
+      throw new IllegalStateException("a sync is already running");
     }
     sync = done;
   }

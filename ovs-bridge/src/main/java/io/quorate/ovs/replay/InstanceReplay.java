@@ -66,7 +66,7 @@ final class InstanceReplay implements AutoCloseable {
     this.next = reader.next();
   }
 
-  /** When the next input came; {@link Long#MAX_VALUE} when all are executed. */
+  /** The time of the next input; {@link Long#MAX_VALUE} if there is none. */
   long nextNs() {
     return next == null || difference != null ? Long.MAX_VALUE : next.timeNs();
   }
@@ -116,14 +116,14 @@ final class InstanceReplay implements AutoCloseable {
 
   private InstanceMachine running() {
     if (machine == null) {
-      throw new IllegalStateException("an input before the start");
+      throw new IllegalStateException("an input precedes the start record");
     }
     return machine;
   }
 
   private void start(Input.Started started) {
     if (machine != null) {
-      throw new IllegalStateException("a second start in one log");
+      throw new IllegalStateException("the log has a second start record");
     }
     disk.startWith(started);
 

@@ -16,7 +16,7 @@ public final class ConfigurationText {
   public static Configuration read(String text) {
     Configuration read = ConfigurationBytes.read(HexFormat.of().parseHex(text));
     if (read == null) {
-      throw new IllegalArgumentException("\"" + text + "\" is no configuration");
+      throw new IllegalArgumentException("\"" + text + "\" is not a configuration");
     }
     return read;
   }

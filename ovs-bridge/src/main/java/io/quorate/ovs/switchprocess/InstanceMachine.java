@@ -20,7 +20,6 @@ import io.quorate.paxos.Durability;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
-import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +140,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     return digest.value();
   }
 
-  /** The node that the replica trusts to lead; 0 for nobody. */
+  /** The node that the replica trusts to lead; 0 for none. */
   int trusted() {
     return trusted;
   }
@@ -208,9 +207,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   }
 
   @Override
-  public void submitted(Value value) {}
-
-  @Override
   public void leaderChanged(int leader, Ballot ballot) {
     digest.add(LEADER, node, ballot.packed(), leader, NOTHING);
     trusted = leader;
@@ -251,10 +247,4 @@ public final class InstanceMachine implements SwitchInstance.Driver {
             ? refusal.sequence()
             : message instanceof Message.Reply reply ? reply.result().sequence() : answered;
   }
-
-  @Override
-  public void sent(int to, Message message) {}
-
-  @Override
-  public void received(int from, Message message) {}
 }

@@ -73,7 +73,8 @@ public record LaunchOptions(
           LaunchOptions.class, JsonText.read(RunFile.LAUNCH_OPTIONS.in(live.runDirectory())));
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
       throw new TopologyException(
-          live.fabric().name() + " was never finished; quorate live down takes it away", e);
+          live.fabric().name() + " was not built completely; run `quorate live down` to remove it",
+          e);
     }
   }
 }

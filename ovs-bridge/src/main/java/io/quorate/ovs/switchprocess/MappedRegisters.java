@@ -38,7 +38,7 @@ public final class MappedRegisters implements Registers {
       return new MappedRegisters(mapped.order(ByteOrder.nativeOrder()).asLongBuffer());
     } catch (IOException e) {
       throw BadFile.whole(
-          file.toString(), "cannot be used: " + e.getMessage(), "is there room on the disk?");
+          file.toString(), "cannot be used: " + e.getMessage(), "check that the disk has room");
     }
   }
 

@@ -45,11 +45,11 @@ public final class Privileges {
     String closed = user.closed(needed(site));
     if (!closed.isEmpty()) {
       logger.accept(
-          "stays root, confined: user "
+          "the process stays root, with its initial capabilities: user "
               + user.user()
-              + " cannot look into "
+              + " cannot read "
               + closed
-              + "; chmod o+rX it");
+              + "; run chmod o+rX on it");
       return;
     }
     switches.forEach(each -> user.ownAll(new SwitchFiles(site.runDirectory(), each).own()));
@@ -89,7 +89,7 @@ public final class Privileges {
   /** Looking up a missing resource opens every jar, and they stay open. */
   private static void openJars() {
     if (ClassLoader.getSystemResource("no/such/resource") != null) {
-      throw new AssertionError("a resource that nobody has made");
+      throw new AssertionError("this resource was not expected to exist");
     }
   }
 
@@ -103,7 +103,7 @@ public final class Privileges {
     String closed = user.closed(jars(changed));
     if (!closed.isEmpty() && user.closed(needed(site)).isEmpty()) {
       throw new TopologyException(
-          "the controller runs as user %d and cannot open %s; chmod o+rX it"
+          "the controller runs as user %d and cannot open %s; run chmod o+rX on it"
               .formatted(user.user(), closed));
     }
   }

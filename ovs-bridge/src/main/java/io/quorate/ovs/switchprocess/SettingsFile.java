@@ -28,7 +28,8 @@ final class SettingsFile {
       Files.createDirectories(file.getParent());
       JsonText.write(file, fields);
     } catch (IOException e) {
-      throw BadFile.whole(file.toString(), "cannot be written: " + e.getMessage(), "make room");
+      throw BadFile.whole(
+          file.toString(), "cannot be written: " + e.getMessage(), "check that the disk has room");
     }
   }
 }

@@ -20,14 +20,14 @@ import java.util.stream.Stream;
  * The files of a switch process in the run directory:
  *
  * <pre>
- *   switches/S1/control.sock       takes questions and commands
+ *   switches/S1/control.sock       the control socket
  *   switches/S1/ready              exists once its first start has installed the flows
  *   switches/S1/0/starts           how often its member of service 0 was started
  *   switches/S1/0/log/             the member's write-ahead log
  *   switches/S1/0/registers        what its programs must not lose
- *   switches/S1/0-2/               all of these, for group 2, which took the place of another
- *   inputs/S1-0-1.inputs           what the instance was driven with since its 1st start
- *   strains/S1                     what makes its life hard on purpose, if anything does
+ *   switches/S1/0-2/               all of these, for group 2, which replaced another
+ *   inputs/S1-0-1.inputs           the inputs of the instance since its first start
+ *   strains/S1                     its active faults, if any
  * </pre>
  */
 public final class SwitchFiles {
@@ -54,7 +54,7 @@ public final class SwitchFiles {
     this.groups = groups;
   }
 
-  /** Of a fabric whose groups are those that it was built with. */
+  /** For a fabric in which no group was rebuilt. */
   public SwitchFiles(Path runDirectory, String switchName) {
     this(runDirectory, switchName, List.of(), List.of());
   }
@@ -156,7 +156,7 @@ public final class SwitchFiles {
       throw BadFile.whole(
           registers(serviceIndex).toString(),
           "cannot be written: " + e,
-          "is there room on the disk?");
+          "check that the disk has room");
     }
   }
 
@@ -193,7 +193,7 @@ public final class SwitchFiles {
       return start;
     } catch (IOException | NumberFormatException e) {
       throw BadFile.whole(
-          file.toString(), "cannot be counted on: " + e, "take the fabric down and up again");
+          file.toString(), "cannot be updated: " + e, "take the fabric down and up again");
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.launch.LiveMain;
+import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -56,7 +55,8 @@ public final class SwitchMain {
 
   /** Must be opened before privileges are dropped. */
   private static PrintStream log(Path directory, String name) {
-    Path file = RunFile.LOGS.in(directory).resolve(FabricProcesses.processName(name) + ".log");
+    Path file =
+        RunFile.LOGS.in(directory).resolve(Deployment.SWITCH_PROCESS_PREFIX + name + ".log");
     try {
       return new PrintStream(
           Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
@@ -68,7 +68,7 @@ public final class SwitchMain {
   }
 
   private static void tell(PrintStream log, String line) {
-    log.println(LiveMain.withTime(line));
+    log.println(LogLine.of(line));
   }
 
   private void serve(String name, SwitchProcess.Access access, PrintStream log) {
@@ -98,7 +98,7 @@ public final class SwitchMain {
     }
     try {
       if (!closed.await(SHUTDOWN_TIMEOUT_S, TimeUnit.SECONDS)) {
-        System.err.println(LiveMain.withTime("did not end in time"));
+        System.err.println(LogLine.of("the switch processes did not stop in time"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

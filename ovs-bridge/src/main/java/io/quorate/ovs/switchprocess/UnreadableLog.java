@@ -24,12 +24,12 @@ final class UnreadableLog implements LogDisk {
 
   @Override
   public void cut(long end) {
-    throw new IllegalStateException("nobody goes on with this log");
+    throw new IllegalStateException("the log is unreadable");
   }
 
   @Override
   public void trim(long below) {
-    throw new IllegalStateException("nobody goes on with this log");
+    throw new IllegalStateException("the log is unreadable");
   }
 
   @Override
@@ -39,7 +39,7 @@ final class UnreadableLog implements LogDisk {
 
   @Override
   public void sync(Runnable done) {
-    throw new IllegalStateException("nobody goes on with this log");
+    throw new IllegalStateException("the log is unreadable");
   }
 
   @Override

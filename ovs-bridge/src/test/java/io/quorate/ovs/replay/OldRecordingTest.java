@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Objects;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A follower's recording of five requests, in the format that lacks the starts of syncs. */
+/**
+ * A member's recordings of five requests by earlier versions. Format 2 lacks the starts of syncs.
+ */
 final class OldRecordingTest {
 
-  @Test
-  void format2ReplaysToItsRecordedDigests() throws URISyntaxException {
-    Path folder =
-        Path.of(Objects.requireNonNull(getClass().getResource("/recording-format-2")).toURI());
+  @ParameterizedTest
+  @ValueSource(strings = {"/recording-format-2", "/recording-format-3"})
+  void replaysToItsRecordedDigests(String name) throws URISyntaxException {
+    Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
 
     ReplayReport report =
         ReplayedRun.of(folder.resolve("fabric.yaml"), folder).instances().getFirst();
