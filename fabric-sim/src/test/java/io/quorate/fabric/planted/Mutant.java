@@ -3,6 +3,8 @@ package io.quorate.fabric.planted;
 import io.quorate.check.Checker;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.flow.Pipeline;
 import io.quorate.fabric.run.Run;
 import io.quorate.paxos.Replica;
 import java.io.ByteArrayOutputStream;
@@ -130,7 +132,14 @@ final class Mutant extends ClassLoader {
     try {
       files.setLocationFromPaths(
           StandardLocation.CLASS_PATH,
-          Stream.of(Replica.class, Fabric.class, Run.class, Checker.class, Nullable.class)
+          Stream.of(
+                  Replica.class,
+                  BadFile.class,
+                  Pipeline.class,
+                  Fabric.class,
+                  Run.class,
+                  Checker.class,
+                  Nullable.class)
               .map(Mutant::place)
               .toList());
     } catch (IOException e) {
