@@ -68,7 +68,9 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
 
   @Test
   void aVolatileMemberGivesUpItsHostsWhenItRestartsButNotAtItsFirstStart() {
-    SwitchInstance instance = instance(TestFabrics.shipped("wan-three-volatile"), "S2", null);
+    Fabric forgetful =
+        TestFabrics.changed("wan-three", "durability: durable", "durability: volatile");
+    SwitchInstance instance = instance(forgetful, "S2", null);
 
     instance.recover(_ -> 1);
     assertThat(instance.programs().hasGivenUp(hostOfS2)).isFalse();

@@ -132,6 +132,7 @@ final class LeaderScenarios {
       case STRANDED -> {
         hush(atNs);
         script.add(atNs, aloneNs(), targets.stranded());
+        keepClients(atNs, aloneNs());
         yield atNs + aloneNs() + ticks(5, 20);
       }
       case UNPLUGGED -> {
@@ -139,6 +140,7 @@ final class LeaderScenarios {
         for (String link : targets.waysOut()) {
           script.add(atNs, aloneNs(), new Fault.LinkDown(link));
         }
+        keepClients(atNs, aloneNs());
         yield atNs + aloneNs() + ticks(5, 20);
       }
       case FAR_AND_UNHEARD -> farAndUnheard(atNs);
@@ -147,6 +149,11 @@ final class LeaderScenarios {
       case OLD_VOTES -> oldVotes(atNs);
       case VOTES_WITHOUT_VALUES -> votesWithoutValues(atNs);
     };
+  }
+
+  /** Keeps the next leader from redirecting the old one's switch, whose clients then stay. */
+  private void keepClients(long atNs, long lengthNs) {
+    script.add(atNs, lengthNs, new Fault.ControllerCut(targets.leader()));
   }
 
   /** As long as an election may take, or as a lease may last. */
@@ -188,6 +195,7 @@ final class LeaderScenarios {
     }
     hush(freeNs + script.rounded(random.below(farNs)), freeNs - unheardNs + 2 * farNs);
     script.add(unheardNs, lengthNs, targets.dumb());
+    keepClients(unheardNs, lengthNs);
     script.add(answeredNs, unheardNs + lengthNs - answeredNs, targets.stranded());
     return unheardNs + lengthNs + ticks(5, 20);
   }
@@ -202,6 +210,7 @@ final class LeaderScenarios {
     long deafNs = Math.max(startNs, atNs + (random.below(10) - 2) * (tickNs / TENTHS));
     boolean dumb = random.oneIn(2);
     script.add(deafNs, aloneNs(), dumb ? targets.stranded() : targets.deaf(targets.leader()));
+    keepClients(deafNs, aloneNs());
     return deafNs + aloneNs() + ticks(5, 20);
   }
 

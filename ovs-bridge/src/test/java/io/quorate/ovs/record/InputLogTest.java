@@ -151,7 +151,7 @@ class InputLogTest {
       assertThatThrownBy(() -> writer.append(new Input.Stepped(0, new Event.Received(envelope))))
           .isInstanceOf(IllegalArgumentException.class);
       assertThatThrownBy(() -> writer.append(new Input.Arrived(0, 1, new byte[1 << 17])))
-          .hasMessage("a frame of 131072 bytes");
+          .hasMessage("a frame of 131072 bytes is too long");
       assertThatThrownBy(() -> writer.append(new Input.Stepped(0, new Event.Proposed(Value.NOOP))))
           .isInstanceOf(IllegalArgumentException.class);
     }
