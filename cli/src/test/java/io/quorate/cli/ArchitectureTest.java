@@ -328,6 +328,17 @@ final class ArchitectureTest {
   }
 
   @Test
+  void launchingKnowsNothingOfRuns() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.quorate.ovs.launch..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.quorate.ovs.run..")
+        .check(OURS);
+  }
+
+  @Test
   void flowsProgramsAndTheApplicationKnowNeitherTheSimulatorNorWhatRunsIt() {
     noClasses()
         .that()

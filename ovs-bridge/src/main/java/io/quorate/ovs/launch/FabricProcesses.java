@@ -2,9 +2,10 @@ package io.quorate.ovs.launch;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.ovs.process.ControlSocket;
-import io.quorate.ovs.run.SwitchFaultInjector;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,7 +76,7 @@ public final class FabricProcesses {
     if (Runtime.getRuntime().availableProcessors() >= all.size()) {
       return new FabricProcesses(live, options);
     }
-    Set<String> struck = SwitchFaultInjector.struckProcesses(faults);
+    Set<String> struck = struckProcesses(faults);
     List<String> together = all.stream().filter(each -> !struck.contains(each)).toList();
     return new FabricProcesses(live, options, true, together);
   }
@@ -220,9 +222,32 @@ public final class FabricProcesses {
         live.processes().stream()
             .filter(each -> each.name().startsWith(SWITCH))
             .collect(Collectors.toMap(RunningProcess::name, RunningProcess::pid));
-    return SwitchFaultInjector.struckProcesses(faults).stream()
+    return struckProcesses(faults).stream()
         .map(each -> pids.get(processName(each)))
         .anyMatch(pid -> Collections.frequency(pids.values(), pid) > 1);
+  }
+
+  /** Switches whose processes these faults kill or stop. */
+  public static Set<String> struckProcesses(FaultSchedule schedule) {
+    return schedule.faults().stream()
+        .map(TimedFault::fault)
+        .filter(FabricProcesses::strikesProcess)
+        .map(Fault::target)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static boolean strikesProcess(Fault fault) {
+    return switch (fault) {
+      case Fault.Crash _,
+          Fault.Pause _,
+          Fault.Reboot _,
+          Fault.LogTorn _,
+          Fault.LogLost _,
+          Fault.DiskLost _,
+          Fault.DiskSetBack _ ->
+          true;
+      default -> false;
+    };
   }
 
   public static String processName(String switchName) {

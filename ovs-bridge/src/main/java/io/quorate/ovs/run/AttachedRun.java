@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.report.Report;
 import io.quorate.ovs.host.PortRecorder;
 import io.quorate.ovs.launch.Attachment;
+import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.AttachedFabric;
@@ -77,7 +78,7 @@ public final class AttachedRun {
     this.observer = observer;
     this.directory = directory;
     this.ports = ports;
-    Set<String> struck = SwitchFaultInjector.struckProcesses(plan.faults());
+    Set<String> struck = FabricProcesses.struckProcesses(plan.faults());
     this.outside =
         new OutsideFaults(attached, ports, () -> attachment.revive(struck), observer::tell);
     this.faults =

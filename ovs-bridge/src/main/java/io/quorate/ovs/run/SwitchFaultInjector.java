@@ -3,7 +3,6 @@ package io.quorate.ovs.run;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
@@ -15,9 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Injects switch faults with signals, file damage and bridge deletion; docs/live.md lists what each
@@ -53,29 +49,6 @@ public final class SwitchFaultInjector {
     return fault instanceof Fault.OfSwitch
         || fault instanceof Fault.HandOver
         || fault instanceof Fault.DataPlaneDown;
-  }
-
-  /** Switches whose processes these faults kill or stop. */
-  public static Set<String> struckProcesses(FaultSchedule schedule) {
-    return schedule.faults().stream()
-        .map(TimedFault::fault)
-        .filter(SwitchFaultInjector::strikesProcess)
-        .map(Fault::target)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static boolean strikesProcess(Fault fault) {
-    return switch (fault) {
-      case Fault.Crash _,
-          Fault.Pause _,
-          Fault.Reboot _,
-          Fault.LogTorn _,
-          Fault.LogLost _,
-          Fault.DiskLost _,
-          Fault.DiskSetBack _ ->
-          true;
-      default -> false;
-    };
   }
 
   void apply(Fault fault, boolean on) {
