@@ -13,6 +13,7 @@
   <description>Histories, models and linearizability checkers; knows nothing of Paxos.</description>
 
   <properties>
+    <d3.version>7.9.0</d3.version>
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
@@ -25,6 +26,19 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+    </dependency>
+    <!-- D3 gives the page its scales, gestures and graph layout. The jar (230 kB) has no classes: pages
+         embed its bundle, which already contains the modules that its POM lists as dependencies. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>d3</artifactId>
+      <version>${d3.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.clojure</groupId>

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
 import java.util.concurrent.Callable;
@@ -34,8 +35,13 @@ final class DemoVerb implements Callable<Integer> {
     console.out().print(announcement(scenario));
     SimulatedRuns runs = new SimulatedRuns(console, options.budget());
     SimulatedRuns.Saved saved = runs.runNumbered(scenario, true);
+    String view =
+        ShellText.word(console.command()) + " view " + ShellText.word(saved.place().toString());
     return console.print(
-        SimulatedReport.of(scenario, saved.result()).plus(runs.footer(saved)), false);
+        SimulatedReport.of(scenario, saved.result())
+            .plus(runs.footer(saved))
+            .plus(Line.of("view it", view)),
+        false);
   }
 
   private static String announcement(Scenario scenario) {

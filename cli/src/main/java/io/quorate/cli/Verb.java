@@ -13,6 +13,7 @@ enum Verb {
   REPLAY("Replay a recorded run, bit for bit."),
   SHRINK("Minimize a failed run."),
   TRACE("Draw the timeline of a run: a line for each event, a column for each node."),
+  VIEW("Open a run as a page in the browser: overview, topology, messages, history."),
   CHECK("Check whether histories are linearizable."),
   FLOWS("Print the flow entries and groups that a fabric's switches have at boot."),
   PIPELINE("List or draw the apps of a switch's pipeline and the gotos between them."),
@@ -50,6 +51,7 @@ enum Verb {
           case REPLAY -> new CommandLine(new ReplayVerb(console));
           case SHRINK -> new CommandLine(new ShrinkVerb(console));
           case TRACE -> new CommandLine(new TraceVerb(console));
+          case VIEW -> new CommandLine(new ViewVerb(console));
           case CHECK -> new CommandLine(CheckVerb.command(console));
           case FLOWS -> new CommandLine(new FlowsVerb(console));
           case PIPELINE -> new CommandLine(new PipelineVerb(console));

@@ -36,6 +36,7 @@ final class DemoVerbTest {
     assertThat(demo.field("invariants")).isEqualTo("all held");
     assertThat(demo.field("history")).isEqualTo("linearizable");
     assertThat(demo.field("run directory")).isEqualTo("runs/wan-three-1");
+    assertThat(demo.out()).endsWith(" view runs/wan-three-1\n");
   }
 
   private static long made(Invocation demo) {

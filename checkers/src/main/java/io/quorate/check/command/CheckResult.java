@@ -2,6 +2,7 @@ package io.quorate.check.command;
 
 import io.quorate.check.Answer;
 import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
 import io.quorate.check.report.FailingStretch;
 import io.quorate.check.report.HtmlReport;
 import io.quorate.check.txn.Judgement;
@@ -65,7 +66,8 @@ public record CheckResult(
   /** A linearizability result; {@code hint} names options that would make the history valid. */
   static CheckResult ofModel(
       History history,
-      String model,
+      String name,
+      Model<?> model,
       Answer answer,
       @Nullable FailingStretch stretch,
       @Nullable String hint) {
@@ -76,7 +78,7 @@ public record CheckResult(
           case Verdict.Invalid _ -> "not-linearizable";
           case Verdict.Unknown _ -> "unknown";
         },
-        model,
+        name,
         history.size(),
         answer.engine().name().toLowerCase(Locale.ROOT),
         lines(
@@ -91,7 +93,7 @@ public record CheckResult(
         },
         verdict instanceof Verdict.Unknown unknown && unknown.why() != Exhaustion.UNSUITED,
         details(verdict.effort(), stretch),
-        (file, title) -> HtmlReport.write(file, history, title, verdict, stretch));
+        (file, title) -> HtmlReport.write(file, history, title, verdict, stretch, model));
   }
 
   static CheckResult ofWorkload(History history, Judgement judgement, @Nullable String hint) {

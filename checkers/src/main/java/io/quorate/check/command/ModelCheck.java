@@ -40,14 +40,15 @@ final class ModelCheck {
     long beganNs = budget.clockNs().getAsLong();
     Answer answer = Checker.judge(history, model, settings.engine(), budget);
     if (!(answer.verdict() instanceof Verdict.Invalid invalid)) {
-      return CheckResult.ofModel(history, name, answer, null, ModelHint.ofIgnored(history, name));
+      return CheckResult.ofModel(
+          history, name, model, answer, null, ModelHint.ofIgnored(history, name));
     }
     String hint =
         settings.ownModel() != null
             ? null
             : hint(history, name, model, half(budget.since(beganNs)));
     FailingStretch stretch = FailingStretch.of(history, model, invalid, budget.since(beganNs));
-    return CheckResult.ofModel(history, name, answer, stretch, hint);
+    return CheckResult.ofModel(history, name, model, answer, stretch, hint);
   }
 
   private static Budget half(Budget left) {

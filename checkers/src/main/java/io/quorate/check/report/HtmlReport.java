@@ -1,20 +1,16 @@
 package io.quorate.check.report;
 
-import io.quorate.base.disk.AtomicFile;
 import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
 import io.quorate.check.txn.Judgement;
 import io.quorate.check.verdict.Verdict;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history and its verdict as a self-contained HTML timeline that makes no network
- * requests. A page of 100,000 operations takes a few megabytes.
+ * Writes a history and its verdict as a self-contained HTML page that makes no network requests. A
+ * page of 100,000 operations takes about two megabytes.
  *
  * <p>The file is replaced atomically, symbolic links are followed, and only regular files are
  * overwritten. I/O errors are {@link UncheckedIOException}s.
@@ -30,46 +26,30 @@ public final class HtmlReport {
   /** Also highlights a window from {@link FailingStretch#of}, unless it is null. */
   public static void write(
       Path file, History history, String title, Verdict verdict, @Nullable FailingStretch stretch) {
-    write(file, title, new TimelineJson(history).of(verdict, stretch));
+    page(file, history, title, Findings.of(verdict, stretch, null));
   }
 
-  /** Writes the page of a judgement of transactions, a bank, a counter or a set. */
+  /** Also shows the state of the model that gave the verdict, after each step of the order. */
+  public static void write(
+      Path file,
+      History history,
+      String title,
+      Verdict verdict,
+      @Nullable FailingStretch stretch,
+      Model<?> model) {
+    page(file, history, title, Findings.of(verdict, stretch, model));
+  }
+
+  /** Writes the page for a verdict on transactions, a bank, a counter or a set. */
   public static void write(Path file, History history, String title, Judgement judgement) {
-    write(file, title, new TimelineJson(history).of(judgement));
+    page(file, history, title, Findings.of(judgement));
   }
 
-  private static void write(Path file, String title, AtomicFile.Content data) {
-    AtomicFile.write(file, out -> page(out, title, data));
-  }
-
-  private static void page(Writer out, String title, AtomicFile.Content data) throws IOException {
-    String page = resource("page.html").replace("@TITLE@", escaped(title));
-    int style = page.indexOf("@STYLE@");
-    int json = page.indexOf("@DATA@");
-    int script = page.indexOf("@SCRIPT@");
-    out.write(page.substring(0, style));
-    out.write(resource("page.css"));
-    out.write(page.substring(style + "@STYLE@".length(), json));
-    data.write(out);
-    out.write(page.substring(json + "@DATA@".length(), script));
-    out.write(resource("page.js"));
-    out.write(page.substring(script + "@SCRIPT@".length()));
-  }
-
-  private static String resource(String name) throws IOException {
-    try (InputStream in = HtmlReport.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new AssertionError(name + " is missing beside its class");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
-  }
-
-  private static String escaped(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;")
-        .replace("@", "&#64;");
+  private static void page(Path file, History history, String title, Findings findings) {
+    Page page = new Page(title);
+    HistoryPart part = new HistoryPart(page);
+    part.add("", history, findings, HistoryPart.startNs(history));
+    part.finish();
+    page.write(file, HtmlReport.class, "report/check.js");
   }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Assumptions;
  * A headless Chromium with one page, driven over the DevTools protocol. A page's errors and what it
  * writes to the console are kept in {@link #complaints}.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   private static final long PATIENCE_S = 60;
 
   private final Process process;
@@ -49,7 +49,7 @@ final class Browser implements AutoCloseable {
   private volatile String session = "";
 
   /** Starts a browser; the test is skipped where there is none. */
-  Browser(Path profile) {
+  public Browser(Path profile) {
     try {
       process =
           new ProcessBuilder(
@@ -59,6 +59,8 @@ final class Browser implements AutoCloseable {
                   "--disable-gpu",
                   "--disable-dev-shm-usage",
                   "--no-first-run",
+                  "--disable-background-networking",
+                  "--disable-component-update",
                   "--window-size=1200,700",
                   "--remote-debugging-port=0",
                   "--user-data-dir=" + profile)
@@ -107,16 +109,29 @@ final class Browser implements AutoCloseable {
   }
 
   /** Opens a page and returns when it has drawn itself. */
-  void open(Path page) {
+  public void open(Path page) {
+    open(page.toUri().toString());
+  }
+
+  /** As above, for an address that may have a fragment. */
+  public void open(String address) {
     complaints.clear();
-    loaded = new CompletableFuture<>();
-    send("Page.navigate", "\"url\":\"" + page.toUri() + "\"");
-    await(loaded);
+    for (String each : List.of("about:blank", address)) {
+      loaded = new CompletableFuture<>();
+      send("Page.navigate", "\"url\":\"" + each + "\"");
+      await(loaded);
+    }
+    while (figure("readyMs").equals("undefined")) {
+      if (!complaints.isEmpty()) {
+        throw new AssertionError("the page did not start: " + complaints);
+      }
+      settle();
+    }
     settle();
   }
 
   /** The value of an expression in the page, as text. */
-  String evaluate(String expression) {
+  public String evaluate(String expression) {
     String quoted = expression.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", " ");
     Map<String, String> answer =
         send(
@@ -126,30 +141,52 @@ final class Browser implements AutoCloseable {
   }
 
   /** What the page says of itself under this name. */
-  int count(String name) {
-    return Integer.parseInt(evaluate("document.body.dataset." + name));
+  public int count(String name) {
+    return Integer.parseInt(figure(name));
   }
 
-  void press(String key) {
+  public String figure(String name) {
+    return evaluate("document.body.dataset." + name);
+  }
+
+  public String text(String selector) {
+    return evaluate("document.querySelector('" + selector + "').textContent");
+  }
+
+  public void click(String selector) {
+    evaluate("document.querySelector('" + selector + "').click()");
+    settle();
+  }
+
+  /** Types into the search field, and goes to the first match. */
+  public void search(String query) {
+    press("/");
+    evaluate("document.activeElement.select()");
+    send("Input.insertText", "\"text\":\"" + query + "\"");
+    press("Enter");
+    evaluate("document.activeElement.blur()");
+  }
+
+  public void press(String key) {
     String text = key.length() == 1 ? ",\"text\":\"" + key + "\"" : "";
     send("Input.dispatchKeyEvent", "\"type\":\"keyDown\",\"key\":\"" + key + "\"" + text);
     send("Input.dispatchKeyEvent", "\"type\":\"keyUp\",\"key\":\"" + key + "\"");
     settle();
   }
 
-  void moveMouse(double x, double y) {
+  public void moveMouse(double x, double y) {
     send("Input.dispatchMouseEvent", "\"type\":\"mouseMoved\",\"x\":" + x + ",\"y\":" + y);
     settle();
   }
 
-  void turnWheel(double x, double y, int by) {
+  public void turnWheel(double x, double y, int by) {
     send(
         "Input.dispatchMouseEvent",
         "\"type\":\"mouseWheel\",\"deltaX\":0,\"deltaY\":" + by + ",\"x\":" + x + ",\"y\":" + y);
     settle();
   }
 
-  void preferDark(boolean dark) {
+  public void preferDark(boolean dark) {
     send(
         "Emulation.setEmulatedMedia",
         "\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\""
@@ -158,7 +195,7 @@ final class Browser implements AutoCloseable {
     settle();
   }
 
-  BufferedImage screenshot() {
+  public BufferedImage screenshot() {
     String data =
         Objects.requireNonNull(
             send("Page.captureScreenshot", "\"format\":\"png\"").get("/result/data"));
@@ -170,7 +207,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Errors, warnings, whatever was written to the console, and requests that left the file. */
-  List<String> complaints() {
+  public List<String> complaints() {
     return complaints;
   }
 

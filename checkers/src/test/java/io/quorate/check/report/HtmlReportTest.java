@@ -35,6 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 class HtmlReportTest {
   private static final Budget AMPLE = Budget.of(Duration.ofMinutes(10));
 
+  private static final int OK = 0xdcebf9;
+  private static final int REFUSED = 0xfdece3;
+
   @TempDir private static Path profile = Path.of("");
   @TempDir private Path temp = Path.of("");
   private static @Nullable Browser opened;
@@ -109,28 +112,38 @@ class HtmlReportTest {
                 Models.casRegister(0L, Reading.PORCUPINE),
                 (Verdict.Invalid) verdict,
                 AMPLE));
-    HtmlReport.write(page(), history, "a stale read", verdict, stretch);
+    HtmlReport.write(
+        page(),
+        history,
+        "a stale read",
+        verdict,
+        stretch,
+        Models.casRegister(0L, Reading.PORCUPINE));
     Browser browser = browser();
     browser.open(page());
 
     assertThat(browser.complaints()).isEmpty();
     assertThat(browser.count("operations")).isEqualTo(history.size());
+    assertThat(browser.count("drawn")).as("only the cause").isBetween(2, 12);
+    assertThat(browser.text("#pane"))
+        .contains("write 7777", "read → 78refused")
+        .doesNotContain("not recorded");
+    assertThat(colours(browser.screenshot()))
+        .as("ok, refused and paper")
+        .contains(OK, REFUSED, 0xffffff);
+    showEverything(browser);
     assertThat(browser.count("drawn")).isEqualTo(history.size());
     assertThat(browser.count("processes")).isEqualTo(5);
     assertThat(browser.count("notes")).isEqualTo(1);
     int placed = ((Verdict.Invalid) verdict).deadEnd().prefix().size();
     assertThat(browser.count("points")).isEqualTo(placed).isGreaterThan(20);
     assertThat(browser.evaluate("document.title")).isEqualTo("a stale read");
-    assertThat(browser.evaluate("document.getElementById('explanation').textContent"))
+    assertThat(browser.text("#report pre"))
         .startsWith(verdict.explanation())
         .endsWith(stretch.explanation());
     assertThat(browser.evaluate("document.getElementById('headline').className"))
         .isEqualTo("invalid");
 
-    Set<Integer> colours = colours(browser.screenshot());
-    assertThat(colours)
-        .as("placed, refused, stretch and paper")
-        .contains(0x4f9d69, 0xc62f3b, 0xf7dfe1, 0xffffff);
     browser.preferDark(true);
     assertThat(colours(browser.screenshot())).contains(0x14171b).doesNotContain(0xffffff);
     browser.preferDark(false);
@@ -145,57 +158,51 @@ class HtmlReportTest {
     HtmlReport.write(page(), history, "zoom", check(history));
     Browser browser = browser();
     browser.open(page());
-    browser.evaluate("document.getElementById('chart').focus()");
+    int[] refused = firstPixel(browser.screenshot(), REFUSED);
+    browser.moveMouse(refused[0] + 2, refused[1] + 2);
+    assertThat(browser.text("#tip")).contains("read → 78", "refused");
 
+    showEverything(browser);
     browser.press("+");
     browser.press("+");
-    int close = browser.count("drawn");
-    assertThat(close).isBetween(1, history.size() / 2);
+    assertThat(browser.count("drawn")).isBetween(1, history.size() / 2);
     browser.press("0");
     assertThat(browser.count("drawn")).isEqualTo(history.size());
     browser.turnWheel(600, 300, -800);
     assertThat(browser.count("drawn")).isBetween(1, history.size() - 1);
-    browser.press("0");
 
+    browser.search("operation 0");
+    assertThat(browser.figure("selected")).isEqualTo("operation:0");
     browser.press("]");
-    assertThat(browser.evaluate("document.getElementById('said').textContent"))
-        .startsWith("operation 0, process " + history.processOf(0));
-    browser.press("t");
+    assertThat(browser.text("#pane"))
+        .startsWith("operation 1:")
+        .contains("process " + history.processOf(1));
     browser.press("c");
-    assertThat(browser.evaluate("document.body.dataset.byTime")).isEqualTo("true");
-    browser.press("c");
-    browser.press("0");
+    assertThat(browser.figure("steps")).isEqualTo("true");
     browser.press("Escape");
-    assertThat(browser.evaluate("document.getElementById('said').textContent"))
-        .isEqualTo("No operation is selected.");
-
-    int last = history.size() - 1;
-    browser.evaluate("document.querySelector('#list button').click()");
-    double[] middle = middleOfSelected(browser);
-    browser.moveMouse(middle[0], middle[1]);
-    assertThat(browser.count("hovered")).isEqualTo(last);
-    assertThat(browser.evaluate("document.getElementById('tip').textContent"))
-        .contains("read → 78", "refused here");
+    assertThat(browser.figure("selected")).isEmpty();
+    browser.press("t");
+    assertThat(browser.figure("focus")).isEqualTo("cause:0");
     assertThat(browser.complaints()).isEmpty();
   }
 
-  /** Looks for the bar that fills the middle of its row: the button zooms in on it. */
-  private static double[] middleOfSelected(Browser browser) {
-    BufferedImage image = browser.screenshot();
-    long x = 0;
-    long y = 0;
-    int count = 0;
-    for (int i = 0; i < 700; i++) {
-      for (int j = 150; j < image.getHeight(); j++) {
-        if ((image.getRGB(i, j) & 0xffffff) == 0xc62f3b) {
-          x += i;
-          y += j;
-          count++;
+  /** Removes the filter, and shows the whole history by time. */
+  private static void showEverything(Browser browser) {
+    browser.click("#focus");
+    browser.click("#by-time");
+    browser.press("0");
+  }
+
+  /** Looks below the headline, which has the same colour as a refused operation. */
+  private static int[] firstPixel(BufferedImage image, int colour) {
+    for (int y = 170; y < image.getHeight(); y++) {
+      for (int x = 0; x < image.getWidth(); x++) {
+        if ((image.getRGB(x, y) & 0xffffff) == colour) {
+          return new int[] {x, y};
         }
       }
     }
-    assertThat(count).as("pixels of the bar").isGreaterThan(100);
-    return new double[] {(double) x / count, (double) y / count};
+    throw new AssertionError("no pixel has the colour " + Integer.toHexString(colour));
   }
 
   @Test
@@ -214,12 +221,9 @@ class HtmlReportTest {
     browser.open(page());
 
     assertThat(browser.count("drawn")).isEqualTo(2);
-    assertThat(browser.count("arrows")).isZero();
-    browser.evaluate("document.querySelector('#list button').click()");
-    browser.moveMouse(5, 5);
     assertThat(browser.count("arrows")).isEqualTo(2);
-    assertThat(browser.evaluate("document.getElementById('said').textContent"))
-        .startsWith("G2-item: a cycle of 2 transactions");
+    assertThat(browser.figure("cycle").split(", ")).containsExactlyInAnyOrder("rw :x", "rw :y");
+    assertThat(browser.text("#pane")).startsWith("G2-item: a cycle of 2 transactions");
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -235,10 +239,7 @@ class HtmlReportTest {
     assertThat(browser.complaints()).isEmpty();
     assertThat(browser.count("operations")).isEqualTo(100_000);
     assertThat(browser.count("drawn")).isGreaterThan(50_000);
-    assertThat(browser.count("bars"))
-        .as("those that share a pixel are one bar")
-        .isBetween(5_000, 60_000);
-    browser.evaluate("document.getElementById('chart').focus()");
+    assertThat(browser.count("densest")).as("operations in one pixel").isBetween(2, 100);
     for (int i = 0; i < 12; i++) {
       browser.press("+");
     }
@@ -264,6 +265,7 @@ class HtmlReportTest {
 
     assertThat(browser.evaluate("document.title")).startsWith("</script><script>");
     assertThat(browser.count("drawn")).isEqualTo(2);
+    assertThat(browser.text("#pane")).contains("</script><script>document.title=", "<!--");
     assertThat(browser.complaints()).isEmpty();
   }
 }

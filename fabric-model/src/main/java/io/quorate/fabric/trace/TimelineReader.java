@@ -11,7 +11,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code timeline.jsonl} back, an event at a time. */
@@ -68,10 +71,8 @@ public final class TimelineReader {
   private TraceEvent fields(JsonParser parser) throws IOException {
     long timeNs = -1;
     long slot = TraceEvent.NO_SLOT;
-    String node = "";
-    String peer = "";
-    String ballot = "";
-    String text = "";
+    long sentNs = -1;
+    Map<String, String> texts = new LinkedHashMap<>();
     TraceEvent.@Nullable Kind kind = null;
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
@@ -79,10 +80,9 @@ public final class TimelineReader {
       switch (name) {
         case "time" -> timeNs = number(parser, name);
         case "slot" -> slot = number(parser, name);
-        case "node" -> node = string(parser, name);
-        case "peer" -> peer = string(parser, name);
-        case "ballot" -> ballot = string(parser, name);
-        case "text" -> text = string(parser, name);
+        case "sent" -> sentNs = number(parser, name);
+        case "node", "peer", "ballot", "text", "from", "to", "request", "role", "state" ->
+            texts.put(name, string(parser, name));
         case "kind" -> kind = TraceEvent.Kind.ofWord(string(parser, name));
         default -> parser.skipChildren();
       }
@@ -90,7 +90,22 @@ public final class TimelineReader {
     if (timeNs < 0 || kind == null) {
       throw bad(1, timeNs < 0 ? "the event has no time" : "the event's kind is missing or unknown");
     }
-    return new TraceEvent(timeNs, node, kind, peer, slot, ballot, text);
+    UnaryOperator<String> text = name -> texts.getOrDefault(name, "");
+    return new TraceEvent(
+        timeNs,
+        text.apply("node"),
+        kind,
+        text.apply("peer"),
+        slot,
+        text.apply("ballot"),
+        text.apply("text"),
+        new TraceEvent.Detail(
+            sentNs,
+            text.apply("from"),
+            text.apply("to"),
+            text.apply("request"),
+            text.apply("role"),
+            text.apply("state")));
   }
 
   private long number(JsonParser parser, String field) throws IOException {

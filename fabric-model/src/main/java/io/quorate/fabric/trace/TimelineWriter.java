@@ -53,6 +53,15 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
     }
     text("ballot", event.ballot());
     text("text", event.text());
+    TraceEvent.Detail detail = event.detail();
+    if (detail.sentNs() >= 0) {
+      line.append(",\"sent\":").append(detail.sentNs());
+    }
+    text("from", detail.from());
+    text("to", detail.to());
+    text("request", detail.request());
+    text("role", detail.role());
+    text("state", detail.state());
     line.append("}\n");
     try {
       out.append(line);

@@ -16,9 +16,39 @@ import org.jspecify.annotations.Nullable;
  * @param text what happened, in a few words: for a frame its message type, such as {@code ACCEPT},
  *     {@code for S3} if it is for a node further on, and {@link #REASON} and why it was lost or how
  *     it was altered
+ * @param detail what only some events and runs record
  */
 public record TraceEvent(
-    long timeNs, String node, Kind kind, String peer, long slot, String ballot, String text) {
+    long timeNs,
+    String node,
+    Kind kind,
+    String peer,
+    long slot,
+    String ballot,
+    String text,
+    Detail detail) {
+
+  /** An event without detail. */
+  public TraceEvent(
+      long timeNs, String node, Kind kind, String peer, long slot, String ballot, String text) {
+    this(timeNs, node, kind, peer, slot, ballot, text, Detail.NONE);
+  }
+
+  /**
+   * The optional fields of an event. A text is empty if it is unknown or does not apply.
+   *
+   * @param sentNs when the frame began this hop, or -1
+   * @param from the message's original sender
+   * @param to the message's final receiver
+   * @param request the client's request that the event concerns, as its {@code request} event names
+   *     it
+   * @param role the member's role, such as {@code leader}
+   * @param state the member's state, in a few words
+   */
+  public record Detail(
+      long sentNs, String from, String to, String request, String role, String state) {
+    public static final Detail NONE = new Detail(-1, "", "", "", "", "");
+  }
 
   /** Not about a slot. */
   public static final long NO_SLOT = -1;

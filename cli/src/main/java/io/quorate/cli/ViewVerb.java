@@ -1,0 +1,111 @@
+package io.quorate.cli;
+
+import io.quorate.base.disk.FileErrors;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.view.RunPage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate view}: the page of a run. */
+@Command(
+    name = "view",
+    description = {
+      "Writes view.html into the run directory and opens it in $BROWSER or the desktop's browser."
+          + " The page is one file that needs no server or network; see docs/view.md."
+    },
+    footer = {
+      "  ./quorate view runs/wan-three-1",
+      "  ./quorate view runs/wan-three-1 --out storm.html"
+    })
+final class ViewVerb implements Callable<Integer> {
+
+  private final Console console;
+
+  @Parameters(index = "0", paramLabel = "RUN", description = "The run directory.")
+  private Path run = Path.of("");
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description = "Write the page to this file, and do not open it.")
+  private @Nullable Path out;
+
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description =
+          "Keep the messages from this time on, of a run that is too long for one page."
+              + " Default: those before the failure, or the first ones.")
+  private long fromNs = RunPage.ANYWHERE;
+
+  ViewVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    Path page = out == null ? run.resolve(RunPage.NAME) : out;
+    requireHarmless(page);
+    try {
+      RunPage.write(run, page, fromNs);
+    } catch (UncheckedIOException e) {
+      throw BadFile.whole(
+          page.toString(),
+          "cannot be written: " + FileErrors.of(page, Objects.requireNonNull(e.getCause())),
+          "name another file with --out");
+    }
+    boolean opened = out != null || open(page.toAbsolutePath());
+    console.out().print("wrote " + page + (opened ? "" : "; open it in a browser") + "\n");
+    return ExitCode.FINE;
+  }
+
+  /** A mistyped {@code --out} must not replace one of the run's files. */
+  private static void requireHarmless(Path page) {
+    if (Files.exists(page) && !page.toString().matches("(?is).*\\.html?")) {
+      throw BadFile.whole(
+          "--out " + page, "exists and is not an HTML file", "name a new file or an .html file");
+    }
+  }
+
+  /** Starts a browser without waiting for it; returns false if there is none to start. */
+  private static boolean open(Path page) {
+    String opener = opener(System.getenv(), System.getProperty("os.name", ""));
+    if (opener == null) {
+      return false;
+    }
+    try {
+      new ProcessBuilder(List.of(opener, page.toString()))
+          .redirectOutput(Redirect.DISCARD)
+          .redirectError(Redirect.DISCARD)
+          .start();
+      return true;
+    } catch (IOException notInstalled) {
+      return false;
+    }
+  }
+
+  static @Nullable String opener(Map<String, String> environment, String system) {
+    String browser = environment.getOrDefault("BROWSER", "");
+    if (!browser.isBlank()) {
+      return browser;
+    }
+    if (system.startsWith("Mac")) {
+      return "open";
+    }
+    boolean desktop =
+        environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY");
+    return desktop ? "xdg-open" : null;
+  }
+}

@@ -1,0 +1,56 @@
+package io.quorate.fabric.cause;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a run failed. An event is named by its position among the events of {@code timeline.jsonl},
+ * counted from 0.
+ *
+ * @param rule the rule that broke, as a sentence
+ * @param timeNs when the failure showed
+ * @param slot the guilty slot, or {@code TraceEvent.NO_SLOT}
+ * @param key the guilty key, or empty
+ * @param history the name of the history file that has the operations, or empty
+ * @param operations the ids of the guilty operations in that history
+ * @param events the events of the cause, ascending
+ * @param story what happened, in order
+ */
+public record Cause(
+    String rule,
+    long timeNs,
+    long slot,
+    String key,
+    String history,
+    List<Integer> operations,
+    List<Integer> events,
+    List<Sentence> story) {
+
+  /** A sentence of the story, and the events that it is about. */
+  public record Sentence(String text, List<Integer> events) {
+    public Sentence {
+      events = List.copyOf(events);
+    }
+  }
+
+  public Cause {
+    operations = List.copyOf(operations);
+    events = List.copyOf(events);
+    story = List.copyOf(story);
+  }
+
+  /**
+   * Returns the cause of a run's failure, or null if it did not fail.
+   *
+   * @throws io.quorate.fabric.file.BadFile if it is not a run directory, or a file is damaged
+   */
+  public static @Nullable Cause of(Path directory) {
+    return of(SavedRun.open(directory));
+  }
+
+  /** As {@link #of(Path)}, for a run that is already open. */
+  public static @Nullable Cause of(SavedRun run) {
+    return RelatedEvents.cause(run);
+  }
+}

@@ -1,0 +1,105 @@
+package io.quorate.fabric.cause;
+
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileErrors;
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
+import io.quorate.check.Checker;
+import io.quorate.check.Recognition;
+import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
+import io.quorate.check.model.Models;
+import io.quorate.check.report.FailingStretch;
+import io.quorate.check.report.Findings;
+import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.file.BadFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * The findings on a run's history. A user's model is not available when the run is opened, so the
+ * run saves its findings as {@code verdict.json} beside {@code history.edn}. A history without that
+ * file is checked again, with the built-in model that has its calls.
+ */
+public final class VerdictFile {
+
+  private static final int FORMAT = 1;
+  private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  private record Saved(int format, Findings findings) {}
+
+  private VerdictFile() {}
+
+  /** Saves the findings beside a history file, unless a built-in model can find them again. */
+  public static void write(Path historyFile, Verdict verdict, Model<?> model) {
+    if (model.getClass().getPackage() != Models.class.getPackage()) {
+      String text = JsonText.write(new Saved(FORMAT, Findings.of(verdict, null, model)));
+      if (text.length() < JsonText.CHARS_MAX) {
+        AtomicFile.write(beside(historyFile), out -> out.append(text).append('\n'));
+      }
+    }
+  }
+
+  /**
+   * Reads the findings or finds them again.
+   *
+   * @param recorded the summary's word for the history, or empty; a model must agree with it
+   */
+  static Findings findings(Path historyFile, History history, String recorded) {
+    Path file = beside(historyFile);
+    return Files.exists(file) ? read(file) : recheck(history, recorded);
+  }
+
+  private static Path beside(Path historyFile) {
+    String name = String.valueOf(historyFile.getFileName());
+    return historyFile.resolveSibling(name.replaceFirst("^history(.*)\\.edn$", "verdict$1.json"));
+  }
+
+  private static Findings read(Path file) {
+    String advice = "remove it to see the run without the model's order";
+    try {
+      JsonObject saved = JsonText.read(file);
+      if (saved.number("format") != FORMAT) {
+        throw BadFile.whole(
+            file.toString(), "has unknown format " + saved.number("format"), advice);
+      }
+      return JsonRecords.of(Findings.class, saved.object("findings"));
+    } catch (IOException e) {
+      throw BadFile.whole(file.toString(), "cannot be read: " + FileErrors.of(file, e), advice);
+    } catch (IllegalArgumentException e) {
+      throw BadFile.whole(file.toString(), String.valueOf(e.getMessage()), advice);
+    }
+  }
+
+  private static Findings recheck(History history, String recorded) {
+    String word = recorded.toLowerCase(Locale.ROOT);
+    String expected =
+        word.startsWith("not") ? "invalid" : word.startsWith("linearizable") ? "valid" : "unknown";
+    for (String name : Recognition.of(history)) {
+      if (Models.names().contains(name)) {
+        Findings found = check(history, Models.named(name));
+        if (word.isEmpty() || found.verdict().equals(expected)) {
+          return found;
+        }
+      }
+    }
+    return Findings.bare(
+        expected,
+        (word.isEmpty() ? "unknown" : word.replace('-', ' '))
+            + "\nNo order is shown: the run did not save one, and no built-in model gives its verdict.");
+  }
+
+  private static Findings check(History history, Model<?> model) {
+    Verdict verdict = Checker.check(history, model, Budget.of(RECHECK));
+    FailingStretch stretch =
+        verdict instanceof Verdict.Invalid invalid
+            ? FailingStretch.of(history, model, invalid, Budget.of(RECHECK))
+            : null;
+    return Findings.of(verdict, stretch, model);
+  }
+}

@@ -1,0 +1,141 @@
+package io.quorate.fabric.view;
+
+import io.quorate.check.report.HistoryPart;
+import io.quorate.check.report.Page;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Latency;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Tenant;
+import io.quorate.fabric.cause.Cause;
+import io.quorate.fabric.cause.SavedRun;
+import io.quorate.fabric.file.TextFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the page of a run directory; see {@code docs/view.md}. */
+public final class RunPage {
+
+  /** The page's name in a run directory. */
+  public static final String NAME = "view.html";
+
+  /** Starts the page's events wherever they show the failure, or else at the run's start. */
+  public static final long ANYWHERE = -1;
+
+  /** What {@code events.js} reads as {@code run}. */
+  private record Run(
+      String outcome,
+      boolean live,
+      boolean plain,
+      boolean hasTimeline,
+      long endNs,
+      String summary,
+      List<Node> nodes,
+      List<Link> links,
+      List<Member> members,
+      @Nullable Cause cause,
+      int causeHistory) {}
+
+  /** The kind is {@code client}, {@code switch} or {@code host}. */
+  private record Node(String name, String kind) {}
+
+  /** The number is the member's node id in messages and ballots. */
+  private record Member(String node, int group, int number) {}
+
+  private record Link(String name, String a, String b, boolean backup, long latencyNs) {}
+
+  private RunPage() {}
+
+  /**
+   * Writes the page, replacing the file atomically.
+   *
+   * @throws io.quorate.fabric.file.BadFile if it is not a run directory, or a file in it is damaged
+   * @throws java.io.UncheckedIOException if the page cannot be written
+   */
+  public static void write(Path directory, Path file) {
+    write(directory, file, ANYWHERE);
+  }
+
+  /** As above; if the run has too many events for a page, keeps those from {@code fromNs} on. */
+  public static void write(Path directory, Path file, long fromNs) {
+    write(directory, file, fromNs, TimelinePart.EVENTS_MAX);
+  }
+
+  static void write(Path directory, Path file, long fromNs, int eventsMax) {
+    SavedRun run = SavedRun.open(directory);
+    Cause cause = Cause.of(run);
+    Page page = new Page(String.valueOf(directory.toAbsolutePath().normalize().getFileName()));
+    HistoryPart histories = new HistoryPart(page);
+    for (SavedRun.CheckedHistory each : run.histories()) {
+      String name = run.histories().size() == 1 ? "" : "group " + each.group();
+      histories.add(name, each.history(), each.findings(), 0);
+    }
+    histories.finish();
+    TimelinePart timeline = new TimelinePart(cause, fromNs, eventsMax);
+    run.forEachEvent(timeline::add);
+    timeline.addTo(page, run);
+    page.json("run", describe(run, cause));
+    page.write(file, RunPage.class, "view/run.js");
+  }
+
+  private static Run describe(SavedRun run, @Nullable Cause cause) {
+    Fabric fabric = run.fabric();
+    List<String> files = run.histories().stream().map(SavedRun.CheckedHistory::file).toList();
+    return new Run(
+        run.outcome(),
+        run.isLive(),
+        fabric != null && !fabric.hasPaxos(),
+        run.hasTimeline(),
+        run.endNs(),
+        run.has("summary.txt") ? TextFile.read(run.file("summary.txt")).text() : "",
+        fabric == null ? List.of() : nodes(fabric),
+        fabric == null ? List.of() : links(fabric),
+        fabric == null || !fabric.hasPaxos() ? List.of() : members(fabric),
+        cause,
+        cause == null ? -1 : files.indexOf(cause.history()));
+  }
+
+  /** In the order in which a request meets them. */
+  private static List<Node> nodes(Fabric fabric) {
+    List<Node> nodes = new ArrayList<>();
+    List<Node> hosts = new ArrayList<>();
+    for (Host host : fabric.hosts()) {
+      if (fabric.hasPaxos() && host.role() == Host.Role.CLIENT) {
+        nodes.add(new Node(host.name(), "client"));
+      } else {
+        hosts.add(new Node(host.name(), "host"));
+      }
+    }
+    fabric.switches().forEach(each -> nodes.add(new Node(each.name(), "switch")));
+    nodes.addAll(hosts);
+    return nodes;
+  }
+
+  private static List<Member> members(Fabric fabric) {
+    List<Member> members = new ArrayList<>();
+    for (Tenant service : fabric.services()) {
+      PaxosGroup group = service.group();
+      group.members().forEach(name -> members.add(new Member(name, group.id(), group.node(name))));
+    }
+    return members;
+  }
+
+  private static List<Link> links(Fabric fabric) {
+    return fabric.links().stream()
+        .map(
+            link ->
+                new Link(link.name(), link.a(), link.b(), link.backup(), leastNs(link.latency())))
+        .toList();
+  }
+
+  private static long leastNs(Latency latency) {
+    return switch (latency) {
+      case Latency.Constant constant -> constant.delayNs();
+      case Latency.Uniform uniform -> uniform.minNs();
+      case Latency.Normal normal -> normal.minNs();
+      case Latency.Exponential exponential -> exponential.minNs();
+    };
+  }
+}

@@ -1,0 +1,175 @@
+// The run and its timeline, as RunPage.java and TimelinePart.java pack them. An event is an index
+// into the columns.
+import { json, numbers, sums, times } from 'report/packed.js';
+import { cached, filterKey, focused, state } from 'report/state.js';
+
+/** @typedef {{name: string, kind: string}} NodeOfRun */
+/** @typedef {{name: string, a: string, b: string, backup: boolean, latencyNs: number}} Link */
+
+/**
+ * Cause.java
+ * @typedef {object} Cause
+ * @property {string} rule
+ * @property {number} timeNs
+ * @property {number} slot
+ * @property {string} key
+ * @property {number[]} operations
+ * @property {number[]} events positions in the timeline's file
+ * @property {{text: string, events: number[]}[]} story
+ */
+
+/**
+ * @type {{outcome: string, live: boolean, plain: boolean, hasTimeline: boolean, endNs: number, summary: string,
+ *   nodes: NodeOfRun[], links: Link[], members: {node: string, group: number, number: number}[],
+ *   cause: Cause | null, causeHistory: number}}
+ */
+export const run = await json('run');
+
+const [packed, position, time, flight, shapeColumn, slotColumn, requestColumn] = await Promise.all([
+  json('timeline'), sums('position'), times('time'), numbers('flight'), numbers('shape'), numbers('slot'), numbers('request'),
+]);
+
+/** @type {{shapes: string[][], requests: string[], slots: string[], total: number, fullFromNs: number, fullToNs: number, lastNs: number}} */
+export const timeline = packed;
+
+export { time };
+export const count = time.length;
+
+/** The texts of an event. A frame goes from `source` to `target` over one link; `from` and `to` are its ends. */
+const shapes = timeline.shapes.map(([kind, node, peer, ballot, text, from, to, role, status]) => {
+  const isFrame = kind === 'receive' || kind === 'drop';
+  const [source, target] = kind === 'receive' ? [peer, node] : [node, peer];
+  const type = isFrame ? (/^[^\s,:([{]+/.exec(text)?.[0] ?? '') : '';
+  return { kind, node, ballot, text, from, to, role, status, isFrame, source, target, type };
+});
+
+/** @typedef {(typeof shapes)[number]} Shape */
+
+for (let i = 0, next = 0; i < count; i++) if (shapeColumn[i] < 0) shapeColumn[i] = next++;
+
+/** @param {number} event */
+export function shapeOf(event) {
+  return shapes[shapeColumn[event]];
+}
+
+/** Decodes a column in place; cells without a value become -1. @param {Float64Array} column */
+function sparse(column) {
+  let value = 0;
+  for (let i = 0; i < column.length; i++) {
+    const step = column[i];
+    value += step > 0 ? step - 1 : step;
+    column[i] = step === 0 ? -1 : value;
+  }
+  return column;
+}
+
+export const slot = sparse(slotColumn);
+const request = sparse(requestColumn);
+
+/** The client and number that name the event's request, such as "c1.0 17", or nothing. @param {number} event */
+export function requestOf(event) {
+  const { kind, text } = shapeOf(event);
+  const named = kind === 'request' || kind === 'retry' || kind === 'reply' ? text : (timeline.requests[request[event]] ?? '');
+  return named.split(' ', 2).join(' ');
+}
+
+/** @param {string} a @param {string} b */
+function pair(a, b) {
+  return a < b ? `${a}\n${b}` : `${b}\n${a}`;
+}
+
+const linksByEnds = new Map(run.links.map((link) => [pair(link.a, link.b), link]));
+const nodesByName = new Map(run.nodes.map((node) => [node.name, node]));
+const clients = new Set(shapes.filter(({ kind }) => kind === 'request').map(({ node }) => node));
+
+// Without a fabric file, the nodes and links are those that the events name.
+const named = new Set(shapes.flatMap(({ source, target }) => [source, target]));
+for (const name of [...named].sort((a, b) => +clients.has(b) - +clients.has(a) || a.localeCompare(b, 'en', { numeric: true }))) {
+  if (name && !nodesByName.has(name)) nodesByName.set(name, { name, kind: clients.has(name) ? 'client' : 'switch' });
+}
+const latencies = shapes.map(({ isFrame, source: a, target: b }) => {
+  if (!isFrame || !a || !b || a === b) return 0;
+  if (!linksByEnds.has(pair(a, b))) linksByEnds.set(pair(a, b), { name: `${a}-${b}`, a, b, backup: false, latencyNs: 0 });
+  return linksByEnds.get(pair(a, b))?.latencyNs ?? 0;
+});
+
+export const nodes = [...nodesByName.values()];
+export const links = [...linksByEnds.values()];
+
+/** When each frame left. If the run does not say, it is taken to have had its link's least latency. */
+export const sent = time.map((arrival, i) => {
+  if (flight[i] >= 0) return Math.min(arrival, Math.floor(arrival) - flight[i] + 0.5);
+  return shapeOf(i).kind === 'receive' ? Math.max(0, arrival - latencies[shapeColumn[i]]) : arrival;
+});
+
+/** @param {number} event */
+export function isDepartureRecorded(event) {
+  return flight[event] >= 0;
+}
+
+const longestFlight = time.reduce((longest, arrival, i) => Math.max(longest, arrival - sent[i]), 0);
+
+/** @param {(shape: Shape, event: number) => boolean} test */
+export function eventsWhere(test) {
+  const found = [];
+  for (let event = 0; event < count; event++) if (test(shapeOf(event), event)) found.push(event);
+  return found;
+}
+
+/** The types of message, the most frequent first. */
+export const types = (() => {
+  const uses = new Uint32Array(shapes.length);
+  for (const shape of shapeColumn) uses[shape]++;
+  const totals = d3.rollups(shapes.keys(), (own) => d3.sum(own, (i) => uses[i]), (i) => shapes[i].type);
+  return totals.filter(([type]) => type).sort((a, b) => b[1] - a[1]).map(([type]) => type);
+})();
+
+const typeColours = new Map(types.filter((type) => type !== 'REPLY').slice(0, 5).map((type, i) => [type, `series-${i}`]));
+
+/** Five types have a colour of their own; answers on their way back and rare types are grey. @param {string} type */
+export function colourOf(type) {
+  return typeColours.get(type) ?? 'series-5';
+}
+
+/** The events that pass the filters, ascending. */
+export const shown = cached(filterKey, () => {
+  const only = focused()?.events;
+  const passes = (/** @type {Shape} */ { type, kind }) => kind !== 'send' && !state.hidden.includes(type);
+  return only ? [...only].filter((event) => passes(shapeOf(event))).sort((a, b) => a - b) : eventsWhere(passes);
+});
+
+const byTime = d3.bisector((/** @type {number} */ event) => time[event]);
+
+/** The last of some ascending events up to a time. @param {number[]} events @param {number} until @returns {number | undefined} */
+export function lastUntil(events, until) {
+  return events[byTime.right(events, until) - 1];
+}
+
+/** Those of some ascending events that happen, or are in flight, between two times. @param {number[]} events @param {number} from @param {number} to */
+export function during(events, from, to) {
+  return events.slice(byTime.left(events, from), byTime.right(events, to + longestFlight)).filter((event) => sent[event] <= to);
+}
+
+/** The events at some positions of the timeline's file. @param {number[]} positions */
+export function eventsAt(positions) {
+  return positions.map((each) => d3.bisectLeft(position, each)).filter((event, i) => position[event] === positions[i]);
+}
+
+/** @param {number[]} events @returns {[number, number]} */
+export function spanOfEvents(events) {
+  return [d3.min(events, (event) => sent[event]) ?? 0, d3.max(events, (event) => time[event]) ?? 0];
+}
+
+/** The text of a frame with its slot and ballot, without the reason for a loss. @param {number} event */
+export function frameText(event) {
+  const { text, ballot, kind } = shapeOf(event);
+  const what = kind === 'drop' ? text.replace(/: [^:]*$/, '') : text;
+  return `${what}${slot[event] >= 0 ? ` #${slot[event]}` : ''}${ballot && ` b${ballot}`}`;
+}
+
+/** What happened, without the node's name. @param {number} event */
+export function eventText(event) {
+  const { kind, text, ballot, role, status } = shapeOf(event);
+  const plain = kind === 'chosen' ? `chosen ${text}`.trim() : text || [role, status].filter(Boolean).join(', ') || kind;
+  return `${plain}${slot[event] >= 0 ? ` #${slot[event]}` : ''}${ballot && ` b${ballot}`}`;
+}

@@ -1,0 +1,206 @@
+// A lane for each node, with its events as marks and each hop of a message as an arrow.
+import { GUTTER, axis } from 'report/axis.js';
+import { button, legendKey, publish } from 'report/dom.js';
+import { counted, instant } from 'report/format.js';
+import { drawGutter, emptyPanel, track } from 'report/panel.js';
+import { cached, filterKey, highlighted, onPaint, state, update } from 'report/state.js';
+import { between } from 'report/surface.js';
+import { colourOf, count, during, eventText, frameText, nodes, run, sent, shapeOf, shown, time, timeline, types } from 'view/events.js';
+import { leads, memberAt, members, stops } from 'view/spans.js';
+import { sentenceOf } from 'view/story.js';
+
+/** @typedef {import('report/surface.js').Surface} Surface */
+/** @typedef {{surface: Surface, x: (time: number) => number, y: (node: string) => number, rowHeight: number}} Frame */
+
+/** With more events in view, lanes show their density. */
+const ARROWS_MAX = 2500;
+const LABELS_MAX = 160;
+const LEGEND_TYPES_MAX = 6;
+
+/** The shape, colour and hollowness of each kind's mark. @type {Record<string, [d3.SymbolType, string, boolean]>} */
+const MARKS = {
+  chosen: [d3.symbolDiamond, 'ink', false],
+  delivered: [d3.symbolSquare, 'accent', false],
+  election: [d3.symbolStar, 'accent', false],
+  fault: [d3.symbolTriangle, 'fault', false],
+  request: [d3.symbolCircle, 'ink', true],
+  retry: [d3.symbolCircle, 'fault', true],
+  reply: [d3.symbolCircle, 'ink', false],
+  disk: [d3.symbolSquare, 'faint', true],
+  timer: [d3.symbolDiamond, 'fault', true],
+};
+
+/** Kinds that are drawn even where the others are a density. */
+const LANDMARKS = new Set(['election', 'fault', 'configuration']);
+
+const lanes = cached(filterKey, () => {
+  const used = new Set();
+  for (const event of shown()) used.add(shapeOf(event).source).add(shapeOf(event).target);
+  return nodes.map(({ name }) => name).filter((name) => used.has(name));
+});
+
+/** Each lane's line, and the spans in which its node leads or is stopped. @param {Frame} frame */
+function drawLanes({ surface, x, y, rowHeight }) {
+  const height = Math.min(16, rowHeight - 4);
+  const band = (/** @type {string} */ node, /** @type {{from: number, to: number}} */ span, /** @type {string} */ colour) => {
+    const [left, right] = [Math.max(0, x(span.from)), Math.min(surface.width, x(Math.min(span.to, axis.end)))];
+    if (right > left) surface.fill(left, y(node) - height / 2, right - left, height, colour);
+  };
+  for (const lane of lanes()) {
+    for (const { terms } of members.filter(({ node }) => node === lane)) for (const term of terms.filter(leads)) band(lane, term, 'accent-soft');
+    for (const stop of stops.filter(({ node }) => node === lane)) band(lane, stop, 'fault-soft');
+    surface.fill(0, Math.round(y(lane)), surface.width, 1, 'faint', 0.35);
+  }
+}
+
+/** The two ends of a frame's arrow; that of a lost frame stops short. @param {Frame} frame @param {number} event */
+function arrowOf({ x, y }, event) {
+  const { source, target, kind } = shapeOf(event);
+  const start = { x: x(sent[event]), y: y(source) };
+  const end = { x: x(time[event]), y: y(target) };
+  return kind === 'drop' ? [start, { x: Math.max(end.x, start.x + 8), y: between(start, end, 0.7).y }] : [start, end];
+}
+
+/** @param {Frame} frame @param {number} event @param {boolean} lit */
+function drawEvent(frame, event, lit) {
+  const { surface, x, y } = frame;
+  const { isFrame, kind, type, node } = shapeOf(event);
+  const ref = `event:${event}`;
+  if (isFrame) {
+    const [start, end] = arrowOf(frame, event);
+    surface.line(start, end, colourOf(type), lit ? 2.4 : 1, kind === 'drop');
+    if (kind === 'drop') surface.cross(end);
+    else surface.head(start, end, colourOf(type), lit ? 9 : 6);
+    surface.target(start, end, ref);
+  } else if (node) {
+    const at = { x: x(time[event]), y: y(node) };
+    const [shape, colour, hollow] = MARKS[kind] ?? [d3.symbolCircle, 'faint', false];
+    surface.symbol(at, shape, colour, lit ? 110 : kind === 'election' ? 70 : MARKS[kind] ? 36 : 16, hollow);
+    surface.target(at, at, ref);
+  } else {
+    const [top, bottom] = [{ x: x(time[event]), y: 0 }, { x: x(time[event]), y: surface.height }];
+    surface.line(top, bottom, kind === 'note' ? 'bad' : 'fault', lit ? 2.4 : 1, kind !== 'note');
+    surface.target(top, bottom, ref);
+  }
+}
+
+/** @param {Frame} frame @param {number} event */
+function drawLabel(frame, event) {
+  const { surface, x, y, rowHeight } = frame;
+  const { isFrame, type, node, kind } = shapeOf(event);
+  if (isFrame) {
+    const [start, end] = arrowOf(frame, event);
+    surface.label(frameText(event), [0.5, 0.3, 0.7].map((share) => between(start, end, share)), { colour: colourOf(type), width: 170 });
+  } else if (rowHeight >= 22 || !node) {
+    const places = (node ? [y(node) - 13, y(node) + 14] : [7, surface.height - 7]).map((each) => ({ x: x(time[event]), y: each }));
+    const colour = kind === 'fault' ? 'fault' : node ? 'ink' : 'bad';
+    surface.label(eventText(event), places.filter((place) => place.y > 5), { colour, width: 170 });
+  }
+}
+
+/** The number of the story's sentence, on its last event. @param {Frame} frame @param {number} event */
+function drawSentenceNumber({ surface, x, y }, event) {
+  const sentence = sentenceOf.get(event);
+  if (sentence === undefined) return;
+  const { node } = shapeOf(event);
+  const [left, top] = [x(time[event]) - 9, (node ? y(node) : 22) - 7];
+  if (!surface.reserve(left, top, 18, 14)) return;
+  const colour = state.selected === `sentence:${sentence}` ? 'bad' : 'ink';
+  surface.box(left, top, 18, 14, { fill: colour, edge: 'paper' });
+  surface.text(String(sentence + 1), left + 9, top + 8, { colour: 'paper', bold: true, align: 'center' });
+}
+
+/** Each lane's events in a pixel as a column, and its lost frames as ticks below. @param {Frame} frame @param {number[]} events */
+function drawDensity({ surface, x, y, rowHeight }, events) {
+  const columns = new Map(lanes().map((lane) => [lane, { all: new Uint32Array(surface.width), lost: new Set() }]));
+  for (const event of events) {
+    const { node, kind } = shapeOf(event);
+    const [column, pixel] = [columns.get(node), Math.floor(x(time[event]))];
+    if (column) column.all[pixel]++;
+    if (kind === 'drop') column?.lost.add(pixel);
+  }
+  const most = d3.max(columns.values(), ({ all }) => d3.max(all)) ?? 1;
+  for (const [lane, { all, lost }] of columns) {
+    all.forEach((number, pixel) => {
+      const height = Math.sqrt(number / most) * rowHeight * 0.7;
+      if (number) surface.fill(pixel, y(lane) - height / 2, 1, height, 'series-5', 0.7);
+    });
+    for (const pixel of lost) surface.fill(pixel, y(lane) + rowHeight * 0.35, 1, 4, 'bad');
+  }
+}
+
+/** Says so where the page lacks the run's messages. @param {Frame} frame */
+function drawLeftOut({ surface, x }) {
+  if (count === timeline.total || state.focus) return;
+  for (const [from, to] of [[0, timeline.fullFromNs], [timeline.fullToNs, timeline.lastNs]]) {
+    const [left, right] = [Math.max(GUTTER, x(from)), Math.min(surface.width, x(to))];
+    if (right - left < 2) continue;
+    surface.fill(left, 0, right - left, surface.height, 'band', 0.7);
+    const text = `Messages left out; see them with quorate view --from ${instant(Math.max(from, state.from), 1e6).replace(' ', '')}`;
+    surface.text(text, (left + right) / 2, 10, { colour: 'faint', align: 'center', width: right - left });
+  }
+}
+
+/** @param {Frame} frame @param {number[]} events */
+function drawEvents(frame, events) {
+  const { pen } = frame.surface;
+  const lit = highlighted()?.events ?? new Set();
+  const [chosen, others] = [events.filter((event) => lit.has(event)), events.filter((event) => !lit.has(event))];
+  const [frames, marks] = [true, false].map((wanted) => others.filter((event) => shapeOf(event).isFrame === wanted));
+  pen.globalAlpha = chosen.length > 1 ? 0.3 : events.length > LABELS_MAX ? 0.75 : 1;
+  for (const event of [...frames, ...marks]) drawEvent(frame, event, false);
+  pen.globalAlpha = 1;
+  for (const event of chosen) drawEvent(frame, event, chosen.length < events.length && chosen.length < 12);
+  if (state.focus === 'cause:0') for (const event of [...chosen, ...others.toReversed()]) drawSentenceNumber(frame, event);
+  const landmarks = marks.filter((event) => LANDMARKS.has(shapeOf(event).kind));
+  const rest = events.length <= LABELS_MAX ? [...marks.filter((event) => !landmarks.includes(event)), ...frames] : [];
+  for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event);
+}
+
+/** Beside each member's name, its role at the cursor. @param {Frame} frame */
+function drawRoles({ surface, y }) {
+  for (const lane of lanes()) {
+    const roles = members.filter(({ node }) => node === lane).map((member) => memberAt(member, state.cursor));
+    const shownRole = roles.find(leads) ?? roles[0];
+    const width = GUTTER - 26 - surface.measure(lane);
+    if (shownRole) surface.text(shownRole.role, GUTTER - 8, y(lane), { colour: leads(shownRole) ? 'accent' : 'faint', align: 'right', width });
+  }
+}
+
+/** @param {string} type */
+function typeSwitch(type) {
+  const toggle = () => update({ hidden: state.hidden.includes(type) ? state.hidden.filter((each) => each !== type) : [...state.hidden, type] });
+  const made = button(legendKey('→', colourOf(type), type.slice(0, 20)), toggle, 'key');
+  made.title = `Hide or show ${type}`;
+  onPaint(() => {
+    made.ariaPressed = String(!state.hidden.includes(type));
+  });
+  return made;
+}
+
+export function addLanes() {
+  if (!count) {
+    emptyPanel('tracks', 'Lanes', run.hasTimeline ? 'The timeline of this run has no events.' : 'This run has no timeline.jsonl, so its messages cannot be shown.');
+    return;
+  }
+  axis.sources.push(() => shown().map((event) => time[event]), () => shown().map((event) => sent[event]));
+  const { note } = track('Lanes', { least: 26, most: 110 }, () => lanes().length, (surface, { x }, rowHeight) => {
+    const places = new Map(lanes().map((lane, place) => [lane, (place + 0.5) * rowHeight]));
+    /** @type {Frame} */
+    const frame = { surface, x, rowHeight, y: (node) => places.get(node) ?? 0 };
+    const events = during(shown(), state.from, state.to);
+    const dense = events.length > ARROWS_MAX;
+    surface.reserve(-1e6, 0, 1e6 + GUTTER, surface.height);
+    drawLanes(frame);
+    drawLeftOut(frame);
+    if (dense) drawDensity(frame, events);
+    const single = dense ? events.filter((event) => LANDMARKS.has(shapeOf(event).kind) && shapeOf(event).node).slice(0, ARROWS_MAX) : events;
+    drawEvents(frame, single);
+    drawGutter(surface, lanes(), rowHeight);
+    drawRoles(frame);
+    note.textContent = `${counted(events.length, 'event')}${dense ? '; zoom in for arrows' : ''}`;
+    publish({ events: events.length, lanes: lanes().length, lost: single.filter((event) => shapeOf(event).kind === 'drop').length, dense });
+  });
+  const marks = members.length ? [legendKey('◆', 'ink', 'chosen'), legendKey('■', 'accent', 'delivered'), legendKey('★', 'accent', 'election')] : [];
+  note.before(...types.slice(0, LEGEND_TYPES_MAX).map(typeSwitch), legendKey('✕', 'bad', 'lost'), ...marks);
+}

@@ -1,0 +1,39 @@
+// Places the nodes of the topology in the unit square, the same way each time.
+
+/** @typedef {d3.SimulationNodeDatum & import('view/events.js').NodeOfRun & {x: number, y: number}} Body */
+
+const STEPS = 300;
+
+/** Turns the bodies so that their longest extent is horizontal, with the clients on the left. @param {Body[]} bodies */
+function level(bodies) {
+  const moment = (/** @type {(body: Body) => number} */ term) => d3.sum(bodies, term);
+  const angle = Math.atan2(2 * moment(({ x, y }) => x * y), moment(({ x, y }) => x * x - y * y)) / 2;
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  for (const body of bodies) [body.x, body.y] = [body.x * cos + body.y * sin, body.y * cos - body.x * sin];
+  if (moment(({ kind, x }) => (kind === 'client' ? x : 0)) > 0) for (const body of bodies) body.x = -body.x;
+}
+
+/** @param {import('view/events.js').NodeOfRun[]} nodes @param {import('view/events.js').Link[]} links */
+export function layOut(nodes, links) {
+  const bodies = /** @type {Body[]} */ (nodes.map((node) => ({ ...node })));
+  const byName = new Map(bodies.map((body) => [body.name, body]));
+  const springs = links.flatMap(({ a, b }) => {
+    const [source, target] = [byName.get(a), byName.get(b)];
+    return source && target ? [{ source, target, length: source.kind === 'switch' && target.kind === 'switch' ? 80 : 34 }] : [];
+  });
+  d3.forceSimulation(bodies)
+    .force('links', d3.forceLink(springs).distance(({ length }) => length).strength(0.9))
+    .force('apart', d3.forceManyBody().strength(-170))
+    .force('x', d3.forceX().strength(0.04))
+    .force('y', d3.forceY().strength(0.04))
+    .force('centre', d3.forceCenter())
+    .stop()
+    .tick(STEPS);
+  level(bodies);
+  const [x, y] = /** @type {const} */ (['x', 'y']).map((key) => {
+    const [least = 0, most = 0] = d3.extent(bodies, (body) => body[key]);
+    const padding = Math.max(0, 60 - (most - least)) / 2;
+    return d3.scaleLinear([least - padding, most + padding], [0, 1]);
+  });
+  return new Map(bodies.map((body) => [body.name, { x: x(body.x), y: y(body.y) }]));
+}

@@ -1,0 +1,106 @@
+// The page of `quorate view`: a whole run.
+import { axis, fit, scale, show } from 'report/axis.js';
+import { element, facts } from 'report/dom.js';
+import { counted, duration, instant } from 'report/format.js';
+import { addHistorySubjects, neighbourOperation, reports, verdictTab } from 'report/history-details.js';
+import { addHistoryTrack } from 'report/history-track.js';
+import { entries, lastTime, operations } from 'report/history.js';
+import { emptyPanel } from 'report/panel.js';
+import { addRuler } from 'report/ruler.js';
+import { start } from 'report/shell.js';
+import { addTab, showTab } from 'report/side.js';
+import { resolve, state, update } from 'report/state.js';
+import { addRunSubjects, requestLink } from 'view/details.js';
+import { count, during, lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
+import { addLanes } from 'view/lanes.js';
+import { addOverview } from 'view/overview.js';
+import { addCauseSubjects, causeEvents, causeTab, hasCause } from 'view/story.js';
+import { addTopology } from 'view/topology.js';
+
+/** A run that passed opens on about this many events. */
+const OPENING_EVENTS = 110;
+/** If half of the cause's events are closer together, it opens on the axis of steps. */
+const LEGIBLE_PIXELS = 8;
+
+function showFailure() {
+  update({ focus: 'cause:0', selected: '', steps: false, hidden: [], cursor: (run.cause?.timeNs ?? 0) + 0.9 });
+  showTab('Cause');
+  fit();
+  const { x } = scale();
+  const gaps = d3.pairs(d3.sort(causeEvents), (a, b) => x(time[b]) - x(time[a]));
+  if ((d3.median(gaps) ?? Infinity) < LEGIBLE_PIXELS) {
+    update({ steps: true });
+    fit();
+  }
+}
+
+/** Shows the first request, or else the first frame, in enough detail to read its messages. */
+function showOpening() {
+  const events = during(shown(), timeline.fullFromNs, timeline.fullToNs);
+  const firsts = ['request', 'receive'].map((kind) => events.findIndex((event) => shapeOf(event).kind === kind));
+  const anchor = firsts.find((place) => place >= 0) ?? 0;
+  const opening = events.slice(Math.max(0, anchor - 6), anchor + OPENING_EVENTS);
+  const pause = d3.pairs(opening).findIndex(([a, b], i) => i > 30 && time[b] - time[a] > time[a] - sent[opening[6]]);
+  const last = opening.at(pause);
+  if (last === undefined) {
+    fit();
+    return;
+  }
+  show(sent[opening[0]], time[last], 0.03);
+  update({ cursor: time[opening[Math.floor(opening.indexOf(last) / 2)]] });
+}
+
+/** @param {number} direction */
+function neighbour(direction) {
+  const events = shown();
+  if (!events.length || resolve(state.selected)?.kind === 'operation') return neighbourOperation(direction);
+  const last = lastUntil(events, state.cursor);
+  const place = last === undefined ? -1 : d3.bisectLeft(events, last);
+  const isAtCursor = last !== undefined && time[last] === state.cursor;
+  return `event:${events[direction > 0 ? place + 1 : isAtCursor ? place - 1 : place]}`;
+}
+
+function leftOut() {
+  if (count === timeline.total) return '';
+  const kept = timeline.fullFromNs < 0 ? 'no messages' : `all messages from ${instant(timeline.fullFromNs, 1e6)} to ${instant(timeline.fullToNs, 1e6)}`;
+  return `This page leaves out ${counted(timeline.total - count, 'event')} of ${timeline.total.toLocaleString('en')}. It has the whole history and overview, and ${kept}; quorate view --from TIME keeps another stretch.`;
+}
+
+/** The lines of summary.txt have a name in their first 15 columns. */
+function summaryTab() {
+  if (!run.summary) return [element('p', 'faint', 'The run has no summary.txt.')];
+  const lines = run.summary.trimEnd().split('\n');
+  return [facts(lines.map((line) => (line.slice(13, 15) === '  ' ? [line.slice(0, 15).trim(), line.slice(15)] : ['', line])))];
+}
+
+function verdict() {
+  if (run.cause || run.outcome === 'violation') return 'invalid';
+  return run.outcome === 'fine' ? 'valid' : 'unknown';
+}
+
+axis.end = Math.max(1, run.endNs, timeline.lastNs, lastTime);
+addCauseSubjects();
+addRunSubjects();
+addHistorySubjects(requestLink);
+addOverview();
+addRuler();
+addLanes();
+if (entries.length) addHistoryTrack(false);
+else emptyPanel('tracks', 'History', run.plain ? 'A plain network has no clients’ history: it is checked by probes.' : 'This run has no history.edn.');
+addTopology();
+if (run.cause) addTab('Cause', causeTab);
+addTab('Summary', summaryTab);
+if (entries.length) addTab('Verdict', () => [...reports(), ...verdictTab()]);
+if (hasCause) showFailure();
+else showOpening();
+start({
+  verdict: verdict(),
+  headline: [run.cause?.rule, leftOut()].filter(Boolean).join(' '),
+  facts: [
+    `${run.live ? 'live' : 'simulated'} ${run.plain ? 'network' : 'run'} of ${duration(axis.end)}`,
+    entries.length ? counted(operations.length, 'request') : '',
+    run.hasTimeline ? counted(timeline.total, 'event') : '',
+  ].filter(Boolean),
+  showFailure: hasCause ? showFailure : undefined,
+  neighbour,
+});

@@ -1,0 +1,126 @@
+// Turns events into spans of time: faults, and the roles of members.
+import { notes } from 'report/history.js';
+import { eventsWhere, lastUntil, run, shapeOf, slot, time } from 'view/events.js';
+
+/** @typedef {{from: number, to: number, text: string, node: string, event: number}} Fault */
+/** @typedef {{from: number, to: number, role: string, ballot: string, event: number}} Term */
+/** @typedef {{node: string, name: string, terms: Term[], statuses: number[], deliveries: number[]}} Member */
+
+/** What the timeline says when a node's condition ends, and when it began. */
+const RECOVERIES = new Map([['restarted', 'crashed'], ['resumed', 'paused'], ['disk has room', 'disk full']]);
+
+/** These last until the timeline ends them, or else until the run ends. */
+const LASTING = /^(crash|pause|disk.full|link-down|partition|loss|duplication|reordering|delay|corruption|clock-rate|controller-|slow-disk|data-plane-down)/;
+
+function findFaults() {
+  /** @type {Fault[]} */
+  const found = [];
+  for (const event of eventsWhere(({ kind }) => kind === 'fault')) {
+    const { node, text: line } = shapeOf(event);
+    const text = line.replace(/^begins: /, '');
+    const ended = RECOVERIES.get(text) ?? /^(?:over|ends): (.*)/s.exec(text)?.[1];
+    const begun = ended && found.filter((fault) => fault.node === node && fault.text === ended);
+    if (begun) {
+      const fault = begun.find(({ to }) => to === Infinity) ?? begun.findLast(({ from, to }) => from === to);
+      if (fault) fault.to = time[event];
+    } else {
+      found.push({ from: time[event], to: LASTING.test(text) ? Infinity : time[event], text, node, event });
+    }
+  }
+  return found;
+}
+
+/** @type {Fault[]} */
+export const faults = run.hasTimeline ? findFaults() : notes.map((note) => ({ from: note.time, to: note.time, text: note.text, node: '', event: -1 }));
+
+/** @param {Fault} fault */
+export function faultText({ node, text }) {
+  return node && !text.split(' ').includes(node) ? `${node} ${text}` : text;
+}
+
+/** The faults that stop a node, with the node's name. */
+export const stops = faults.flatMap((fault) => {
+  const [, how, named] = /^(crash|pause)d?(?:ed)?(?: (\S+))?$/.exec(fault.text) ?? [];
+  return how ? [{ ...fault, node: fault.node || named, condition: how === 'crash' ? 'down' : 'paused' }] : [];
+});
+
+/** "down", "paused" or nothing. @param {string} node @param {number} at */
+export function conditionOf(node, at) {
+  return stops.find((stop) => stop.node === node && stop.from <= at && at < stop.to)?.condition ?? '';
+}
+
+/** Whether a link is "cut", "impaired" or "" at a time. @param {import('view/events.js').Link} link @param {number} at */
+export function conditionOfLink({ name, a, b }, at) {
+  let condition = '';
+  for (const { text } of faults.filter(({ from, to }) => from <= at && at < to)) {
+    const [kind, target] = text.split(' ');
+    const sides = text.slice(kind.length + 1).split(/ (?:\||->) /).map((side) => side.split(' '));
+    const parted = kind === 'partition' && sides.length === 2 && [0, 1].some((i) => sides[i].includes(a) && sides[1 - i].includes(b));
+    const named = [name, `${a}-${b}`, `${b}-${a}`].includes(target);
+    if (parted || (named && kind === 'link-down')) return 'cut';
+    if (named) condition = 'impaired';
+  }
+  return condition;
+}
+
+/** The role that an election or a change of leader implies, in a run that records no roles. @param {number} event @param {number} [number] the member's */
+function impliedRole(event, number) {
+  const { kind, text } = shapeOf(event);
+  if (kind === 'election') return /^(leads|becomes (the )?leader)/.test(text) ? 'leader' : /^hands/.test(text) ? '' : 'candidate';
+  const trusted = kind === 'note' ? /^(?:trusts|follows) (?:node (\d+)|no)/.exec(text) : null;
+  return trusted ? (Number(trusted[1]) === number ? 'leader' : 'follower') : '';
+}
+
+/** A term ends at the member's next change of role, or when it crashes. @param {string} node @param {number[]} events @param {number} [number] */
+function termsOf(node, events, number) {
+  const recorded = events.some((event) => shapeOf(event).role);
+  const crashes = stops.filter((stop) => stop.node === node && stop.condition === 'down');
+  /** @type {Term[]} */
+  const terms = [];
+  for (const event of events) {
+    const role = recorded ? shapeOf(event).role : impliedRole(event, number);
+    const { ballot } = shapeOf(event);
+    const [last, from] = [terms.at(-1), time[event]];
+    if (!role || (last && last.to > from && last.role === role && (!ballot || last.ballot === ballot))) continue;
+    if (last) last.to = Math.min(last.to, from);
+    terms.push({ from, to: crashes.find((crash) => crash.from > from)?.from ?? Infinity, role, ballot, event });
+  }
+  return terms;
+}
+
+function findMembers() {
+  const severalGroups = new Set(run.members.map(({ group }) => group)).size > 1;
+  const telling = eventsWhere(({ kind, node, role, status }) => !!node && (!!role || !!status || /^(election|delivered|note)$/.test(kind)));
+  const byNode = d3.group(telling, (event) => shapeOf(event).node);
+  const unlisted = run.plain ? [] : [...byNode.keys()].sort().map((node) => ({ node, group: 0, number: undefined }));
+  return (run.members.length ? run.members : unlisted).map(({ node, group, number }) => {
+    const events = (byNode.get(node) ?? []).filter((event) => !severalGroups || shapeOf(event).text.endsWith(`(group ${group})`));
+    return {
+      node,
+      name: severalGroups ? `${node} (group ${group})` : node,
+      terms: termsOf(node, events, number),
+      statuses: events.filter((event) => shapeOf(event).status),
+      deliveries: events.filter((event) => shapeOf(event).kind === 'delivered' && slot[event] >= 0),
+    };
+  });
+}
+
+/** @type {Member[]} */
+export const members = findMembers();
+
+/** @param {{role: string}} term */
+export function leads({ role }) {
+  return /^lead/i.test(role);
+}
+
+/** What a member is at a time. @param {Member} member @param {number} at */
+export function memberAt({ node, terms, statuses, deliveries }, at) {
+  const term = terms.findLast(({ from, to }) => from <= at && at < to);
+  const [status, delivery] = [lastUntil(statuses, at), lastUntil(deliveries, at)];
+  return {
+    role: conditionOf(node, at) || (term?.role ?? ''),
+    ballot: term?.ballot ?? '',
+    status: status === undefined ? '' : shapeOf(status).status,
+    delivered: delivery === undefined ? -1 : slot[delivery],
+  };
+}

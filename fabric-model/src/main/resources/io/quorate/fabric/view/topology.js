@@ -1,0 +1,145 @@
+// The network at the cursor: links, leaders, stopped nodes and frames in flight, and the members' states.
+import { advanced, axis, moveCursor, timeText } from 'report/axis.js';
+import { button, element, publish, table } from 'report/dom.js';
+import { counted } from 'report/format.js';
+import { emptyPanel, panel } from 'report/panel.js';
+import { bind } from 'report/shell.js';
+import { select } from 'report/side.js';
+import { cached, onPaint, state } from 'report/state.js';
+import { Surface, between } from 'report/surface.js';
+import { colourOf, during, links, nodes, run, sent, shapeOf, shown, time } from 'view/events.js';
+import { layOut } from 'view/layout.js';
+import { conditionOf, conditionOfLink, leads, memberAt, members } from 'view/spans.js';
+
+/** @typedef {{surface: Surface, at: (node: string) => import('report/surface.js').Point}} Frame */
+
+/** At normal speed the cursor crosses the visible range in this time. */
+const CROSSING_MS = 12_000;
+const FRAMES_MAX = 300;
+
+/** @param {Frame} frame */
+function drawLinks({ surface, at }) {
+  for (const link of links) {
+    const condition = conditionOfLink(link, state.cursor);
+    const [a, b] = [at(link.a), at(link.b)];
+    surface.pen.globalAlpha = condition ? 1 : 0.45;
+    surface.line(a, b, condition === 'cut' ? 'bad' : condition ? 'fault' : 'faint', condition === 'impaired' ? 3 : 1.3, link.backup || condition === 'cut');
+    surface.pen.globalAlpha = 1;
+    if (condition === 'cut') surface.cross(between(a, b, 0.5));
+    surface.target(a, b, '', [link.name, link.backup && 'backup link', condition].filter(Boolean).join(', '));
+  }
+}
+
+/** @param {Frame} frame @param {import('view/events.js').NodeOfRun} node */
+function drawNode({ surface, at }, { name, kind }) {
+  const { x, y } = at(name);
+  if (kind !== 'switch') {
+    surface.symbol({ x, y }, d3.symbolCircle, 'faint', 50, kind === 'client');
+    surface.label(name, [{ x, y: y + 12 }, { x, y: y - 11 }], { colour: 'faint', width: 60 });
+    surface.target({ x, y }, { x, y }, '', `${kind} ${name}`);
+    return;
+  }
+  const condition = conditionOf(name, state.cursor);
+  const leader = members.some((member) => member.node === name && leads(memberAt(member, state.cursor)));
+  const text = `${leader ? '★ ' : ''}${name}${condition && ` ${condition}`}`;
+  const width = Math.min(100, surface.measure(text, true)) + 14;
+  const style = condition ? { fill: 'fault-soft', edge: 'fault', dashed: true } : leader ? { fill: 'accent', edge: 'accent' } : { fill: 'band', edge: 'faint' };
+  const left = Math.max(2, Math.min(x - width / 2, surface.width - width - 2));
+  surface.box(left, y - 10, width, 20, style);
+  surface.reserve(left, y - 10, width, 20);
+  surface.text(text, left + 7, y + 0.5, { colour: leader ? 'paper' : 'ink', bold: true, width: 101 });
+}
+
+/** Frames keep to the right of their link. A lost one shows for a moment, near its sender. @param {Frame} frame */
+function drawFrames({ surface, at }) {
+  const recently = advanced(state.cursor, -0.02);
+  const flying = during(shown(), recently, state.cursor).filter((event) => {
+    const { kind } = shapeOf(event);
+    return kind === 'drop' || (kind === 'receive' && time[event] >= state.cursor);
+  });
+  for (const event of flying.slice(0, FRAMES_MAX)) {
+    const { source, target, type, kind } = shapeOf(event);
+    const [a, b] = [at(source), at(target)];
+    const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
+    const inset = Math.min(0.4, 22 / length);
+    const done = kind === 'drop' ? 0.3 : (state.cursor - sent[event]) / (time[event] - sent[event] || 1);
+    const aside = { x: ((a.y - b.y) / length) * 5, y: ((b.x - a.x) / length) * 5 };
+    const [tail, tip] = [a, between(a, b, inset + done * (1 - 2 * inset))].map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y }));
+    if (kind === 'drop') surface.cross(tip, 3);
+    else surface.head(tail, tip, colourOf(type), 12);
+    surface.target(tip, tip, `event:${event}`);
+  }
+  return flying.length;
+}
+
+/** The play button and its speed. */
+function playControls() {
+  const speed = element('select', '', ...[0.25, 1, 4].map((factor) => new Option(`${factor}×`, String(factor), factor === 1, factor === 1)));
+  speed.ariaLabel = 'Speed';
+  let request = 0;
+  const setPlaying = (/** @type {boolean} */ playing) => {
+    cancelAnimationFrame(request);
+    request = playing ? requestAnimationFrame((now) => step(now, now)) : 0;
+    play.textContent = playing ? '❚❚ Pause' : '▶ Play';
+  };
+  const step = (/** @type {number} */ before, /** @type {number} */ now) => {
+    const share = (Math.min(100, now - before) / CROSSING_MS) * Number(speed.value);
+    moveCursor(Math.min(axis.end, advanced(state.cursor, share)));
+    if (state.cursor < axis.end) request = requestAnimationFrame((next) => step(now, next));
+    else setPlaying(false);
+  };
+  const toggle = () => {
+    if (!request && advanced(state.cursor, 0.1) >= state.to) moveCursor(Math.max(0, state.from));
+    setPlaying(!request);
+  };
+  const play = button('▶ Play', toggle);
+  play.id = 'play';
+  bind(['p'], 'p', 'Play or pause; zoom in to play more slowly', toggle);
+  return [play, speed];
+}
+
+function addMembers() {
+  if (!members.length || !run.hasTimeline) return;
+  const { body, note } = panel('beside', 'Members');
+  const withStatus = members.some(({ statuses }) => statuses.length);
+  onPaint(
+    cached(() => state.cursor, () => {
+      const rows = members.map((member) => {
+        const { role, ballot, delivered, status } = memberAt(member, state.cursor);
+        return [member.name, role || '–', ...(withStatus ? [status || '–'] : [ballot || '–', delivered < 0 ? '–' : `slot ${delivered}`])];
+      });
+      body.replaceChildren(table(['Member', 'Role', ...(withStatus ? ['State'] : ['Ballot', 'Last delivered'])], rows));
+      note.textContent = `at ${timeText(state.cursor)}`;
+    }),
+  );
+}
+
+export function addTopology() {
+  if (!nodes.length) {
+    emptyPanel('beside', 'Topology', 'This run has neither a fabric.yaml nor a timeline that names its nodes.');
+    return;
+  }
+  const { body, note } = panel('beside', 'Topology');
+  const surface = new Surface(body, 'The network at the cursor');
+  const places = layOut(nodes, links);
+  const switchesFirst = d3.sort(nodes, ({ kind }) => kind !== 'switch');
+  note.after(...playControls());
+  surface.canvas.addEventListener('click', (event) => select(surface.at(event)?.ref ?? ''));
+  onPaint(() => {
+    surface.begin(Math.round(Math.min(innerHeight * 0.26, 110 + nodes.length * 12)));
+    /** @type {Frame} */
+    const frame = {
+      surface,
+      at(node) {
+        const { x = 0, y = 0 } = places.get(node) ?? {};
+        return { x: 32 + x * (surface.width - 64), y: 18 + y * (surface.height - 40) };
+      },
+    };
+    drawLinks(frame);
+    for (const node of switchesFirst) drawNode(frame, node);
+    const flying = drawFrames(frame);
+    note.textContent = run.hasTimeline ? `${counted(flying, 'frame')} in flight` : 'no frames recorded';
+    publish({ nodes: nodes.length, flying });
+  });
+  addMembers();
+}
