@@ -340,7 +340,7 @@ public final class Replica {
 
   /** A snapshot of the state, with these configurations in place of the group's own. */
   byte[] snapshot(Epochs governing) {
-    return parts.groupState.snapshot(governing);
+    return parts.appliedState.snapshot(governing);
   }
 
   /** The highest ballot promised. */
@@ -370,7 +370,7 @@ public final class Replica {
 
   /** Digest of the state machine after the slots delivered so far; 0 without a machine. */
   public long stateDigest() {
-    return parts.groupState.stateDigest();
+    return parts.appliedState.stateDigest();
   }
 
   public Counters counters() {

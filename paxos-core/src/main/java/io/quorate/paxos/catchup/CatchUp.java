@@ -13,9 +13,9 @@ import io.quorate.paxos.message.Message.Piece;
 import io.quorate.paxos.message.Message.Repair;
 import io.quorate.paxos.message.SnapshotName;
 import io.quorate.paxos.state.ActiveMembers;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.Counts;
 import io.quorate.paxos.state.EffectSink;
-import io.quorate.paxos.state.GroupState;
 import io.quorate.paxos.state.MemberIndex;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -57,7 +57,7 @@ public final class CatchUp {
   private final Learner learner;
   private final Receiver delivery;
   private final Window window;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final RepairServer server;
   private final Counts counts;
   private final ReplicaConfig config;
@@ -105,14 +105,18 @@ public final class CatchUp {
    * @param firstPeer index of the member before the first to ask; random, to spread the load
    */
   public CatchUp(
-      Member member, Receiver delivery, GroupState groupState, StateCopies copies, int firstPeer) {
+      Member member,
+      Receiver delivery,
+      AppliedState appliedState,
+      StateCopies copies,
+      int firstPeer) {
     this.members = member.members();
     this.activeMembers = member.activeMembers();
     this.learner = member.learner();
     this.window = member.window();
     this.counts = member.counts();
     this.delivery = delivery;
-    this.groupState = groupState;
+    this.appliedState = appliedState;
     this.server = new RepairServer(member, copies);
     this.config = member.config();
     this.slots = new FlowControl(member.config().limits().windowSlots(), this::lacking);
@@ -304,7 +308,7 @@ public final class CatchUp {
                   .formatted(name.totalBytes(), config.limits().snapshotBytesMax()));
       return;
     }
-    if (!groupState.hasMachine() && download == null) {
+    if (!appliedState.hasMachine() && download == null) {
       if (awaited != 0 && awaited != sender) {
         return; // The member being asked now may still have the values.
       }
@@ -327,7 +331,7 @@ public final class CatchUp {
     current.take(piece);
     if (current.isComplete()) {
       download = null;
-      installation = new SnapshotInstallation(name, current.bytes(), groupState, config.limits());
+      installation = new SnapshotInstallation(name, current.bytes(), appliedState, config.limits());
       proceed(out);
     } else {
       fetch(current, sender, out);
@@ -378,7 +382,7 @@ public final class CatchUp {
   /** Installs a snapshot that the host has fetched, unless it is outdated. */
   public void install(long slot, SnapshotBytes state, EffectSink out) {
     if (slot > learner.nextSlot()) {
-      groupState.restore(state);
+      appliedState.restore(state);
       download = null;
       askIn = patienceTicks();
       counts.snapshotsInstalled++;

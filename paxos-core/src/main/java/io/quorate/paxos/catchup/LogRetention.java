@@ -5,7 +5,7 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.consensus.Window;
-import io.quorate.paxos.state.GroupState;
+import io.quorate.paxos.state.AppliedState;
 
 /**
  * Decides which delivered values leave memory before the window displaces them. They serve only
@@ -34,11 +34,11 @@ public final class LogRetention {
   private long segmentSlot;
   private long segmentBytes;
 
-  public LogRetention(Member member, GroupState groupState, StateCopies copies) {
+  public LogRetention(Member member, AppliedState appliedState, StateCopies copies) {
     this.learner = member.learner();
     this.window = member.window();
     this.copies = copies;
-    this.hasMachine = groupState.hasMachine();
+    this.hasMachine = appliedState.hasMachine();
     this.hasLongValues = member.config().limits().messageBytesMax() > Limits.MESSAGE_BYTES_MOST;
   }
 

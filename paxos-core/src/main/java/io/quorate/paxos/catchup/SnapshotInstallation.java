@@ -5,7 +5,7 @@ import io.quorate.paxos.machine.PiecewiseStateMachine.Loading;
 import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.machine.SnapshotReader;
 import io.quorate.paxos.message.SnapshotName;
-import io.quorate.paxos.state.GroupState;
+import io.quorate.paxos.state.AppliedState;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +29,12 @@ final class SnapshotInstallation {
   private @Nullable String refusal;
 
   SnapshotInstallation(
-      SnapshotName name, SnapshotBytes bytes, GroupState groupState, Limits limits) {
+      SnapshotName name, SnapshotBytes bytes, AppliedState appliedState, Limits limits) {
     this.stepBytes = (int) Math.min(Integer.MAX_VALUE, (long) MORE * limits.stepBytes());
     this.name = name;
     this.bytes = bytes;
     this.in = new SnapshotReader(bytes);
-    this.loading = groupState.load();
+    this.loading = appliedState.load();
   }
 
   /** The first slot that is not in it. */

@@ -3,7 +3,7 @@ package io.quorate.paxos.catchup;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
-import io.quorate.paxos.state.GroupState;
+import io.quorate.paxos.state.AppliedState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateCopies {
 
   private final Learner learner;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final int stepBytes;
   private @Nullable StateCopy current;
 
@@ -23,17 +23,17 @@ public final class StateCopies {
   private boolean isTooLarge;
   private int stateBytes;
 
-  public StateCopies(Member member, GroupState groupState) {
+  public StateCopies(Member member, AppliedState appliedState) {
     this.learner = member.learner();
     this.stepBytes = member.config().limits().stepBytes();
-    this.groupState = groupState;
+    this.appliedState = appliedState;
   }
 
   /** Returns the copy in progress, or starts one and does its first step. */
   public StateCopy begin() {
     StateCopy copy = current;
     if (copy == null) {
-      copy = new StateCopy(learner.nextSlot(), groupState, stepBytes);
+      copy = new StateCopy(learner.nextSlot(), appliedState, stepBytes);
       copy.proceed();
       current = copy;
     }

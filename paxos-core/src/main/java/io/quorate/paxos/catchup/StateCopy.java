@@ -4,7 +4,7 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.PiecewiseStateMachine.Saving;
 import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.machine.SnapshotWriter;
-import io.quorate.paxos.state.GroupState;
+import io.quorate.paxos.state.AppliedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -33,10 +33,10 @@ public final class StateCopy {
    * @param slot the next to be delivered
    * @param stepBytes to be written in one step
    */
-  StateCopy(long slot, GroupState groupState, int stepBytes) {
+  StateCopy(long slot, AppliedState appliedState, int stepBytes) {
     this.slot = slot;
     this.stepBytes = stepBytes;
-    this.saving = groupState.save();
+    this.saving = appliedState.save();
   }
 
   /** The first slot that is not in it. */

@@ -1,6 +1,6 @@
 /**
- * Multi-Paxos as in "Paxos Made Simple" (Lamport, 2001). It knows nothing of restarts, catching up,
- * or how the membership changes.
+ * Multi-Paxos as in "Paxos Made Simple" (Lamport, 2001). Restarts, catching up and changes of
+ * membership are built on it; it uses none of their classes.
  *
  * <pre>
  * section  step                 method                  state      messages

@@ -10,9 +10,9 @@ import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Message.Refusal.Reason;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.EffectSink;
 import io.quorate.paxos.state.Epochs;
-import io.quorate.paxos.state.GroupState;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class Reconfiguration {
 
   private final Epochs configurations;
   private final Learner learner;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final QuorumCheck quorumCheck;
 
   /** Versions that the host was told of: the newest, and the newest in force. */
@@ -36,11 +36,11 @@ public final class Reconfiguration {
   /** The value of {@link Epochs#changes} when the host was last fully informed. */
   private int toldAll = -1;
 
-  public Reconfiguration(Member member, GroupState groupState) {
+  public Reconfiguration(Member member, AppliedState appliedState) {
     this.quorumCheck = new QuorumCheck(member);
     this.configurations = member.configurations();
     this.learner = member.learner();
-    this.groupState = groupState;
+    this.appliedState = appliedState;
   }
 
   /** Why the leader does not propose a change now; null if it may. */
@@ -58,12 +58,12 @@ public final class Reconfiguration {
 
   /** Executes a value of the next slot: a command or a configuration change. */
   public Execution.Outcome execute(long slot, Value value) {
-    return value.isChange() ? change(slot, value) : groupState.execute(value);
+    return value.isChange() ? change(slot, value) : appliedState.execute(value);
   }
 
   /** Applies a change, unless it does not follow the newest configuration. */
   private Execution.Outcome change(long slot, Value change) {
-    Execution.Outcome admission = groupState.admit(change);
+    Execution.Outcome admission = appliedState.admit(change);
     if (admission != Execution.Outcome.EXECUTED) {
       return admission;
     }
@@ -79,7 +79,7 @@ public final class Reconfiguration {
   }
 
   private void remember(Value change, String result) {
-    groupState.remember(change, result.getBytes(StandardCharsets.UTF_8));
+    appliedState.remember(change, result.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Tells the host what is new since it was last told. */

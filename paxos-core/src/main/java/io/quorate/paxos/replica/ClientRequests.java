@@ -13,9 +13,9 @@ import io.quorate.paxos.membership.Reconfiguration;
 import io.quorate.paxos.membership.Transition;
 import io.quorate.paxos.membership.WaitingChange;
 import io.quorate.paxos.message.Message.Refusal.Reason;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.ClientReplies;
 import io.quorate.paxos.state.EffectSink;
-import io.quorate.paxos.state.GroupState;
 
 /**
  * The requests of clients, up to the point where the {@link Proposer} gives them a slot. A request
@@ -30,7 +30,7 @@ final class ClientRequests {
   private final Proposer proposer;
   private final Transition transition;
   private final Reconfiguration reconfiguration;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final ClientReplies replies;
   private final RequestQueue requestQueue;
   private final WaitingChange waitingChange;
@@ -42,7 +42,7 @@ final class ClientRequests {
       Proposer proposer,
       Transition transition,
       Reconfiguration reconfiguration,
-      GroupState groupState,
+      AppliedState appliedState,
       ClientReplies replies) {
     this.acceptor = member.acceptor();
     this.learner = member.learner();
@@ -51,7 +51,7 @@ final class ClientRequests {
     this.proposer = proposer;
     this.transition = transition;
     this.reconfiguration = reconfiguration;
-    this.groupState = groupState;
+    this.appliedState = appliedState;
     this.replies = replies;
     this.requestQueue = new RequestQueue(member.config().limits());
     this.waitingChange = new WaitingChange(member, leadership, replies);
@@ -60,7 +60,7 @@ final class ClientRequests {
 
   /** Takes a client's request to order a value. */
   void request(Value value, EffectSink out) {
-    Sessions.Admission known = groupState.look(value);
+    Sessions.Admission known = appliedState.look(value);
     switch (known) {
       case REPEATED -> replies.reply(value, leadership.trusted(), out);
       case STALE -> refuse(value, Reason.STALE, out);

@@ -29,9 +29,9 @@ import io.quorate.paxos.restart.RecoveryServer;
 import io.quorate.paxos.restart.Rejoin;
 import io.quorate.paxos.restart.Replay;
 import io.quorate.paxos.restart.StoreCheck;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.ClientReplies;
 import io.quorate.paxos.state.Epochs;
-import io.quorate.paxos.state.GroupState;
 import io.quorate.paxos.state.MemberIndex;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public final class Components {
   public final Member member;
   public final Identity identity;
   final SharedRules rules;
-  public final GroupState groupState;
+  public final AppliedState appliedState;
   final ClientReplies replies;
 
   public final Leadership leadership;
@@ -92,7 +92,7 @@ public final class Components {
     member = Member.fresh(config, members, configurations, rules.own(), tracker::told);
     Limits limits = config.limits();
     Execution execution = new Execution(limits.sessionsMax(), limits.valueBytesMax(), machine);
-    groupState = new GroupState(configurations, execution);
+    appliedState = new AppliedState(configurations, execution);
     replies = new ClientReplies(limits, execution);
 
     leadership = new Leadership(member, detector);
@@ -105,25 +105,26 @@ public final class Components {
     preferredLeader = new PreferredLeader(member, leadership, handOver);
     retirement = new Retirement(member, leadership, handOver);
 
-    Reconfiguration changes = new Reconfiguration(member, groupState);
+    Reconfiguration changes = new Reconfiguration(member, appliedState);
     requests =
-        new ClientRequests(member, leadership, proposer, transition, changes, groupState, replies);
-    reads = new ReadIndex(member, leadership, transition, groupState, replies);
-    copies = new StateCopies(member, groupState);
-    checkpoints = new Checkpoints(member, identity, groupState, copies, members.isOpen());
+        new ClientRequests(
+            member, leadership, proposer, transition, changes, appliedState, replies);
+    reads = new ReadIndex(member, leadership, transition, appliedState, replies);
+    copies = new StateCopies(member, appliedState);
+    checkpoints = new Checkpoints(member, identity, appliedState, copies, members.isOpen());
     delivery =
         new Delivery(
             member,
             leadership,
             phase2,
             requests,
-            groupState,
+            appliedState,
             replies,
             changes,
             copies,
             checkpoints);
-    catchUp = new CatchUp(member, delivery, groupState, copies, firstPeer);
-    replay = new Replay(member, identity, groupState, delivery::replay);
+    catchUp = new CatchUp(member, delivery, appliedState, copies, firstPeer);
+    replay = new Replay(member, identity, appliedState, delivery::replay);
     storeCheck = new StoreCheck(member, identity, leadership, transition);
     rejoin = new Rejoin(member, identity, leadership, catchUp);
     recoveryServer = new RecoveryServer(member, identity, leadership, storeCheck);

@@ -16,9 +16,9 @@ import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.membership.Reconfiguration;
 import io.quorate.paxos.message.Message.Refusal.Reason;
 import io.quorate.paxos.restart.Checkpoints;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.ClientReplies;
 import io.quorate.paxos.state.EffectSink;
-import io.quorate.paxos.state.GroupState;
 import io.quorate.paxos.state.Records;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ final class Delivery implements CatchUp.Receiver {
   private final Leadership leadership;
   private final Phase2 phase2;
   private final ClientRequests requests;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final ClientReplies replies;
   private final Reconfiguration reconfiguration;
   private final StateCopies copies;
@@ -47,7 +47,7 @@ final class Delivery implements CatchUp.Receiver {
       Leadership leadership,
       Phase2 phase2,
       ClientRequests requests,
-      GroupState groupState,
+      AppliedState appliedState,
       ClientReplies replies,
       Reconfiguration reconfiguration,
       StateCopies copies,
@@ -58,12 +58,12 @@ final class Delivery implements CatchUp.Receiver {
     this.leadership = leadership;
     this.phase2 = phase2;
     this.requests = requests;
-    this.groupState = groupState;
+    this.appliedState = appliedState;
     this.replies = replies;
     this.reconfiguration = reconfiguration;
     this.copies = copies;
     this.checkpoints = checkpoints;
-    this.retention = new LogRetention(member, groupState, copies);
+    this.retention = new LogRetention(member, appliedState, copies);
   }
 
   @Override
@@ -77,7 +77,7 @@ final class Delivery implements CatchUp.Receiver {
     long from = learner.nextSlot();
     learner.skipTo(slot);
     checkpoints.installed(state, out);
-    out.add(new Effect.Installed(from, slot, groupState.stateDigest()));
+    out.add(new Effect.Installed(from, slot, appliedState.stateDigest()));
     reconfiguration.tell(out);
     requests.skippedTo(slot, out);
     phase2.takeNewValues();
@@ -140,7 +140,7 @@ final class Delivery implements CatchUp.Receiver {
       @Nullable Leader leader, long slot, int index, boolean last, Value value, EffectSink out) {
     Execution.Outcome outcome = reconfiguration.execute(slot, value);
     if (out.wantsDeliveries()) {
-      out.add(new Effect.Deliver(slot, index, last, value, outcome, groupState.stateDigest()));
+      out.add(new Effect.Deliver(slot, index, last, value, outcome, appliedState.stateDigest()));
     }
     if (leader != null) {
       settle(leader, value, outcome, out);

@@ -237,7 +237,7 @@ public final class EventRouter {
       parts.phase2.onAccept(sender, accept, out);
     } else {
       mayWait = true;
-      dispatcher.take(sender, index, parts.rejoin.withoutEarlyRound(envelope), out);
+      dispatcher.take(sender, index, filter.withoutEarlyRound(envelope), out);
     }
   }
 

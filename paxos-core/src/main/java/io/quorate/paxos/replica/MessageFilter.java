@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which messages from other members a replica handles. <b>This is everything that an ACCEPT
- * must pass</b> before {@code consensus.Phase2.onAccept} compares its ballot with the promise, and
- * votes:
+ * must pass</b> before {@code Phase2.onAccept} compares its ballot with the promise, and votes:
  *
  * <ol>
  *   <li>It is addressed to this group ({@link #isOfGroup}).
@@ -110,6 +109,21 @@ final class MessageFilter {
       }
     }
     return !(message instanceof Message.Accept accept) || isVotable(envelope.sender(), accept);
+  }
+
+  /** Removes a heartbeat's read round while the member may not confirm that its sender leads. */
+  Envelope withoutEarlyRound(Envelope envelope) {
+    return !rejoin.mayVote()
+            && envelope.message() instanceof Message.Trust trust
+            && trust.round() != 0
+        ? new Envelope(
+            envelope.group(),
+            envelope.clusterId(),
+            envelope.sender(),
+            envelope.incarnation(),
+            new Message.Trust(
+                trust.ballot(), trust.chosenBelow(), trust.watermark(), 0, trust.rules()))
+        : envelope;
   }
 
   private boolean isVotable(int sender, Message.Accept accept) {

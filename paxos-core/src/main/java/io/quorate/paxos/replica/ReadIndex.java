@@ -12,11 +12,11 @@ import io.quorate.paxos.consensus.Rounds;
 import io.quorate.paxos.consensus.Window;
 import io.quorate.paxos.membership.Transition;
 import io.quorate.paxos.message.Message.Refusal.Reason;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.ClientReplies;
 import io.quorate.paxos.state.Counts;
 import io.quorate.paxos.state.EffectSink;
 import io.quorate.paxos.state.Epochs;
-import io.quorate.paxos.state.GroupState;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +79,7 @@ final class ReadIndex {
   private final Learner learner;
   private final Leadership leadership;
   private final Transition transition;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final ClientReplies replies;
   private final Counts counts;
   private final Window window;
@@ -95,7 +95,7 @@ final class ReadIndex {
       Member member,
       Leadership leadership,
       Transition transition,
-      GroupState groupState,
+      AppliedState appliedState,
       ClientReplies replies) {
     this.rules = member.config().reads();
     this.windowSlots = member.config().limits().windowSlots();
@@ -105,14 +105,14 @@ final class ReadIndex {
     this.counts = member.counts();
     this.leadership = leadership;
     this.transition = transition;
-    this.groupState = groupState;
+    this.appliedState = appliedState;
     this.replies = replies;
   }
 
   /** Takes a client's read. Even an immediate answer is sent by {@link #settle}. */
   void ask(Value query, EffectSink out) {
     Leader leader = leadership.leader();
-    if (!groupState.hasMachine()) {
+    if (!appliedState.hasMachine()) {
       counts.foreign++;
     } else if (leader == null) {
       replies.refuse(query, Reason.NOT_LEADER, leadership.trusted(), out);

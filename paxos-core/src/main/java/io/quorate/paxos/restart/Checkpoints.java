@@ -9,8 +9,8 @@ import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.consensus.Window;
 import io.quorate.paxos.machine.SnapshotBytes;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.EffectSink;
-import io.quorate.paxos.state.GroupState;
 import io.quorate.paxos.state.Records;
 import io.quorate.paxos.store.RecordCodec;
 import io.quorate.paxos.store.StoreRecord;
@@ -35,7 +35,7 @@ public final class Checkpoints {
   private final Learner learner;
   private final Window window;
   private final Records records;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final StateCopies copies;
   private final int windowSlots;
 
@@ -51,7 +51,7 @@ public final class Checkpoints {
   public Checkpoints(
       Member member,
       Identity identity,
-      GroupState groupState,
+      AppliedState appliedState,
       StateCopies copies,
       boolean isHostDriven) {
     this.isHostDriven = isHostDriven;
@@ -62,7 +62,7 @@ public final class Checkpoints {
     this.learner = member.learner();
     this.window = member.window();
     this.records = member.records();
-    this.groupState = groupState;
+    this.appliedState = appliedState;
     this.windowSlots = member.config().limits().windowSlots();
   }
 
@@ -189,7 +189,7 @@ public final class Checkpoints {
    */
   private long heldFrom(long end) {
     long needed = Math.min(window.watermark(), learner.nextSlot());
-    return groupState.hasMachine() ? needed : Math.min(needed, Math.max(0, end - windowSlots));
+    return appliedState.hasMachine() ? needed : Math.min(needed, Math.max(0, end - windowSlots));
   }
 
   private @Nullable Ballot votedIn(long slot) {

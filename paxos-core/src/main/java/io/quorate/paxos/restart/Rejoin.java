@@ -187,19 +187,6 @@ public final class Rejoin {
     };
   }
 
-  /** Removes a heartbeat's read round while the member may not confirm that its sender leads. */
-  public Envelope withoutEarlyRound(Envelope envelope) {
-    return !mayVote && envelope.message() instanceof Message.Trust trust && trust.round() != 0
-        ? new Envelope(
-            envelope.group(),
-            envelope.clusterId(),
-            envelope.sender(),
-            envelope.incarnation(),
-            new Message.Trust(
-                trust.ballot(), trust.chosenBelow(), trust.watermark(), 0, trust.rules()))
-        : envelope;
-  }
-
   // ---------------------------------------------------------------- asking
 
   public void tick(EffectSink out) {

@@ -9,8 +9,8 @@ import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.consensus.Window;
 import io.quorate.paxos.membership.SharedRules;
+import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.EffectSink;
-import io.quorate.paxos.state.GroupState;
 import io.quorate.paxos.state.Records;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
@@ -43,7 +43,7 @@ public final class Replay {
   private final Learner learner;
   private final Window window;
   private final Records records;
-  private final GroupState groupState;
+  private final AppliedState appliedState;
   private final Consumer<EffectSink> deliverNext;
 
   /** The deliveries replayed since the last checkpoint. */
@@ -59,14 +59,17 @@ public final class Replay {
    * @param deliverNext applies the next chosen slot to the state
    */
   public Replay(
-      Member member, Identity identity, GroupState groupState, Consumer<EffectSink> deliverNext) {
+      Member member,
+      Identity identity,
+      AppliedState appliedState,
+      Consumer<EffectSink> deliverNext) {
     this.member = member;
     this.identity = identity;
     this.acceptor = member.acceptor();
     this.learner = member.learner();
     this.window = member.window();
     this.records = member.records();
-    this.groupState = groupState;
+    this.appliedState = appliedState;
     this.deliverNext = deliverNext;
   }
 
@@ -78,7 +81,7 @@ public final class Replay {
    *     was given other rules
    */
   public void of(Recovered recovered, int incarnation) {
-    fromDigest = groupState.stateDigest();
+    fromDigest = appliedState.stateDigest();
     for (StoreRecord record : recovered.records()) {
       records.replayed(record);
       switch (record) {
@@ -158,10 +161,10 @@ public final class Replay {
     }
     join(checkpoint.group());
     if (!checkpoint.isBootstrap()) {
-      groupState.restore(checkpoint.stateBytes());
+      appliedState.restore(checkpoint.stateBytes());
     }
     fromSlot = checkpoint.stateSlot();
-    fromDigest = groupState.stateDigest();
+    fromDigest = appliedState.stateDigest();
     promise(checkpoint.promised());
     window.raise(checkpoint.watermark());
     if (fromSlot > 0) {

@@ -10,13 +10,13 @@ import io.quorate.paxos.machine.SnapshotReader;
 import io.quorate.paxos.machine.SnapshotWriter;
 import org.jspecify.annotations.Nullable;
 
-/** The replicated state: the state machine, the sessions and the configurations. */
-public final class GroupState {
+/** What the log is applied to: the state machine, the sessions and the configurations. */
+public final class AppliedState {
 
   private final Epochs configurations;
   private final Execution execution;
 
-  public GroupState(Epochs configurations, Execution execution) {
+  public AppliedState(Epochs configurations, Execution execution) {
     this.configurations = configurations;
     this.execution = execution;
   }
