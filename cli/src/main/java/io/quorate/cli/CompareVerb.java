@@ -78,7 +78,9 @@ final class CompareVerb implements Callable<Integer> {
     text.append(
         "not compared   %d for heartbeats only, %d for ARP and ping%n"
             .formatted(found.entries(Counting.BEATS), found.entries(Counting.HOSTS)));
-    text.append("slots          %d values the same%n".formatted(found.slots()));
+    text.append(
+        "slots          %d %s the same%n"
+            .formatted(found.slots(), found.slots() == 1 ? "value" : "values"));
     found.differences().forEach(each -> text.append("DIFFERS        ").append(each).append('\n'));
     text.append("runs           ").append(found.agrees() ? "agree\n" : "DIFFER\n");
     return text.toString();

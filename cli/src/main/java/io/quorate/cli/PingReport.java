@@ -77,7 +77,7 @@ final class PingReport {
     return (count == 0 ? "no difference" : count == 1 ? "1 DIFFERENCE" : count + " DIFFERENCES")
         + " in "
         + comparison.probes()
-        + " probes";
+        + (comparison.probes() == 1 ? " probe" : " probes");
   }
 
   String json() {

@@ -57,7 +57,7 @@ final class TrunkStatus {
       notes.add(
           "and "
               + (stats.endpoints().size() - ENDPOINT_ROWS_MAX)
-              + " more endpoints; --json shows all");
+              + " more; --json shows all endpoints");
     }
     stats.trunk().peers().stream()
         .filter(peer -> !peer.up())

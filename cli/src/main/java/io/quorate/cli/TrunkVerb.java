@@ -39,7 +39,7 @@ final class TrunkVerb implements Callable<Integer> {
   @Option(names = "--status", description = "Show a table of peers and endpoints every second.")
   private boolean status;
 
-  @Option(names = "--json", description = "Print that table as one line of JSON each time.")
+  @Option(names = "--json", description = "Print the status as one line of JSON every second.")
   private boolean json;
 
   @Option(

@@ -84,7 +84,7 @@ final class BadInputTest {
           live down ../..                                     | "../.." is not a fabric name
           live down /tmp                                      | "/tmp" is not a fabric name
           live up WAN --key @file                             | group key
-          live up WAN --capture @none/x.pcapng                | its directory is not there
+          live up WAN --capture @none/x.pcapng                | its directory does not exist
           live up fabrics/wan-three-kv.yaml --server cat      | has no service hosts
           attach --mininet --switches s1 --service 10.0.0:7   | write 10.0.0.100:7000
           attach --mininet --switches s1 --model sql          | no such model
@@ -114,9 +114,9 @@ final class BadInputTest {
           pipeline @latancy.yaml                              | unknown key "latancy"
           pipeline campus --dot --svg                         | mutually exclusive
           run @circled.yaml --out @new                        | circled.yaml:3:14: "L2" goes back to "VLAN"
-          replay @none                                        | none: is no directory
-          replay @taken                                       | taken: is not a run's directory (no scenario.yaml)
-          trace @taken                                        | taken: is not a run's directory (no scenario.yaml)
+          replay @none                                        | none: is not a directory
+          replay @taken                                       | taken: is not a run directory (no scenario.yaml)
+          trace @taken                                        | taken: is not a run directory (no scenario.yaml)
           replay @half                                        | fabric.yaml: no such file
           replay                                              | RUN
           check @none.edn                                     | none.edn: no such file
@@ -155,7 +155,7 @@ final class BadInputTest {
           check @queue.edn --reading aloud                    | --reading aloud: no such reading
           check @queue.edn --budget soon                      | is not a time; write a number and
           check                                               | HISTORY
-          trace @none                                         | none: is no directory
+          trace @none                                         | none: is not a directory
           trace @half                                         | fabric.yaml: no such file
           trace @half --slot 9..1                             | ends before it starts
           trace @half --slot x                                | 'x' is not a slot

@@ -211,7 +211,7 @@ final class PlainNetworkVerbsTest {
           """
       ping wan-three                                | works only on plain networks
       run campus --workload kv:keys=1               | has no service
-      run campus --faults random --knobs            | no Paxos constants
+      run campus --faults random --knobs            | no Paxos settings
       path campus --from wep icmp                   | did you mean "web"
       path campus --from h1 icmp                    | nw_dst is missing
       path campus --from h1 tcp,nw_dst=web          | tp_dst is missing

@@ -11,7 +11,14 @@ public record SwitchStatus(
     String name, boolean connected, boolean synced, long packetIns, long changes, String error) {
   public String describe() {
     String state = synced ? "synchronised" : connected ? "not synchronised" : "disconnected";
-    return "%s: %s, %d changes sent, %d packet-ins%s"
-        .formatted(name, state, changes, packetIns, error.isEmpty() ? "" : "; " + error);
+    return "%s: %s, %d %s sent, %d %s%s"
+        .formatted(
+            name,
+            state,
+            changes,
+            changes == 1 ? "change" : "changes",
+            packetIns,
+            packetIns == 1 ? "packet-in" : "packet-ins",
+            error.isEmpty() ? "" : "; " + error);
   }
 }

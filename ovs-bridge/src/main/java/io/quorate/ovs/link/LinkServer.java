@@ -36,7 +36,7 @@ record LinkServer(Fabric fabric, LinkRelay relay, LinkFaults faults) {
   private Fault fault(String text) {
     List<TimedFault> faults = FaultFile.parse(new TextFile("fault", text), fabric).faults();
     if (faults.size() != 1) {
-      throw new LinkException("expected one fault, found  " + faults.size());
+      throw new LinkException("expected one fault, found " + faults.size());
     }
     return faults.getFirst().fault();
   }
