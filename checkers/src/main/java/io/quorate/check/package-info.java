@@ -1,6 +1,12 @@
 /**
  * Checks histories for linearizability; start at {@link io.quorate.check.Checker}.
  *
+ * <p>A {@code history} holds events in columns of primitives. A {@code model} says what each call
+ * does to a state, and knows neither time nor concurrency. {@code Checker} chooses the engine: a
+ * witness verifies the system's own order, {@code monitor} decides histories with distinct values
+ * without a search, {@code search} tries orders partition by partition, and {@code knossos} alone
+ * touches Clojure. {@code txn} checks transactions by cycles in their dependency graph.
+ *
  * <p>Offered to programs; {@code docs/releases.md} says what is promised.
  */
 @NullMarked

@@ -44,7 +44,8 @@ final class ArchitectureTest {
 
   /** A line of the diagram: a module, and those that it depends on. */
   private static final Pattern ARROW =
-      Pattern.compile("^    ([a-z-]+)(?: +──► ([a-z, -]*[a-z]))?(?:   |$)", Pattern.MULTILINE);
+      Pattern.compile(
+          "^    ([a-z-]+)(?: +──► ([a-z-]+(?:, [a-z-]+)*))?(?:  |$)", Pattern.MULTILINE);
 
   private static final Pattern OWN_DEPENDENCY =
       Pattern.compile(
