@@ -42,7 +42,7 @@ final class NodeScenarios {
   private static final int ELECTION_TICKS = 50;
 
   /** Faults begin this late, when the group exists and the first node leads it. */
-  static final long START_NS = 20 * TICK_NS;
+  static final long START_NS = 50 * TICK_NS;
 
   private static final long LATENCY_NS_LEAST = 10_000;
   private static final int LATENCY_SCALES = 6;

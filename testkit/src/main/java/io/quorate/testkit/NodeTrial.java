@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every setting but the commands has a default. A trial is not thread-safe. Machines and
  * generators are called on several threads, each machine on one at a time, so they must not share
- * mutable state. {@link Trial#SEED_PROPERTY} restricts it to one seed.
+ * mutable state. {@link Trial#SEED_PROPERTY} restricts a trial to one seed.
  */
 public final class NodeTrial extends TrialSettings<NodeTrial> {
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.fault.Moment;
+import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -78,7 +80,7 @@ class FaultEffectsTest {
         "{at: 9ms, disk-full: S2} # S2: .*no room for the log",
         "{at: 9ms, disk-lost: S2} # S1: leader 1, voters .1, 3., learners .2.",
         "{at: 9ms, reconfigure: {remove: S1, add: S5}} # voters .2, 3, 5.",
-        "{at: when slot 30 is decided, crash: S1, until: S2 first leads}, {at: when crash S1 begins + 1ms, hand-over: {to: S2}} # S1: starts\\n.*ends: crash S1",
+        "{at: when slot 90 is decided, crash: S1, until: S2 first leads}, {at: when crash S1 begins + 1ms, hand-over: {to: S2}} # S1: starts\\n.*ends: crash S1",
       })
   void theTimelineShowsTheEffect(String faults, String effect) throws IOException {
     assertThat(untilHealed("")).doesNotContainPattern(effect);
@@ -115,6 +117,25 @@ class FaultEffectsTest {
 
     assertThat(untilHealed(stalled)).doesNotContainPattern(early);
     assertThat(untilHealed(stalled + ahead)).containsPattern(early);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 9})
+  void theFirstNodeLeadsBeforeFaultsBegin(int nodes) {
+    NodeScenarios scenarios = new NodeScenarios(STOCK, nodes, 400_000_000);
+    for (int seed = 1; seed <= 7; seed++) {
+      RunResult result =
+          Run.execute(
+              scenarios.withoutFaults(seed),
+              Outputs.NONE,
+              Progress.NONE,
+              Budget.unlimitedTime(),
+              NodeScenarios.START_NS);
+      assertThat(result.moments())
+          .as("seed %d", seed)
+          .map(TimedMoment::moment)
+          .contains(new Moment.Leads(Moment.FIRST_GROUP, "S1", 1));
+    }
   }
 
   @Test

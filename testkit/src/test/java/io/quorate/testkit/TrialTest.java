@@ -92,7 +92,7 @@ class TrialTest {
         .hasMessageContaining("not linearizable")
         .hasMessageContaining("refused in this state: the right answer is \"")
         .hasMessageContaining("-Dquorate.seed=")
-        .hasMessageContaining("Shrunk to no fault,  ")
+        .hasMessageContaining("Shrunk to no fault, ")
         .hasMessageNotContaining("ran out of time");
   }
 

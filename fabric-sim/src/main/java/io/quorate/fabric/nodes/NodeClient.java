@@ -34,6 +34,7 @@ final class NodeClient {
   private final Consumer<Computer> onResult;
   private final SeededRandom random;
   private final SeededRandom requests;
+  private boolean isWaiting = true;
   private long requestsMax;
   private boolean stopped;
   private long made;
@@ -54,6 +55,8 @@ final class NodeClient {
     this.onResult = onResult;
     this.random = context.random().split("client/" + process);
     this.requests = random.split("requests");
+    int limit = context.workload().requests();
+    this.requestsMax = limit == 0 ? Long.MAX_VALUE : limit;
   }
 
   long answered() {
@@ -66,18 +69,16 @@ final class NodeClient {
 
   /** Makes as many requests as the workload allows. */
   void start() {
-    int limit = context.workload().requests();
-    requestsMax = limit == 0 ? Long.MAX_VALUE : limit;
-    think(this::next);
+    if (isWaiting) {
+      isWaiting = false;
+      think(this::next);
+    }
   }
 
   /** Makes requests without a limit. */
   void goOn() {
-    boolean wasWaiting = made > requestsMax;
     requestsMax = Long.MAX_VALUE;
-    if (wasWaiting) {
-      think(this::next);
-    }
+    start();
   }
 
   /** Makes no new request. */
@@ -104,9 +105,11 @@ final class NodeClient {
   }
 
   private void next(Computer at) {
-    if (stopped || ++made > requestsMax) {
+    isWaiting = made == requestsMax;
+    if (stopped || isWaiting) {
       return;
     }
+    made++;
     Function<? super RandomGenerator, byte[]> questions = context.machine().questions();
     if (questions != null && requests.nextInt(100) < context.workload().readPercent()) {
       new Call(true, questions.apply(requests).clone()).start(at);

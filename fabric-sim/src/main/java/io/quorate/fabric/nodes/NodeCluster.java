@@ -64,13 +64,18 @@ public final class NodeCluster {
     operator.change(requested.change());
   }
 
-  /** Starts nodes and clients. The group's configured leader takes over as soon as it can. */
+  /**
+   * Starts the nodes. The configured leader takes over as soon as it can, and then the clients
+   * start.
+   */
   public void start() {
     computers.forEach(Computer::powerOn);
     operator.pollLater();
     int leader = context.group().node(context.group().leader());
-    repeat(computers.get(leader - 1), group -> group.transferLeadership(leader), () -> {});
-    clients.forEach(NodeClient::start);
+    repeat(
+        computers.get(leader - 1),
+        group -> group.transferLeadership(leader),
+        () -> clients.forEach(NodeClient::start));
   }
 
   /**

@@ -38,8 +38,8 @@ import java.util.random.RandomGenerator;
  *   <li>Where there are standby members, the group is changed: members come and go, at any time,
  *       and soon after one another.
  *   <li>Some runs have a scripted sequence instead: a few faults around the first leader, played
- *       again and again ({@link LeaderScenarios}), or one about what members hold when somebody
- *       else needs it ({@link StorageScenarios}).
+ *       again and again ({@link LeaderScenarios}), or one about what members have stored when
+ *       another needs it ({@link StorageScenarios}).
  *   <li>A few last until everything is healed.
  *   <li>Links between switches may fail in every way; clients' links are lossy, slow and untidy but
  *       never down. <strong>Service hosts' links are spared:</strong> with packet replication a
