@@ -115,7 +115,6 @@ final class LiveRunVerb implements Callable<Integer> {
                   hold);
       try (LiveFabric.RunLock _ = live.take();
           LiveRunDirectory directory = hold.begin(() -> LiveRunDirectory.create(wanted))) {
-
         Consumer<String> progress = json ? _ -> {} : hold::say;
         return console.print(
             LiveRun.execute(live, scenario, directory, options.budget(), progress), json);

@@ -4,7 +4,6 @@ import io.quorate.base.text.ShellWord;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Commands that are printed so that they can be pasted into a shell. */
 final class ShellText {
@@ -27,11 +26,5 @@ final class ShellText {
   /** The command that runs a recorded run again. */
   static String replay(Console console, Path run) {
     return word(console.command()) + " replay " + word(run.toString());
-  }
-
-  /** The last lines of a summary: the run directory and the replay command. */
-  static String footer(@Nullable Path run, String replayCommand) {
-    String directory = run == null ? "" : "run directory  " + run + "\n";
-    return directory + "run it again   " + replayCommand + "\n";
   }
 }

@@ -72,8 +72,8 @@ public final class SoakSummary {
     return List.of(
         RunLines.operations(
             soak.total(Figure.OPERATIONS), soak.total(Figure.ANSWERED), null, null, null),
-        line(soak::total, "slots", "%d delivered, %d no-ops", Figure.SLOTS, Figure.NOOPS),
-        line(soak::total, "elections", "%d won", Figure.ELECTIONS),
+        line(soak::total, "slots", "{slots} delivered, {noops} no-ops"),
+        line(soak::total, "elections", "{elections} won"),
         SimulatedReport.disks(soak::total).when(soak.total(Figure.SYNCS) > 0));
   }
 

@@ -18,12 +18,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** The report of a simulated run, and the lines that a campaign prints for its totals too. */
 public final class SimulatedReport {
 
   private static final double NS_PER_S = 1e9;
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z-]+)(?: ([a-z -]+))?}");
 
   private final Scenario scenario;
   private final RunResult result;
@@ -40,25 +43,25 @@ public final class SimulatedReport {
   /** The report of a repeated run, which also compares its digest with the recorded one. */
   public static Report ofReplay(RunDirectory.Recorded recorded, RunResult result) {
     boolean same = result.digestText().equals(recorded.digest());
+    Outcome compared = same ? Outcome.FINE : Outcome.ofDifference(recorded.version());
     String differs = "the recorded digest is " + recorded.digest();
     Line replay =
-        same
-            ? Line.of("replay", "the same digest as recorded, " + recorded.digest())
-            : recorded.isOfThisVersion()
-                ? Line.of("replay", "DIFFERS: " + differs)
-                : Line.of(
-                    "replay",
-                    "unknown: " + differs + ", but " + RunLines.versions(recorded.version()));
+        switch (compared) {
+          case FINE -> replay("same", "the same digest as recorded, " + recorded.digest());
+          case VIOLATION -> replay("different", "DIFFERS: " + differs);
+          case UNKNOWN ->
+              replay(
+                  "unknown",
+                  "unknown: " + differs + ", but " + RunLines.versions(recorded.version()));
+        };
     Report run = of(recorded.scenario(), result);
-    Outcome compared = same ? Outcome.FINE : Outcome.ofDifference(recorded.version());
     return new Report(run.outcome().worse(compared), run.indented(), run.lines())
-        .plus(
-            replay
-                .with("recorded-digest", recorded.digest())
-                .with("recorded-version", recorded.version())
-                .with(
-                    "replay",
-                    same ? "same" : recorded.isOfThisVersion() ? "different" : "unknown"));
+        .plus(Line.field("recorded-digest", recorded.digest()))
+        .plus(Line.field("recorded-version", recorded.version()), replay);
+  }
+
+  private static Line replay(String word, String text) {
+    return Line.of("replay", text).with("replay", word);
   }
 
   public static Outcome outcome(RunResult.Outcome outcome) {
@@ -71,12 +74,10 @@ public final class SimulatedReport {
 
   private Report report() {
     Outcome outcome = outcome(result.outcome());
+    double seconds = result.count(Figure.END_NS) / NS_PER_S;
     String how =
-        String.format(
-            Locale.ROOT,
-            "seed %d, %.1f s of virtual time",
-            scenario.seed(),
-            result.count(Figure.END_NS) / NS_PER_S);
+        String.format(Locale.ROOT, "seed %d, %.1f s of virtual time", scenario.seed(), seconds);
+    String digest = result.digestText();
     return Report.indented(
             outcome,
             RunLines.fabric(scenario.fabric(), how).with("seed", scenario.seed()),
@@ -85,14 +86,14 @@ public final class SimulatedReport {
         .plus(scenario.fabric().hasPaxos() ? paxos() : network())
         .plus(samplers(), Line.of("invariants", "all held").when(held()), violations())
         .plus(histories())
-        .plus(
-            Line.format(
-                    "digest", "%s over %d events", result.digestText(), result.count(Figure.EVENTS))
-                .with("digest", result.digestText()),
-            Line.field("drops", result.drops()));
+        .plus(line("digest", digest + " over {events} events").with("digest", digest))
+        .plus(Line.field("drops", result.drops()));
   }
 
   private List<Line> paxos() {
+    String lost = result.counts().containsKey(Figure.LOST) ? "; {lost} lost on the way in" : "";
+    String changes =
+        "{changes-chosen change} chosen, {changes-active} in force; {changes-refused} impossible";
     return List.of(
         RunLines.operations(
             result.count(Figure.OPERATIONS),
@@ -100,42 +101,17 @@ public final class SimulatedReport {
             givenUp() == 0 ? null : givenUp(),
             null,
             result.counts().get(Figure.ANSWERED_TWICE)),
-        line(
-            "packets",
-            "%d sent, of these %d retries"
-                + (result.counts().containsKey(Figure.LOST) ? "; %d lost on the way in" : ""),
-            Figure.SENT,
-            Figure.RETRIES,
-            Figure.LOST),
-        line(
-            "slots",
-            "%d delivered, of these %d no-ops and %d repeats",
-            Figure.SLOTS,
-            Figure.NOOPS,
-            Figure.REPEATED),
-        serviceHosts().when(has(Figure.HOST_PACKETS)),
-        line(
-                "not served",
-                "%d service hosts are at switches that are not learners",
-                Figure.HOSTS_NOT_SERVED)
+        line("packets", "{sent} sent, of these {retries} retries" + lost),
+        line("slots", "{slots} delivered, of these {noops} no-ops and {repeated} repeats"),
+        line("service hosts", serviceHosts()).when(has(Figure.HOST_PACKETS)),
+        line("not served", "{hosts-not-served service host} at switches that are not learners")
             .when(has(Figure.HOSTS_NOT_SERVED)),
         line(
                 "given up",
-                "%d service hosts missed packets that no switch still has; restart them",
-                Figure.HOSTS_GIVEN_UP)
+                "{hosts-given-up service host} missed packets that no switch still has and must be restarted")
             .when(has(Figure.HOSTS_GIVEN_UP)),
-        line(
-                "configuration",
-                "%d changes chosen, %d in force; %d impossible",
-                Figure.CHANGES_CHOSEN,
-                Figure.CHANGES_ACTIVE,
-                Figure.CHANGES_REFUSED)
-            .when(has(Figure.CHANGES_ASKED)),
-        Line.of(
-            "elections",
-            result.count(Figure.ELECTIONS)
-                + " won; "
-                + counted(result.count(Figure.FAULTS), "fault")),
+        line("configuration", changes).when(has(Figure.CHANGES_ASKED)),
+        line("elections", "{elections} won; {faults fault}"),
         disks(result::count).when(has(Figure.SYNCS)),
         troubles("needs help"),
         latency(),
@@ -144,50 +120,38 @@ public final class SimulatedReport {
   }
 
   private List<Line> network() {
-    long probes = result.count(Figure.EXPECTATIONS);
+
     List<Line> lines = new ArrayList<>(networkTraffic(result::count));
     lines.add(RunLines.faults(result.count(Figure.FAULTS)));
     lines.add(troubles("warning"));
     lines.add(
-        probes == 0
-            ? Line.of("expect", "no rules, so reachability is not checked")
-            : Line.of("expect", "holds for " + counted(probes, "probe")).when(held()));
+        has(Figure.EXPECTATIONS)
+            ? line("expect", "holds for {expectations probe}").when(held())
+            : Line.of("expect", "no rules, so reachability is not checked"));
     return lines;
   }
 
   /** The figures of a plain network, in one run or many. */
   public static List<Line> networkTraffic(ToLongFunction<Figure> count) {
+    String controller =
+        "{packet-ins} packet-ins, {packet-outs} packet-outs, {bundles} bundles, {reconnects} reconnects";
     return List.of(
-        line(
-            count,
-            "probes",
-            "%d before healing, %d answered",
-            Figure.PROBES,
-            Figure.PROBES_ANSWERED),
-        line(count, "DHCP", "%d of %d hosts have a lease", Figure.LEASES, Figure.DHCP_HOSTS)
+        line(count, "probes", "{probes} before healing, {probes-answered} answered"),
+        line(count, "DHCP", "{leases} of {dhcp-hosts} hosts have a lease")
             .when(count.applyAsLong(Figure.DHCP_HOSTS) > 0),
-        line(
-            count,
-            "controller",
-            "%d packet-ins, %d packet-outs, %d bundles, %d reconnects",
-            Figure.PACKET_INS,
-            Figure.PACKET_OUTS,
-            Figure.BUNDLES,
-            Figure.RECONNECTS));
+        line(count, "controller", controller));
   }
 
   /** What durable members wrote, in one run or many. */
   public static Line disks(ToLongFunction<Figure> count) {
-    long records = count.applyAsLong(Figure.RECORDS_STORED);
-    long syncs = count.applyAsLong(Figure.SYNCS);
-    return Line.format(
+    double each =
+        (double) count.applyAsLong(Figure.RECORDS_STORED) / count.applyAsLong(Figure.SYNCS);
+    String syncs =
+        String.format(Locale.ROOT, "{records-stored} records in {syncs} syncs (%.2f each)", each);
+    return line(
+        count,
         "disks",
-        "%d records in %d syncs (%.2f each), of these %d checkpoints; %d torn bytes cut off",
-        records,
-        syncs,
-        (double) records / syncs,
-        count.applyAsLong(Figure.CHECKPOINTS),
-        count.applyAsLong(Figure.TORN_BYTES));
+        syncs + ", of these {checkpoints} checkpoints; {torn-bytes} torn bytes cut off");
   }
 
   /** The times without service after the loss of a leader, in one run or many. */
@@ -203,24 +167,16 @@ public final class SimulatedReport {
     String text =
         times.count() == 0
             ? "no leader was lost while clients were sending requests"
-            : times.count()
-                + ": median "
-                + ms(p50Ns)
-                + " ms, p99 "
-                + ms(p99Ns)
-                + ", max "
-                + ms(times.maxNs());
+            : "%s: median %s ms, p99 %s, max %s"
+                .formatted(times.count(), ms(p50Ns), ms(p99Ns), ms(times.maxNs()));
     return failOver(text, times.count(), p50Ns, p99Ns, times.maxNs());
   }
 
-  private Line serviceHosts() {
-    String packets = counted(result.count(Figure.HOST_PACKETS), "packet");
+  private String serviceHosts() {
     String who = has(Figure.HOSTS_NOT_SERVED) ? "those served were" : "each was";
-    return Line.of(
-        "service hosts",
-        held()
-            ? who + " handed the same " + packets + " in the same order"
-            : "were handed up to " + packets + " each");
+    return held()
+        ? who + " handed the same {host-packets packet} in the same order"
+        : "were handed up to {host-packets packet} each";
   }
 
   private Line troubles(String label) {
@@ -248,10 +204,8 @@ public final class SimulatedReport {
     } else if (!has(Figure.DRAIN_NS)) {
       return "no request was pending";
     }
-    return ms(result.count(Figure.DRAIN_NS))
-        + " ms to the last answer; "
-        + Math.round(scenario.patienceNs() / 1e6)
-        + " are allowed";
+    return "%s ms to the last answer; %s are allowed"
+        .formatted(ms(result.count(Figure.DRAIN_NS)), Math.round(scenario.patienceNs() / 1e6));
   }
 
   private Line samplers() {
@@ -276,13 +230,8 @@ public final class SimulatedReport {
     List<String> texts = new ArrayList<>();
     List<Object> objects = new ArrayList<>();
     for (Violation each : result.violations()) {
-      texts.add(
-          String.format(
-              Locale.ROOT,
-              "%s, at %.6f s: %s",
-              each.invariant(),
-              each.timeNs() / NS_PER_S,
-              each.what()));
+      String time = String.format(Locale.ROOT, "%.6f", each.timeNs() / NS_PER_S);
+      texts.add(each.invariant() + ", at " + time + " s: " + each.what());
       objects.add(
           object("invariant", each.invariant(), "time-ns", each.timeNs(), "what", each.what()));
     }
@@ -298,12 +247,8 @@ public final class SimulatedReport {
     List<Object> groups = new ArrayList<>();
     for (ServiceVerdict each : result.services()) {
       String group =
-          "; group "
-              + each.group()
-              + ", "
-              + each.answered()
-              + " answered, "
-              + counted(each.slots(), "slot");
+          "; group %s, %s answered, %s"
+              .formatted(each.group(), each.answered(), counted(each.slots(), "slot"));
       lines.add(RunLines.history(each.verdict(), several ? group : ""));
       if (each.verdict() instanceof Verdict.Invalid invalid) {
         lines.add(RunLines.explanation(invalid.explanation().lines().toList()));
@@ -347,13 +292,21 @@ public final class SimulatedReport {
     return result.count(figure) > 0;
   }
 
-  private Line line(String label, String format, Figure... figures) {
-    return line(result::count, label, format, figures);
+  private Line line(String label, String template) {
+    return line(result::count, label, template);
   }
 
-  /** Fills the format with the counts of these figures. */
-  public static Line line(
-      ToLongFunction<Figure> count, String label, String format, Figure... figures) {
-    return Line.format(label, format, Stream.of(figures).map(count::applyAsLong).toArray());
+  /**
+   * Fills in the figures that a template names by their JSON keys: <code>{faults}</code> becomes
+   * "2", and <code>{faults fault}</code> becomes "2 faults" or "1 fault".
+   */
+  public static Line line(ToLongFunction<Figure> count, String label, String template) {
+    Function<MatchResult, String> fill =
+        found -> {
+          String name = found.group(1).toUpperCase(Locale.ROOT).replace('-', '_');
+          long number = count.applyAsLong(Figure.valueOf(name));
+          return found.group(2) == null ? Long.toString(number) : counted(number, found.group(2));
+        };
+    return Line.of(label, PLACEHOLDER.matcher(template).replaceAll(fill));
   }
 }

@@ -254,7 +254,7 @@ class RunDirectoryTest {
         "seed: 1 | sed: 1 | unknown key",
         "duration: 150ms | duration: 0s | scenario.yaml:4:11: \"0s\" is out of range",
         "duration: 150ms | duration: 86401s | out of range",
-        "kv:clients=2 | kv:clients=0 | clients out of range",
+        "kv:clients=2 | kv:clients=0 | clients is out of range",
         "kv:clients=2 | tcp:clients=2 | unknown kind"
       })
   void aDamagedScenarioIsToldInOneLine(String damage) throws IOException {

@@ -1,0 +1,44 @@
+package io.quorate.fabric.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The two forms of a report. */
+final class ReportTest {
+
+  private static final Report REPORT =
+      Report.compact(
+          Outcome.UNKNOWN,
+          RunLines.outcome(Outcome.UNKNOWN),
+          Line.of("hosts", Line.counted(1, "packet")).with("packets", 1).with("absent", null),
+          Line.of("a label that is long", "hidden").with("hidden", true).when(false),
+          Line.each("a label that is long", List.of("one", "two")),
+          RunLines.explanation(List.of("because")),
+          RunLines.violations(List.of()).with("violations", List.of()),
+          RunLines.latency(1_500_000, 2_000_000, 3_000_000, null, 4_000_000, "real time"));
+
+  @Test
+  void textHasALabelBeforeEachLine() {
+    assertThat(REPORT.text())
+        .isEqualTo(
+            """
+            hosts          1 packet
+            a label that is long one
+            a label that is long two
+              because
+            latency        p50 1.50 ms, p90 2.00, p99 3.00, max 4.00 (real time)
+            """);
+  }
+
+  @Test
+  void jsonHasTheFieldsOfAllLinesEvenOfThoseWithoutText() {
+    assertThat(REPORT.json())
+        .isEqualTo(
+            """
+            {"outcome":"unknown","packets":1,"violations":[],\
+            "latency-ns":{"p50":1500000,"p90":2000000,"p99":3000000,"max":4000000}}
+            """);
+  }
+}
