@@ -18,34 +18,34 @@ public enum Figure {
   ANSWERED_TWICE("requests answered twice"),
   /** Requests given up by clients that were told that they had been forgotten. */
   EXPIRED("requests of forgotten clients"),
-  /** Requests of whose execution nobody knows, and that may not be sent twice. */
+  /** Requests with an unknown outcome that may not be sent twice. */
   GIVEN_UP("requests given up"),
   /** Elections won. */
   ELECTIONS("elections"),
-  /** Times that a replica stood for election. */
+  /** Times that a replica became a candidate. */
   CANDIDACIES("candidacies"),
   /** Elections won because the leader before had handed over. */
-  HAND_OVERS("hand-overs of the lead"),
+  HAND_OVERS("leadership hand-overs"),
   /** Times that a leader began to hand over and went on leading. */
   HAND_OVERS_GIVEN_UP("hand-overs given up"),
-  /** Polls held because the link to the leader had gone down. */
-  LINK_POLLS("polls because a link went down"),
+  /** Pre-votes held because the link to the leader had gone down. */
+  LINK_POLLS("pre-votes because a link went down"),
   /** Votes that candidates were told of in PROMISEs. */
   VOTES_FOUND("votes found by candidates"),
   /** ACCEPTs sent again because a slot was not chosen in time. */
   ACCEPTS_REPEATED("proposals repeated"),
   /** REPAIRs sent by learners that had missed a value. */
-  REPAIRS("values asked for again"),
+  REPAIRS("values requested again"),
   /** Reads answered without a slot. */
   READS("reads without a slot"),
   /** Of these, those that a lease allowed the leader to answer alone. */
   READS_BY_LEASE("reads answered from a lease"),
   /** Rounds in which leaders asked, for waiting reads, whether they still lead. */
   READ_ROUNDS("rounds for reads"),
-  /** Reads refused because the leader led no more. */
+  /** Reads refused because the leader had stepped down. */
   READS_ABANDONED("reads abandoned"),
   /** Times that a lease promise kept a member from campaigning, pre-voting or promising. */
-  HELD_BY_PLEDGE("elections held back by a pledge"),
+  HELD_BY_PLEDGE("elections held back by a lease promise"),
   /** Snapshots installed by replicas that had fallen behind by more than a window. */
   SNAPSHOTS("snapshots installed"),
   /** Times that a disk made records durable. */
@@ -58,21 +58,21 @@ public enum Figure {
   /** Starts of members that had lost their memory. */
   REBOOTS("starts without memory"),
   /** Recoveries of members that had lost their state. */
-  RECOVERIES("memories won back"),
+  RECOVERIES("recoveries of lost state"),
   /** 1 if too many members lost their state to recover, and all of them reported it. */
-  MEMORY_LOST("memory of too many lost at once, and detected"),
+  MEMORY_LOST("too many members lost their state at once, and reported it"),
   /** Times that a switch was asked to change its group. */
-  CHANGES_ASKED("changes of the group asked for"),
-  /** Changes of groups that were wanted, and could not be. */
-  CHANGES_REFUSED("changes of the group that cannot be"),
+  CHANGES_ASKED("reconfigurations requested"),
+  /** Requested changes that were impossible. */
+  CHANGES_REFUSED("reconfigurations that were impossible"),
   /** Changes of groups that were chosen. */
   CHANGES_CHOSEN("reconfigurations chosen"),
   /** Of these, those that came into force. */
   CHANGES_ACTIVE("reconfigurations active"),
   /** Leaders lost while a change was chosen and not in force. */
   CHANGES_UNDER_WAY("leaders lost while a change was under way"),
-  /** Votes that leaders found in slots of a configuration to come. */
-  CHANGE_VOTES_FOUND("votes found by leaders in slots of a configuration to come"),
+  /** Votes that leaders found in slots of a future configuration. */
+  CHANGE_VOTES_FOUND("votes found by leaders in slots of a future configuration"),
   /** Faults of the schedule that began. */
   FAULTS("faults"),
   SLOTS("slots delivered"),
@@ -84,10 +84,10 @@ public enum Figure {
   BATCHED("values in slots of several"),
   /** Packets that each service host was handed. */
   HOST_PACKETS("packets to each service host"),
-  /** Service hosts that have missed packets for good and are handed no more. */
+  /** Service hosts that have missed packets for good and receive no more. */
   HOSTS_GIVEN_UP("service hosts given up"),
-  /** Service hosts whose switches are no learners in the end. */
-  HOSTS_NOT_SERVED("service hosts at switches that do not learn"),
+  /** Service hosts whose switches are not learners in the end. */
+  HOSTS_NOT_SERVED("service hosts at switches that are not learners"),
   EVENTS("simulator events"),
   /** Virtual time at the end, nanoseconds. */
   END_NS("virtual time at the end (ns)"),
@@ -98,7 +98,7 @@ public enum Figure {
   /** The figures from here to {@link #RECONNECTS} are counted in plain networks only. */
   PROBES("probes before healing that expect does not forbid"),
   PROBES_ANSWERED("of these, probes answered"),
-  EXPECTATIONS("probes that expect judges"),
+  EXPECTATIONS("probes that expect checks"),
   DHCP_HOSTS("hosts that use DHCP"),
   LEASES("hosts with a lease at the end"),
   PACKET_INS("packet-ins"),

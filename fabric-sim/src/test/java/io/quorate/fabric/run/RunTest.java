@@ -51,7 +51,7 @@ final class RunTest {
         .hasSameSizeAs(result.violations())
         .first()
         .asString()
-        .startsWith("VIOLATION same packets in the same order: h1 was handed");
+        .startsWith("VIOLATION same packets in the same order: h1 received");
     assertThat(Summary.text(deaf, result)).contains("healing        not reached");
   }
 
