@@ -208,7 +208,7 @@ final class LiveFabricTest {
     Files.createDirectories(RunFile.LOGS.in(place));
     Path letter = Files.writeString(place.resolve("letter.txt"), "dear");
 
-    assertThatThrownBy(() -> LiveFabric.down(place)).hasMessageContaining("holds letter.txt");
+    assertThatThrownBy(() -> LiveFabric.down(place)).hasMessageContaining("contains letter.txt");
     assertThat(letter).hasContent("dear");
     Files.delete(letter);
     assertThat(LiveFabric.down(place)).isTrue();
