@@ -75,7 +75,7 @@ public final class JsonRecords {
       Type element = list.getActualTypeArguments()[0];
       return all.stream().map(each -> value(element, each, name)).toList();
     }
-    if (type == int.class && value instanceof Long number) {
+    if ((type == int.class || type == Integer.class) && value instanceof Long number) {
       return Math.toIntExact(number);
     }
     if (value instanceof String text && type instanceof Class<?> named) {

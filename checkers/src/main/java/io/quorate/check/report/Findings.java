@@ -1,6 +1,7 @@
 package io.quorate.check.report;
 
 import io.quorate.check.history.Edn;
+import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
 import io.quorate.check.model.Model;
 import io.quorate.check.txn.Anomaly;
@@ -54,7 +55,7 @@ public record Findings(
    */
   public record Sequence(String key, List<Integer> operations, List<String> states) {}
 
-  /** An operation that the model refuses, or else one that is legal but leads nowhere. */
+  /** An operation that the model rejects, or else one that is legal but leads nowhere. */
   public record Blocked(int operation, boolean refused, String why) {}
 
   /** An anomaly of transactions, with the edges of its cycle if it is one. */
@@ -62,6 +63,16 @@ public record Findings(
 
   /** A dependency; its key is empty if it comes from process order or real time. */
   public record Edge(int from, int to, String kind, String key, String account) {}
+
+  public Findings {
+    Objects.requireNonNull(verdict, "verdict");
+    Objects.requireNonNull(explanation, "explanation");
+    orders = List.copyOf(orders);
+    blocked = List.copyOf(blocked);
+    window = List.copyOf(window);
+    involved = List.copyOf(involved);
+    anomalies = List.copyOf(anomalies);
+  }
 
   /** Findings that consist of a verdict and its explanation alone. */
   public static Findings bare(String verdict, String explanation) {
@@ -96,6 +107,13 @@ public record Findings(
         List.of(),
         List.of(),
         judgement.anomalies().stream().map(Findings::found).toList());
+  }
+
+  /** Whether the history has all the operations of the orders and the failure. */
+  public boolean fits(History history) {
+    return Stream.concat(
+            involved.stream(), orders.stream().flatMap(each -> each.operations().stream()))
+        .allMatch(id -> id >= 0 && id < history.size());
   }
 
   public boolean isInvalid() {

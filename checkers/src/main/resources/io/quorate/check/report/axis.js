@@ -17,19 +17,26 @@ export const axis = {
   sources: [],
 };
 
-const MARGIN = 16;
+/** The space to the right of every track, in pixels. */
+export const MARGIN = 16;
+const FOCUS_MARGIN = 0.05;
 
-/** The shown times, ascending and distinct, between the two ends of the axis. */
-export const knots = cached(
-  filterKey,
-  () => {
-    const [first, last] = limits();
-    const all = Float64Array.from([first, last].concat(...axis.sources.map((source) => source()))).sort();
-    return all.filter((time, i) => time >= first && (i === 0 || time > all[i - 1]));
-  },
-);
+/** The shown times, ascending and distinct. Steps of a nanosecond on both sides make a margin. */
+export const knots = cached(filterKey, () => {
+  const sorted = Float64Array.from(/** @type {number[]} */ ([]).concat(...axis.sources.map((source) => source()))).sort();
+  const own = sorted.filter((time, i) => i === 0 || time > sorted[i - 1]);
+  const margin = Math.min(1000, Math.ceil(own.length * FOCUS_MARGIN) + 1);
+  const all = new Float64Array(own.length + 2 * margin);
+  all.set(own, margin);
+  for (let i = 1; i <= margin; i++) {
+    all[margin - i] = (own[0] ?? 0) - i;
+    all[all.length - 1 - margin + i] = (own.at(-1) ?? 0) + i;
+  }
+  return all;
+});
 
 function limits() {
+  if (state.steps) return [knots()[0], knots()[knots().length - 1]];
   const padding = (axis.end - axis.start) / 50;
   return [axis.start - padding, axis.end + padding];
 }
@@ -82,7 +89,7 @@ export function show(from, to, margin = 0) {
 export function fit() {
   const found = resolve(state.focus);
   const [from, to] = found ? found.subject.span(found.id) : [axis.start, axis.end];
-  show(from, to, found ? 0.06 : 0.01);
+  show(from, to, found ? FOCUS_MARGIN : 0);
 }
 
 /** Scales the range around a time. @param {number} factor */

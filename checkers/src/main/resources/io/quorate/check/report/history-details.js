@@ -16,7 +16,7 @@ const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown: it may or may not h
 /** @param {Operation} operation */
 function whyBlocked({ blocked }) {
   if (!blocked) return '';
-  return blocked.refused ? `refused${blocked.why && `: ${blocked.why}`}` : 'legal, but no order continues from it';
+  return blocked.refused ? `rejected${blocked.why && `: ${blocked.why}`}` : 'legal, but no order continues from it';
 }
 
 /** The steps of an order around one of them, with the model's state after each. @param {Order} order @param {number} around */

@@ -119,7 +119,7 @@ function drawOrderLines(surface, { steps }, { placed, refusals }) {
 function drawOrderPoints({ surface, rowHeight }, { steps, states }, { placed, refusals }) {
   for (const { operation, x, y } of refusals) {
     surface.cross({ x, y }, 5);
-    const why = operation.blocked?.refused ? `refused: ${operation.blocked.why || `the state is ${states.at(-1)}`}` : 'leads nowhere';
+    const why = operation.blocked?.refused ? `rejected: ${operation.blocked.why || `the state is ${states.at(-1)}`}` : 'leads nowhere';
     if (rowHeight >= ROOMY) surface.label(why, [{ x, y: y + 13 }], { colour: 'bad', bold: true, width: 360 });
   }
   for (const point of placed.toReversed()) {
@@ -167,7 +167,6 @@ export function addHistoryTrack(withNotes) {
     const lift = rowHeight >= ROOMY ? 7 : 0;
     /** @type {Frame} */
     const frame = { surface, x, rowHeight, y: ({ row }) => ((places.get(row) ?? 0) + 0.5) * rowHeight - lift };
-    surface.reserve(-1e6, 0, 1e6 + GUTTER, surface.height);
     for (const [from, to] of windows) surface.fill(x(from), 0, Math.max(2, x(to) - x(from)), surface.height, 'bad-soft', 0.45);
     for (const place of shown.keys()) surface.fill(0, (place + 1) * rowHeight - 1, surface.width, 1, 'line', 0.6);
     const order = currentOrder();

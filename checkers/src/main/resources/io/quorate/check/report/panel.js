@@ -35,6 +35,7 @@ export function emptyPanel(parentId, title, why) {
 export function track(title, rowHeights, rowCount, draw) {
   const made = panel('tracks', title);
   const surface = new Surface(made.body, title);
+  surface.labelsFrom = GUTTER;
   made.body.style.flexBasis = '0';
   navigable(surface);
   onPaint(() => {

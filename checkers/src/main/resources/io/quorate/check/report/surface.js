@@ -48,6 +48,8 @@ export class Surface {
   pen = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext('2d'));
   width = 0;
   height = 0;
+  /** Labels stay to the right of this. */
+  labelsFrom = 0;
   /** @type {Target[]} */
   #targets = [];
   /** The boxes that labels occupy. @type {number[][]} */
@@ -217,8 +219,8 @@ export class Surface {
   label(text, places, style = {}) {
     const width = Math.min(this.measure(text, style.bold), style.width ?? 200);
     for (const { x, y } of places) {
-      const left = Math.min(x - width / 2, this.width - width - 4);
-      if (x < this.width && this.reserve(left - 2, y - 5.5, width + 4, 11)) {
+      const left = Math.max(this.labelsFrom + 3, Math.min(x - width / 2, this.width - width - 4));
+      if (x >= this.labelsFrom && x < this.width && this.reserve(left - 2, y - 5.5, width + 4, 11)) {
         this.text(text, left, y, { ...style, width: width + 1, halo: true });
         return;
       }

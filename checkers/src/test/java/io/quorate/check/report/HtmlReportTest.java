@@ -126,7 +126,7 @@ class HtmlReportTest {
     assertThat(browser.count("operations")).isEqualTo(history.size());
     assertThat(browser.count("drawn")).as("only the cause").isBetween(2, 12);
     assertThat(browser.text("#pane"))
-        .contains("write 7777", "read → 78refused")
+        .contains("write 7777", "read → 78rejected")
         .doesNotContain("not recorded");
     assertThat(colours(browser.screenshot()))
         .as("ok, refused and paper")
@@ -160,7 +160,7 @@ class HtmlReportTest {
     browser.open(page());
     int[] refused = firstPixel(browser.screenshot(), REFUSED);
     browser.moveMouse(refused[0] + 2, refused[1] + 2);
-    assertThat(browser.text("#tip")).contains("read → 78", "refused");
+    assertThat(browser.text("#tip")).contains("read → 78", "rejected");
 
     showEverything(browser);
     browser.press("+");

@@ -52,7 +52,7 @@ public final class VerdictFile {
    */
   static Findings findings(Path historyFile, History history, String recorded) {
     Path file = beside(historyFile);
-    return Files.exists(file) ? read(file) : recheck(history, recorded);
+    return Files.exists(file) ? read(file, history) : recheck(history, recorded);
   }
 
   private static Path beside(Path historyFile) {
@@ -60,7 +60,7 @@ public final class VerdictFile {
     return historyFile.resolveSibling(name.replaceFirst("^history(.*)\\.edn$", "verdict$1.json"));
   }
 
-  private static Findings read(Path file) {
+  private static Findings read(Path file, History history) {
     String advice = "remove it to see the run without the model's order";
     try {
       JsonObject saved = JsonText.read(file);
@@ -68,7 +68,12 @@ public final class VerdictFile {
         throw BadFile.whole(
             file.toString(), "has unknown format " + saved.number("format"), advice);
       }
-      return JsonRecords.of(Findings.class, saved.object("findings"));
+      Findings findings = JsonRecords.of(Findings.class, saved.object("findings"));
+      if (!findings.fits(history)) {
+        throw BadFile.whole(
+            file.toString(), "names operations that the history does not have", advice);
+      }
+      return findings;
     } catch (IOException e) {
       throw BadFile.whole(file.toString(), "cannot be read: " + FileErrors.of(file, e), advice);
     } catch (IllegalArgumentException e) {

@@ -1,11 +1,11 @@
 // A lane for each node, with its events as marks and each hop of a message as an arrow.
-import { GUTTER, axis } from 'report/axis.js';
-import { button, legendKey, publish } from 'report/dom.js';
+import { GUTTER, axis, show } from 'report/axis.js';
+import { button, byId, legendKey, publish } from 'report/dom.js';
 import { counted, instant } from 'report/format.js';
 import { drawGutter, emptyPanel, track } from 'report/panel.js';
 import { cached, filterKey, highlighted, onPaint, state, update } from 'report/state.js';
 import { between } from 'report/surface.js';
-import { colourOf, count, during, eventText, frameText, nodes, run, sent, shapeOf, shown, time, timeline, types } from 'view/events.js';
+import { colourOf, count, during, eventText, frameText, lastUntil, nodes, run, sent, shapeOf, shown, slot, spanOfEvents, time, timeline, types } from 'view/events.js';
 import { leads, memberAt, members, stops } from 'view/spans.js';
 import { sentenceOf } from 'view/story.js';
 
@@ -14,7 +14,10 @@ import { sentenceOf } from 'view/story.js';
 
 /** With more events in view, lanes show their density. */
 const ARROWS_MAX = 2500;
-const LABELS_MAX = 160;
+/** With more events in view, only landmarks have labels; with more than a third of it, labels are brief. */
+const LABELS_MAX = 150;
+/** The number of events that the button to zoom in shows. */
+const CLOSE_UP_EVENTS = 45;
 const LEGEND_TYPES_MAX = 6;
 
 /** The shape, colour and hollowness of each kind's mark. @type {Record<string, [d3.SymbolType, string, boolean]>} */
@@ -84,17 +87,22 @@ function drawEvent(frame, event, lit) {
   }
 }
 
-/** @param {Frame} frame @param {number} event */
-function drawLabel(frame, event) {
+/** @param {Frame} frame @param {number} event @param {boolean} brief */
+function drawLabel(frame, event, brief) {
+  const number = slot[event] >= 0 ? ` #${slot[event]}` : '';
   const { surface, x, y, rowHeight } = frame;
   const { isFrame, type, node, kind } = shapeOf(event);
   if (isFrame) {
     const [start, end] = arrowOf(frame, event);
-    surface.label(frameText(event), [0.5, 0.3, 0.7].map((share) => between(start, end, share)), { colour: colourOf(type), width: 170 });
+    const gap = Math.min(1, rowHeight / Math.abs(end.y - start.y));
+    const places = [gap / 2, 1 - gap / 2, gap * 0.3, gap * 0.7].map((share) => between(start, end, share));
+    const text = brief ? type + number : frameText(event).replace(/,[a-z_]+=/g, ' ');
+    surface.label(text, places, { colour: colourOf(type), width: 190 });
   } else if (rowHeight >= 22 || !node) {
     const places = (node ? [y(node) - 13, y(node) + 14] : [7, surface.height - 7]).map((each) => ({ x: x(time[event]), y: each }));
     const colour = kind === 'fault' ? 'fault' : node ? 'ink' : 'bad';
-    surface.label(eventText(event), places.filter((place) => place.y > 5), { colour, width: 170 });
+    const text = brief && !LANDMARKS.has(kind) ? number.trim() || eventText(event).replace(/^\S+\.\d+ \d+ /, '').split(',')[0] : eventText(event);
+    surface.label(text, places.filter((place) => place.y > 5), { colour, width: 170 });
   }
 }
 
@@ -154,7 +162,8 @@ function drawEvents(frame, events) {
   if (state.focus === 'cause:0') for (const event of [...chosen, ...others.toReversed()]) drawSentenceNumber(frame, event);
   const landmarks = marks.filter((event) => LANDMARKS.has(shapeOf(event).kind));
   const rest = events.length <= LABELS_MAX ? [...marks.filter((event) => !landmarks.includes(event)), ...frames] : [];
-  for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event);
+  for (const event of events.length <= LABELS_MAX ? marks : []) frame.surface.reserve(frame.x(time[event]) - 4, frame.y(shapeOf(event).node) - 4, 8, 8);
+  for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event, events.length > LABELS_MAX / 3);
 }
 
 /** Beside each member's name, its role at the cursor. @param {Frame} frame */
@@ -165,6 +174,14 @@ function drawRoles({ surface, y }) {
     const width = GUTTER - 26 - surface.measure(lane);
     if (shownRole) surface.text(shownRole.role, GUTTER - 8, y(lane), { colour: leads(shownRole) ? 'accent' : 'faint', align: 'right', width });
   }
+}
+
+/** Shows the events around the cursor. */
+function showCloseUp() {
+  const events = shown();
+  const first = Math.max(0, d3.bisectLeft(events, lastUntil(events, state.cursor) ?? 0) - CLOSE_UP_EVENTS / 3);
+  const [from, to] = spanOfEvents(events.slice(first, first + CLOSE_UP_EVENTS));
+  show(from, to, 0.03);
 }
 
 /** @param {string} type */
@@ -184,13 +201,14 @@ export function addLanes() {
     return;
   }
   axis.sources.push(() => shown().map((event) => time[event]), () => shown().map((event) => sent[event]));
+  const closeUp = button('Zoom in to the messages', showCloseUp);
+  closeUp.id = 'close-up';
   const { note } = track('Lanes', { least: 26, most: 110 }, () => lanes().length, (surface, { x }, rowHeight) => {
     const places = new Map(lanes().map((lane, place) => [lane, (place + 0.5) * rowHeight]));
     /** @type {Frame} */
     const frame = { surface, x, rowHeight, y: (node) => places.get(node) ?? 0 };
     const events = during(shown(), state.from, state.to);
     const dense = events.length > ARROWS_MAX;
-    surface.reserve(-1e6, 0, 1e6 + GUTTER, surface.height);
     drawLanes(frame);
     drawLeftOut(frame);
     if (dense) drawDensity(frame, events);
@@ -198,9 +216,11 @@ export function addLanes() {
     drawEvents(frame, single);
     drawGutter(surface, lanes(), rowHeight);
     drawRoles(frame);
-    note.textContent = `${counted(events.length, 'event')}${dense ? '; zoom in for arrows' : ''}`;
+    note.textContent = counted(events.length, 'event');
+    closeUp.hidden = events.length <= LABELS_MAX;
     publish({ events: events.length, lanes: lanes().length, lost: single.filter((event) => shapeOf(event).kind === 'drop').length, dense });
   });
   const marks = members.length ? [legendKey('◆', 'ink', 'chosen'), legendKey('■', 'accent', 'delivered'), legendKey('★', 'accent', 'election')] : [];
   note.before(...types.slice(0, LEGEND_TYPES_MAX).map(typeSwitch), legendKey('✕', 'bad', 'lost'), ...marks);
+  byId('range').before(closeUp);
 }

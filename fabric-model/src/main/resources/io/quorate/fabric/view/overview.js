@@ -1,5 +1,5 @@
 // The whole run at a glance. Dragging over it chooses the range that the tracks below show.
-import { GUTTER, axis, moveCursor, show } from 'report/axis.js';
+import { GUTTER, MARGIN, axis, moveCursor, show } from 'report/axis.js';
 import { legendKey, publish } from 'report/dom.js';
 import { counted, duration, instant } from 'report/format.js';
 import { operations } from 'report/history.js';
@@ -111,7 +111,7 @@ function drawMarks({ surface, x }) {
   }
   if (count < timeline.total) surface.fill(x(timeline.fullFromNs), RULER - 2, x(timeline.fullToNs) - x(timeline.fullFromNs), 2, 'ink');
   const [left, width] = [x(state.from), Math.max(3, x(state.to) - x(state.from))];
-  surface.fill(left, 0, width, surface.height, 'accent', 0.08);
+  if (width < (surface.width - GUTTER) * 0.9) surface.fill(left, 0, width, surface.height, 'accent', 0.1);
   surface.fill(left, surface.height - 3, width, 3, 'accent');
   for (const edge of [left, left + width - 1]) surface.fill(edge, 0, 1, surface.height, 'accent');
   drawCursor(surface, x(state.cursor));
@@ -136,21 +136,21 @@ function listen(surface, x) {
   drag.container(surface.canvas).clickDistance(3).on('drag', (event) => {
     if (Math.abs(event.x - event.subject.x) <= 3) return;
     const [from, to] = [event.subject.x, event.x].map(x().invert).sort((a, b) => a - b);
-    update({ focus: '', cursor: from });
+    update({ focus: '', cursor: from, steps: false });
     show(from, to);
   });
   d3.select(surface.canvas).call(drag);
   surface.canvas.addEventListener('click', (event) => {
     const ref = surface.at(event)?.ref;
     if (ref) goTo(ref);
-    else moveCursor(x().invert(event.offsetX));
+    else if (event.offsetX >= GUTTER) moveCursor(x().invert(event.offsetX));
   });
 }
 
 export function addOverview() {
   const { body, note } = panel('above', 'Overview');
   const surface = new Surface(body, 'Leaders, faults, rate of requests and latency over the whole run');
-  const x = () => d3.scaleLinear([0, axis.end], [GUTTER, body.clientWidth - 16]).clamp(true);
+  const x = () => d3.scaleLinear([0, axis.end], [GUTTER, body.clientWidth - MARGIN]).clamp(true);
   const layout = cached(() => body.clientWidth, () => {
     const frame = { surface, x: x() };
     const moments = operations.length ? answerTimes() : eventsWhere(({ isFrame }) => isFrame).map((event) => time[event]);

@@ -1,5 +1,5 @@
 // The page of `quorate view`: a whole run.
-import { axis, fit, scale, show } from 'report/axis.js';
+import { axis, fit, scale } from 'report/axis.js';
 import { element, facts } from 'report/dom.js';
 import { counted, duration, instant } from 'report/format.js';
 import { addHistorySubjects, neighbourOperation, reports, verdictTab } from 'report/history-details.js';
@@ -11,14 +11,12 @@ import { start } from 'report/shell.js';
 import { addTab, showTab } from 'report/side.js';
 import { resolve, state, update } from 'report/state.js';
 import { addRunSubjects, requestLink } from 'view/details.js';
-import { count, during, lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
+import { count, lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
 import { addLanes } from 'view/lanes.js';
 import { addOverview } from 'view/overview.js';
 import { addCauseSubjects, causeEvents, causeTab, hasCause } from 'view/story.js';
 import { addTopology } from 'view/topology.js';
 
-/** A run that passed opens on about this many events. */
-const OPENING_EVENTS = 110;
 /** If half of the cause's events are closer together, it opens on the axis of steps. */
 const LEGIBLE_PIXELS = 8;
 
@@ -34,20 +32,13 @@ function showFailure() {
   }
 }
 
-/** Shows the first request, or else the first frame, in enough detail to read its messages. */
-function showOpening() {
-  const events = during(shown(), timeline.fullFromNs, timeline.fullToNs);
-  const firsts = ['request', 'receive'].map((kind) => events.findIndex((event) => shapeOf(event).kind === kind));
-  const anchor = firsts.find((place) => place >= 0) ?? 0;
-  const opening = events.slice(Math.max(0, anchor - 6), anchor + OPENING_EVENTS);
-  const pause = d3.pairs(opening).findIndex(([a, b], i) => i > 30 && time[b] - time[a] > time[a] - sent[opening[6]]);
-  const last = opening.at(pause);
-  if (last === undefined) {
-    fit();
-    return;
-  }
-  show(sent[opening[0]], time[last], 0.03);
-  update({ cursor: time[opening[Math.floor(opening.indexOf(last) / 2)]] });
+/** Shows the whole run, with the cursor where a frame is in flight, some way into it. */
+function showWhole() {
+  fit();
+  const middle = shown().slice(shown().length >> 3);
+  const chosen = Math.max(0, middle.findIndex((event) => shapeOf(event).kind === 'chosen'));
+  const frame = middle.find((event, i) => i >= chosen && shapeOf(event).kind === 'receive');
+  if (frame !== undefined) update({ cursor: (sent[frame] + time[frame]) / 2 });
 }
 
 /** @param {number} direction */
@@ -92,7 +83,7 @@ if (run.cause) addTab('Cause', causeTab);
 addTab('Summary', summaryTab);
 if (entries.length) addTab('Verdict', () => [...reports(), ...verdictTab()]);
 if (hasCause) showFailure();
-else showOpening();
+else showWhole();
 start({
   verdict: verdict(),
   headline: [run.cause?.rule, leftOut()].filter(Boolean).join(' '),

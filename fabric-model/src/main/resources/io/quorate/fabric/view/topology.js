@@ -16,6 +16,7 @@ import { conditionOf, conditionOfLink, leads, memberAt, members } from 'view/spa
 /** At normal speed the cursor crosses the visible range in this time. */
 const CROSSING_MS = 12_000;
 const FRAMES_MAX = 300;
+const LOST_SHOWN_NS = 1e6;
 
 /** @param {Frame} frame */
 function drawLinks({ surface, at }) {
@@ -52,7 +53,7 @@ function drawNode({ surface, at }, { name, kind }) {
 
 /** Frames keep to the right of their link. A lost one shows for a moment, near its sender. @param {Frame} frame */
 function drawFrames({ surface, at }) {
-  const recently = advanced(state.cursor, -0.02);
+  const recently = Math.max(state.cursor - LOST_SHOWN_NS, advanced(state.cursor, -0.02));
   const flying = during(shown(), recently, state.cursor).filter((event) => {
     const { kind } = shapeOf(event);
     return kind === 'drop' || (kind === 'receive' && time[event] >= state.cursor);
@@ -69,7 +70,7 @@ function drawFrames({ surface, at }) {
     else surface.head(tail, tip, colourOf(type), 12);
     surface.target(tip, tip, `event:${event}`);
   }
-  return flying.length;
+  return flying.filter((event) => shapeOf(event).kind === 'receive').length;
 }
 
 /** The play button and its speed. */

@@ -5,6 +5,7 @@ import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.file.BadFile;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   faults.yaml      the fault schedule, whether written or drawn
  *   history.edn      the clients' requests and answers, as Jepsen's tools read it
  *   history.jsonl    the same, a JSON object a line; history-2.edn and so on of a further group
+ *   verdict.json     what the check of the history found, if the model is the user's own
  *   trace.pcapng     every frame, on every port
  *   samples.pcapng   sFlow and IPFIX datagrams, if the fabric has sampling
  *   timeline.jsonl   what `quorate trace` draws
@@ -168,7 +170,9 @@ public final class RunDirectory implements AutoCloseable {
       for (ServiceVerdict service : result.services()) {
         boolean first = service.group() == scenario.fabric().group().id();
         String name = first ? "" : "-" + service.group();
-        HistoryWriter.writeEdn(service.history(), draft.file("history" + name + ".edn"));
+        Path history = draft.file("history" + name + ".edn");
+        HistoryWriter.writeEdn(service.history(), history);
+        VerdictFile.write(history, service.verdict(), scenario.application().model());
         HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
       }
       draft.write(SCENARIO, ScenarioFile.write(scenario, result));
