@@ -22,6 +22,20 @@
  * {@code Rounds}, {@code PendingRequests}), or store slots in arrays ({@code Ring}, {@code Votes},
  * {@code Decisions}). {@code Member} bundles the state that all parts share.
  *
+ * <p>Where this differs from the paper:
+ *
+ * <ul>
+ *   <li>Time is counted in ticks, whose length the host decides.
+ *   <li>LEARN carries no value. A learner takes it from an ACCEPT or from its own vote, of the
+ *       chosen ballot or a higher one, and otherwise requests it.
+ *   <li>A promise comes page by page, so that a long history neither floods a link nor starts again
+ *       when one frame is lost.
+ *   <li>The log is a ring. An index is reused only below the watermark, which a member of every
+ *       phase-1 quorum has delivered. A full window refuses new values.
+ *   <li>Pre-vote, hand-over, preferred leaders and link status decide only who becomes a candidate
+ *       when. Phase 1 alone wins a ballot.
+ * </ul>
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked
