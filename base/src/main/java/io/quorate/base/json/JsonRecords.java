@@ -8,13 +8,15 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records as JSON objects and back: a field for each component, with its name. Components are
- * strings, numbers, booleans, paths, enums, other records, and lists of these; null where the field
- * is missing.
+ * strings, numbers, booleans, paths, enums, other records, and lists and maps of these; null where
+ * the field is missing.
  */
 public final class JsonRecords {
 
@@ -69,11 +71,36 @@ public final class JsonRecords {
     return key == null ? component.getName() : key.value();
   }
 
+  /** A map's key as a field name. Enum constants are in lower case, like other field names. */
+  static String fieldName(@Nullable Object key) {
+    return key instanceof Enum<?> constant
+        ? constant.name().toLowerCase(Locale.ROOT)
+        : String.valueOf(key);
+  }
+
+  private static Map<Object, @Nullable Object> map(ParameterizedType type, Map<?, ?> fields) {
+    Type[] types = type.getActualTypeArguments();
+    Map<Object, @Nullable Object> map = new LinkedHashMap<>();
+    fields.forEach(
+        (field, value) -> {
+          String name = field.toString();
+          boolean isEnum = types[0] instanceof Class<?> keys && keys.isEnum();
+          Object key = isEnum ? value(types[0], name.toUpperCase(Locale.ROOT), name) : name;
+          map.put(Objects.requireNonNull(key), value(types[1], value, name));
+        });
+    return map;
+  }
+
   @SuppressWarnings({"unchecked", "rawtypes"}) // The component's type says which enum or record.
   private static @Nullable Object value(Type type, @Nullable Object value, String name) {
     if (type instanceof ParameterizedType list && value instanceof List<?> all) {
       Type element = list.getActualTypeArguments()[0];
       return all.stream().map(each -> value(element, each, name)).toList();
+    }
+    if (type instanceof ParameterizedType map
+        && map.getRawType() == Map.class
+        && value instanceof Map<?, ?> fields) {
+      return map(map, fields);
     }
     if ((type == int.class || type == Integer.class) && value instanceof Long number) {
       return Math.toIntExact(number);

@@ -146,7 +146,7 @@ public final class JsonText {
       case Map<?, ?> map -> {
         generator.writeStartObject();
         for (Map.Entry<?, ?> each : map.entrySet()) {
-          generator.writeFieldName(String.valueOf(each.getKey()));
+          generator.writeFieldName(JsonRecords.fieldName(each.getKey()));
           write(generator, each.getValue());
         }
         generator.writeEndObject();

@@ -1,8 +1,9 @@
 package io.quorate.ovs.link;
 
 import io.quorate.fabric.link.DropReason;
-import java.util.Locale;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What one direction of a link has done since the link process started.
@@ -17,7 +18,7 @@ import java.util.Map;
  * @param duplicated frames that were duplicated
  * @param corrupted copies in which a bit was flipped
  * @param reordered copies that were held back
- * @param dropped frames lost, by the {@link #key} of the reason
+ * @param dropped frames lost, by reason, as the simulator counts them
  * @param kernelDrops frames that came in faster than they were read
  * @param unsent frames that the other end's interface did not take
  */
@@ -32,15 +33,15 @@ public record LaneFigures(
     long duplicated,
     long corrupted,
     long reordered,
-    Map<String, Long> dropped,
+    Map<DropReason, Long> dropped,
     long kernelDrops,
     long unsent) {
 
-  public long dropped(DropReason reason) {
-    return dropped.getOrDefault(key(reason), 0L);
+  public LaneFigures {
+    dropped = Collections.unmodifiableMap(new TreeMap<>(dropped));
   }
 
-  static String key(DropReason reason) {
-    return reason.name().toLowerCase(Locale.ROOT);
+  public long dropped(DropReason reason) {
+    return dropped.getOrDefault(reason, 0L);
   }
 }

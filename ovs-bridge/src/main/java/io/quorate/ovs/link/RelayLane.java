@@ -137,10 +137,10 @@ final class RelayLane implements Medium.Arrivals {
   }
 
   LaneFigures figures() {
-    Map<String, Long> drops = new LinkedHashMap<>();
+    Map<DropReason, Long> drops = new LinkedHashMap<>();
     long lost = 0;
     for (DropReason reason : DropReason.values()) {
-      drops.put(LaneFigures.key(reason), dropped[reason.code()]);
+      drops.put(reason, dropped[reason.code()]);
       lost += dropped[reason.code()];
     }
     return new LaneFigures(
