@@ -7,7 +7,7 @@ import java.util.List;
  * instance whenever it starts. The instance is called from one thread and acts only through its
  * {@link ProtocolNode}; it must not use its own clock, threads or random numbers.
  */
-public interface OrderingProtocol {
+public interface OrderingProtocol extends Traceable {
 
   /**
    * Called when the member starts or restarts.
@@ -26,7 +26,7 @@ public interface OrderingProtocol {
    */
   void receive(int from, byte[] frame);
 
-  /** Describes one of the protocol's frames briefly, for timelines. */
+  @Override
   default String describe(byte[] frame) {
     return frame.length + " bytes";
   }

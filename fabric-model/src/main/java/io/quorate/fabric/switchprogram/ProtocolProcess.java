@@ -129,6 +129,16 @@ public final class ProtocolProcess implements MemberProgram {
     }
   }
 
+  /** The protocol's instance since the last start. */
+  public OrderingProtocol protocol() {
+    return member.protocol;
+  }
+
+  /** What a protocol saved, given the bytes that were appended to its disk. */
+  public static byte[] content(byte[] appended) {
+    return SavedRecords.read(appended).records().getFirst();
+  }
+
   /** The slot that this member decides next. */
   public long nextSlot() {
     return member.nextSlot;
@@ -253,6 +263,7 @@ public final class ProtocolProcess implements MemberProgram {
                 .formatted(place.node(), FRAMES_A_SECOND_MAX));
       }
       Message message = new Message.Accept(new Ballot(0, place.node()), framesSent++, content);
+      host.sent(to, message);
       host.emit(
           PaxosFrame.of(
               Addressing.ofNode(place.group(), to),

@@ -60,6 +60,9 @@ public enum TimelineStyle {
       case REPLY -> '=';
       case CONFIGURATION -> '%';
       case NOTE -> '+';
+      case STATE -> '$';
+      case DISK -> '&';
+      case TIMER -> ':';
     };
   }
 
@@ -87,7 +90,10 @@ public enum TimelineStyle {
             "@ request again",
             "= reply",
             "% configuration",
-            "+ note");
+            "+ note",
+            "$ state",
+            "& disk",
+            ": timer");
     return LineWrap.join(entries, "   ", width);
   }
 }

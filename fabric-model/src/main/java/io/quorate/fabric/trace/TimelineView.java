@@ -141,7 +141,9 @@ public final class TimelineView {
     }
     if (event.kind().isFrame() && (peerAt < 0 || event.kind() == TraceEvent.Kind.SEND)) {
       boolean received = event.kind() == TraceEvent.Kind.RECEIVE;
-      words.append(received ? " from " : " to ").append(event.peer());
+      words
+          .append(received ? " from " : " to ")
+          .append(event.peer().isEmpty() ? "all" : event.peer());
     }
     words.append(reason < 0 ? "" : event.text().substring(reason));
     return words.toString();

@@ -56,10 +56,13 @@ public record TraceEvent(
   /** In a frame event's text, precedes the reason for a drop or alteration. */
   public static final String REASON = ": ";
 
+  /** The peer of a message that a member sends to a client. */
+  public static final String A_CLIENT = "the client";
+
   private static final String VIOLATION = "VIOLATION ";
 
   public enum Kind {
-    /** A frame left the node towards the peer. */
+    /** A member sent a message to the peer or, if that is empty, to all other members. */
     SEND,
     /** A frame from the peer reached the node. */
     RECEIVE,
@@ -82,7 +85,13 @@ public record TraceEvent(
     /** A configuration change was requested, learned or put in force. */
     CONFIGURATION,
     /** Anything else. */
-    NOTE;
+    NOTE,
+    /** A member's role or state changed. */
+    STATE,
+    /** A member wrote a record, or its disk completed a sync. */
+    DISK,
+    /** A tick of a member's clock made it act. */
+    TIMER;
 
     /** The word in {@code timeline.jsonl}: the name in lower case. */
     public String word() {
@@ -103,7 +112,18 @@ public record TraceEvent(
     public boolean isFrame() {
       return switch (this) {
         case SEND, RECEIVE, DROP -> true;
-        case CHOSEN, DELIVERED, ELECTION, FAULT, REQUEST, RETRY, REPLY, CONFIGURATION, NOTE ->
+        case CHOSEN,
+            DELIVERED,
+            ELECTION,
+            FAULT,
+            REQUEST,
+            RETRY,
+            REPLY,
+            CONFIGURATION,
+            NOTE,
+            STATE,
+            DISK,
+            TIMER ->
             false;
       };
     }
@@ -114,7 +134,21 @@ public record TraceEvent(
     return at(timeNs, "", Kind.NOTE, VIOLATION + invariant + ": " + what);
   }
 
-  boolean isViolation() {
+  /**
+   * The name of the request that the event concerns, such as {@code c1.0 17}; several are separated
+   * by commas. Empty if there is none, or it is not recorded.
+   */
+  public String requestName() {
+    boolean atClient = kind == Kind.REQUEST || kind == Kind.RETRY || kind == Kind.REPLY;
+    if (!atClient || !detail.request().isEmpty()) {
+      return detail.request();
+    }
+    int end = text.indexOf(' ', text.indexOf(' ') + 1);
+    return end < 0 ? text : text.substring(0, end);
+  }
+
+  /** True for an event made by {@link #violation}. */
+  public boolean isViolation() {
     return kind == Kind.NOTE && node.isEmpty() && text.startsWith(VIOLATION);
   }
 

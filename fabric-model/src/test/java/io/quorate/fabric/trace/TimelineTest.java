@@ -209,7 +209,8 @@ class TimelineTest {
         .containsExactly(
             "o--> frame arrives   o--x frame lost   * chosen",
             "# delivered   ! election   ^ fault   ? request",
-            "@ request again   = reply   % configuration   + note");
+            "@ request again   = reply   % configuration   + note",
+            "$ state   & disk   : timer");
   }
 
   @Test

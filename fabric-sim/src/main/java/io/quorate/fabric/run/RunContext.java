@@ -3,12 +3,14 @@ package io.quorate.fabric.run;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.FabricNode;
@@ -27,6 +29,7 @@ import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.spi.OrderingProtocol;
+import io.quorate.spi.Traceable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +62,11 @@ final class RunContext {
   final FaultInjection faults;
   final Outputs outputs;
   final TraceLog timeline;
+  final RequestNames requests;
   private final Classifier classifier;
 
   /** Used only to describe frames; null for Paxos. */
-  private final @Nullable OrderingProtocol protocol;
+  private final @Nullable Traceable protocol;
 
   /**
    * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
@@ -71,8 +75,9 @@ final class RunContext {
     this.scenario = scenario;
     this.outputs = outputs;
     Supplier<? extends OrderingProtocol> protocols = scenario.application().protocol();
-    this.protocol = protocols == null ? null : protocols.get();
+    this.protocol = protocols == null ? null : new Labels(protocols.get());
     this.timeline = outputs.timeline();
+    this.requests = new RequestNames(timeline);
     for (Fabric serviceFabric : scenario.fabric().perService()) {
       serviceRuns.add(new ServiceRun(this, serviceFabric, serviceRuns.size()));
     }
@@ -106,13 +111,14 @@ final class RunContext {
 
   private void watchLanes(Outputs outputs) {
     LaneRecorder.attach(fabric.cables(), simulator, digest, outputs.capture());
+    Map<Long, String> names = names();
     for (Cable cable : fabric.cables()) {
-      watch(cable.forth());
-      watch(cable.back());
+      watch(cable.forth(), names);
+      watch(cable.back(), names);
     }
   }
 
-  private void watch(Lane lane) {
+  private void watch(Lane lane, Map<Long, String> names) {
     LaneWatch.Edge edge =
         isClient(lane.from())
             ? LaneWatch.Edge.IN
@@ -121,16 +127,23 @@ final class RunContext {
       return;
     }
     List<Observer> observers = serviceRuns.stream().map(each -> each.invariants.all()).toList();
-    lane.addWatcher(
-        new LaneWatch(
-            simulator, outputs, edge, classifier, observers, tallies::asked, members(), protocol));
+    if (timeline.isOn()) {
+      lane.recordDepartures();
+    }
+    lane.addWatcher(new LaneWatch(this, edge, classifier, observers, names, protocol));
   }
 
-  /** Names of the members, by group and in the order of their node ids. */
-  private Map<Integer, List<String>> members() {
-    Map<Integer, List<String>> members = new TreeMap<>();
-    serviceRuns.forEach(each -> members.put(each.group(), each.serviceFabric.group().members()));
-    return members;
+  /** The names of members and hosts, by their MAC addresses. */
+  private Map<Long, String> names() {
+    Map<Long, String> names = new TreeMap<>();
+    scenario.fabric().hosts().forEach(host -> names.put(host.mac(), host.name()));
+    for (ServiceRun each : serviceRuns) {
+      PaxosGroup group = each.serviceFabric.group();
+      for (String member : group.members()) {
+        names.put(Addressing.ofNode(group.id(), group.node(member)), member);
+      }
+    }
+    return names;
   }
 
   private static boolean isClient(FabricNode node) {

@@ -17,14 +17,16 @@ import io.quorate.paxos.Effect;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.LogReader;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,8 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   private final ChangeWatch changes;
   private final Milestones milestones;
   private final LeaderWatch leaders;
+  private final Function<SimulatedInstance, MemberTrace> newTrace;
+  private final Map<Integer, MemberTrace> traces = new TreeMap<>();
   private final SlotTally tally = new SlotTally();
   private final Set<Integer> reportLoss = new LinkedHashSet<>();
   private long votesFound;
@@ -64,8 +68,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       Observer observer,
       ChangeWatch changes,
       Milestones milestones,
+      Function<SimulatedInstance, MemberTrace> newTrace,
       String suffix) {
     this.suffix = suffix;
+    this.newTrace = newTrace;
     this.changes = changes;
     this.milestones = milestones;
     this.simulator = simulator;
@@ -130,32 +136,49 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   @Override
   public void ticked(SimulatedInstance at) {
     observer.ticked(at.node());
+    if (timeline.isOn()) {
+      trace(at).ticked();
+    }
+  }
+
+  private MemberTrace trace(SimulatedInstance at) {
+    return traces.computeIfAbsent(at.node(), _ -> newTrace.apply(at));
+  }
+
+  @Override
+  public void booting(SimulatedInstance at) {
+    if (timeline.isOn()) {
+      trace(at).booting();
+    }
+  }
+
+  @Override
+  public void written(SimulatedInstance at, long end, byte[] record) {
+    if (timeline.isOn()) {
+      trace(at).written(end, record);
+    }
+  }
+
+  @Override
+  public void synced(SimulatedInstance at, long durable) {
+    if (timeline.isOn()) {
+      trace(at).synced(durable);
+    }
+  }
+
+  @Override
+  public void stepped(SimulatedInstance at) {
+    if (timeline.isOn()) {
+      trace(at).stepped();
+    }
   }
 
   @Override
   public void sent(SimulatedInstance at, int to, Message message) {
-    observer.sent(at.node(), to, message);
-    if (timeline.isOn() && message instanceof Message.Prepare prepare && to == 0) {
-      timeline.log(
-          TraceEvent.at(
-              simulator.nowNs(),
-              at.name(),
-              TraceEvent.Kind.ELECTION,
-              TraceEvent.NO_SLOT,
-              prepare.ballot().toString(),
-              prepare.handedOver() == null
-                  ? "becomes a candidate"
-                  : "becomes a candidate by a hand-over"));
-    } else if (timeline.isOn() && message instanceof Message.HandOver turn) {
-      timeline.log(
-          TraceEvent.at(
-              simulator.nowNs(),
-              at.name(),
-              TraceEvent.Kind.ELECTION,
-              TraceEvent.NO_SLOT,
-              turn.ballot().toString(),
-              "hands over to node " + to + suffix));
+    if (timeline.isOn()) {
+      trace(at).sent(to, message);
     }
+    observer.sent(at.node(), to, message);
   }
 
   @Override
@@ -166,17 +189,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       slotLog.delivered(group, delivery.slot(), delivery.value());
       milestones.decided(delivery.slot());
     }
-    observer.delivered(at.node(), delivery);
     if (timeline.isOn()) {
-      timeline.log(
-          TraceEvent.at(
-              simulator.nowNs(),
-              at.name(),
-              TraceEvent.Kind.DELIVERED,
-              delivery.slot(),
-              "",
-              words(delivery.outcome()) + suffix));
+      trace(at).delivered(delivery);
     }
+    observer.delivered(at.node(), delivery);
   }
 
   @Override
@@ -184,17 +200,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
     snapshots++;
     digest.add(RecordKind.INSTALLED, at.node(), simulator.nowNs(), installed.slot());
     digest.add(RecordKind.STATE, at.node(), simulator.nowNs(), installed.stateDigest());
-    observer.installed(at.node(), installed);
     if (timeline.isOn()) {
-      timeline.log(
-          TraceEvent.at(
-              simulator.nowNs(),
-              at.name(),
-              TraceEvent.Kind.DELIVERED,
-              installed.slot(),
-              "",
-              "installed a snapshot; its next slot was " + installed.fromSlot()));
+      trace(at).installed(installed);
     }
+    observer.installed(at.node(), installed);
   }
 
   @Override
@@ -271,32 +280,21 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
     note(at.name(), TraceEvent.Kind.NOTE, "has recovered its state, knows incarnations " + known);
   }
 
-  private static String words(Execution.Outcome outcome) {
-    return switch (outcome) {
-      case EXECUTED -> "delivered: executed";
-      case REPEATED -> "delivered: repeated";
-      case STALE -> "delivered: stale";
-      case EXPIRED -> "delivered: expired";
-      case NOOP -> "delivered: no-op";
-      case RECONFIGURED -> "delivered: configuration changed";
-      case REJECTED -> "delivered: change refused";
-    };
-  }
-
   @Override
   public void leaderChanged(SimulatedInstance at, int leader, Ballot ballot) {
     digest.add(RecordKind.LEADER, at.node(), simulator.nowNs(), leader);
     boolean elected = leaders.changed(at.node(), leader, ballot);
     if (timeline.isOn()) {
-      timeline.log(
-          TraceEvent.at(
-              simulator.nowNs(),
-              at.name(),
-              elected ? TraceEvent.Kind.ELECTION : TraceEvent.Kind.NOTE,
-              TraceEvent.NO_SLOT,
-              ballot.toString(),
-              (leader == 0 ? "knows no leader" : elected ? "leads" : "trusts node " + leader)
-                  + suffix));
+      trace(at)
+          .act(
+              TraceEvent.at(
+                  simulator.nowNs(),
+                  at.name(),
+                  elected ? TraceEvent.Kind.ELECTION : TraceEvent.Kind.NOTE,
+                  TraceEvent.NO_SLOT,
+                  ballot.toString(),
+                  (leader == 0 ? "knows no leader" : elected ? "leads" : "trusts node " + leader)
+                      + suffix));
     }
   }
 
@@ -308,6 +306,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
     if (at.serviceIndex() == 0) { // A switch has several instances, and one condition.
       digest.add(RecordKind.CONDITION, at.node(), simulator.nowNs(), condition);
       note(at.name(), TraceEvent.Kind.FAULT, condition);
+    }
+    if (timeline.isOn() && condition.equals("crashed")) {
+      trace(at).crashed();
     }
   }
 

@@ -90,6 +90,7 @@ final class ServiceRun {
             invariants.all(),
             changes,
             new FaultTriggers(),
+            at -> new MemberTrace(context, at, serviceFabric.group().members(), suffix),
             suffix);
   }
 
@@ -138,7 +139,7 @@ final class ServiceRun {
 
   private ClientProcesses client(SeededRandom random, HostNode host, int firstNumber) {
     ClientProcesses.Records records =
-        new ClientProcesses.Records(history, context.latencies, context.timeline);
+        new ClientProcesses.Records(history, context.latencies, context.requests);
     Service service = serviceFabric.service();
     return switch (service.delivery()) {
       case PACKETS ->

@@ -3,6 +3,9 @@ package io.quorate.fabric.sim;
 /** The callbacks of a simulated disk. */
 interface DiskOwner {
 
+  /** A record was appended, and ends at this offset. */
+  default void written(long end, byte[] record) {}
+
   /** A sync that was asked for is done. */
   void synced(Runnable done);
 

@@ -29,6 +29,17 @@ public final class Lane implements EventTarget, Medium.Arrivals {
 
   private static final int ETHERNET_HEADER_BYTES = 14;
 
+  /** A frame in flight on a lane that records departures. */
+  private static final class Flight {
+    final byte[] frame;
+    final long departedNs;
+
+    Flight(byte[] frame, long departedNs) {
+      this.frame = frame;
+      this.departedNs = departedNs;
+    }
+  }
+
   private final Simulator simulator;
   private final String name;
   private final FabricNode from;
@@ -44,6 +55,8 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   private long carrierEpoch;
 
   private @Nullable Tap tap;
+  private boolean recordsDepartures;
+  private long departedNs = -1;
 
   private long sent;
   private long delivered;
@@ -108,6 +121,16 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     tap = watcher;
   }
 
+  /** Remembers for each frame when it left, at the cost of an allocation. */
+  public void recordDepartures() {
+    recordsDepartures = true;
+  }
+
+  /** When the frame left that a watcher is being told of; only after {@link #recordDepartures}. */
+  public long departedNs() {
+    return departedNs;
+  }
+
   /** Adds a watcher after those that are there. */
   public void addWatcher(Tap watcher) {
     tap = tap == null ? watcher : Tap.both(tap, watcher);
@@ -122,6 +145,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   public void send(byte[] frame) {
     assert frame.length >= ETHERNET_HEADER_BYTES : "a frame has an Ethernet header";
     sent++;
+    departedNs = simulator.nowNs();
     if (frame.length > frameBytesMax) {
       drop(frame, DropReason.TOO_LONG);
       return;
@@ -144,15 +168,24 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   /** A copy is on its way; for the medium. */
   @Override
   public void at(long arrivalNs, int alterations, byte[] frame) {
-    simulator.at(arrivalNs, this, carrierEpoch << ALTERATION_BITS | alterations, frame);
+    Object payload = recordsDepartures ? new Flight(frame, simulator.nowNs()) : frame;
+    simulator.at(arrivalNs, this, carrierEpoch << ALTERATION_BITS | alterations, payload);
   }
 
   /** A frame arrives; for the simulator. */
   @Override
   public void act(long code, @Nullable Object payload) {
-    if (!(payload instanceof byte[] frame)) {
+    if (payload instanceof byte[] frame) {
+      arrive(code, frame);
+    } else if (payload instanceof Flight flight) {
+      departedNs = flight.departedNs;
+      arrive(code, flight.frame);
+    } else {
       throw new AssertionError("an arrival carries its frame");
     }
+  }
+
+  private void arrive(long code, byte[] frame) {
     if (code >>> ALTERATION_BITS != carrierEpoch) {
       drop(frame, DropReason.CARRIER_LOST);
       return;

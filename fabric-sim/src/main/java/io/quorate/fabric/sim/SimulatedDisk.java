@@ -118,7 +118,11 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
 
   @Override
   public boolean append(byte[] more) {
-    return hasRoom(more.length) && content.append(more, more.length);
+    boolean appended = hasRoom(more.length) && content.append(more, more.length);
+    if (appended && owner != null) {
+      owner.written(content.end(), more);
+    }
+    return appended;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.quorate.fabric.sim;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Ballot;
@@ -12,6 +13,7 @@ import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
+import io.quorate.spi.Traceable;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -73,6 +75,11 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   public @Nullable Replica replica() {
     return logic.replica();
+  }
+
+  /** The current instance of a user's protocol; null for Paxos. */
+  public @Nullable Traceable protocol() {
+    return logic.programs().member() instanceof ProtocolProcess own ? own.protocol() : null;
   }
 
   /** Null unless the member is a durable replica. */
@@ -156,6 +163,8 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   public void beforeStep(Event event) {
     if (event instanceof Event.Ticked) {
       watcher.ticked(this);
+    } else if (event instanceof Event.Booted) {
+      watcher.booting(this);
     }
   }
 

@@ -9,6 +9,7 @@ import io.quorate.paxos.Replica;
 import io.quorate.paxos.store.Recovered;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -171,6 +172,7 @@ final class SimulatedMember implements DiskOwner {
 
   /** Everything that followed from the last event has happened. */
   void drained() {
+    watcher.stepped(instance);
     Replica replica = recovering ? logic.replica() : null;
     if (replica != null && !replica.isRecovering()) {
       recovering = false;
@@ -227,8 +229,14 @@ final class SimulatedMember implements DiskOwner {
   }
 
   @Override
+  public void written(long end, byte[] record) {
+    watcher.written(instance, end, record);
+  }
+
+  @Override
   public void synced(Runnable done) {
     if (instance.isRunning()) {
+      watcher.synced(instance, Objects.requireNonNull(disk).durable());
       done.run();
       instance.drainEmitted();
     } else {

@@ -24,6 +24,18 @@ public interface SwitchWatcher {
   /** The replica of a switch is about to be given a tick of its clock. */
   void ticked(SimulatedInstance at);
 
+  /** The member of a switch is about to start or restart. */
+  default void booting(SimulatedInstance at) {}
+
+  /** The member appended a record to its disk, which ends at this offset. */
+  default void written(SimulatedInstance at, long end, byte[] record) {}
+
+  /** The member is about to learn that its disk is durable below this offset. */
+  default void synced(SimulatedInstance at, long durable) {}
+
+  /** Everything that followed from the last event at the member's switch has happened. */
+  default void stepped(SimulatedInstance at) {}
+
   /** The replica of a switch delivered a slot. */
   void delivered(SimulatedInstance at, Effect.Deliver delivery);
 

@@ -1,0 +1,121 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.observe.HostAgreement;
+import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.fabric.trace.TraceLog;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.wire.Decoded;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the client's request that a value holds, by its name in the timeline, such as {@code c1.0
+ * 17}. Clients log through it, so it knows which request the next frame of their host carries.
+ */
+final class RequestNames implements TraceLog {
+  /** Older requests are forgotten, and their values are then named by session and sequence. */
+  private static final int KEPT_MAX = 1 << 18;
+
+  private final TraceLog timeline;
+  private final Map<String, String> latestOfHost = new LinkedHashMap<>();
+  private final LinkedHashMap<String, String> names = new LinkedHashMap<>();
+
+  RequestNames(TraceLog timeline) {
+    this.timeline = timeline;
+  }
+
+  @Override
+  public boolean isOn() {
+    return timeline.isOn();
+  }
+
+  @Override
+  public void log(TraceEvent event) {
+    if (event.kind() != TraceEvent.Kind.REPLY) {
+      latestOfHost.put(event.node(), event.requestName());
+      remember(event.requestName(), event.requestName());
+    }
+    timeline.log(event);
+  }
+
+  /** A client's host sends a frame. */
+  void sent(String host, byte[] frame) {
+    String latest = latestOfHost.get(host);
+    if (latest == null) {
+      return;
+    }
+    if (PaxosFrame.read(frame) instanceof Decoded.Frame read) {
+      Value value = valueOf(read.envelope().message());
+      if (value != null) {
+        remember(key(value), latest);
+      }
+    } else if (Udp.at(frame) >= 0) {
+      remember(key(Udp.payload(frame, Udp.at(frame))), latest);
+    }
+  }
+
+  private void remember(String key, String name) {
+    if (names.putIfAbsent(key, name) == null && names.size() > KEPT_MAX) {
+      names.pollFirstEntry();
+    }
+  }
+
+  private String key(Value value) {
+    byte[] payload = HostAgreement.payload(value);
+    return payload.length == 0
+        ? Long.toHexString(value.session()) + ":" + value.sequence()
+        : key(payload);
+  }
+
+  /** Datagrams of text services begin with the request's name; others stand for themselves. */
+  private String key(byte[] payload) {
+    String name = DuplicateRequestCache.request(payload);
+    return name.equals(names.get(name)) ? name : new String(payload, StandardCharsets.ISO_8859_1);
+  }
+
+  /** The requests that a message carries or answers; empty for none. */
+  String of(Message message) {
+    Value value = valueOf(message);
+    return value == null ? "" : of(value);
+  }
+
+  /** The requests in a value, separated by commas; empty for none. */
+  String of(Value value) {
+    return value.parts().stream()
+        .map(part -> names.getOrDefault(key(part), ""))
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Names any value. */
+  String describe(Value value) {
+    if (value.isNoop()) {
+      return "no-op";
+    }
+    String requests = of(value);
+    if (!requests.isEmpty()) {
+      return requests.replace(", ", " + ");
+    }
+    return value.isChange()
+        ? "a change of the group"
+        : Long.toHexString(value.session()) + ":" + value.sequence();
+  }
+
+  private static @Nullable Value valueOf(Message message) {
+    return switch (message) {
+      case Message.Client m -> m.value();
+      case Message.Read m -> m.query();
+      case Message.Accept m -> m.value();
+      case Message.Chosen m -> m.value();
+      case Message.Reply m -> m.result();
+      default -> null;
+    };
+  }
+}
