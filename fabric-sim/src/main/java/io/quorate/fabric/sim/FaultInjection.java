@@ -85,7 +85,7 @@ public final class FaultInjection implements EventTarget {
     this.simulator = simulator;
     this.operator = operator;
     this.watcher = watcher;
-    this.moments = new Moments(simulator::nowNs, this::came);
+    this.moments = new Moments(simulator::nowNs, this::reached);
     cables.forEach(cable -> this.cables.put(cable.link().name(), cable));
     switches.forEach((name, faults) -> this.switches.put(name, new SwitchCondition(faults)));
   }
@@ -113,7 +113,7 @@ public final class FaultInjection implements EventTarget {
   }
 
   /** Starts and ends the faults that this moment triggers. */
-  private void came(Moment moment) {
+  private void reached(Moment moment) {
     for (Entry entry : entries) {
       if (entry.stage == Stage.AWAITED && moment.equals(entry.timed.after())) {
         simulator.after(entry.timed.atNs(), this, BEGIN, entry);
@@ -190,18 +190,12 @@ public final class FaultInjection implements EventTarget {
   private void begin(Entry entry) {
     begunCount++;
     TimedFault timed = entry.timed;
-    if (timed.fault().isInstant()) {
-      entry.stage = Stage.OVER;
-      happen(timed.fault());
-      watcher.began(timed);
-      moments.begun(timed.fault());
-      return;
-    }
-    entry.stage = Stage.ACTIVE;
+    boolean isInstant = timed.fault().isInstant();
+    entry.stage = isInstant ? Stage.OVER : Stage.ACTIVE;
     apply(timed.fault(), true);
     watcher.began(timed);
     moments.begun(timed.fault());
-    long endNs = endNs(timed);
+    long endNs = isInstant ? TimedFault.UNTIL_HEALED : endNs(timed);
     if (endNs != TimedFault.UNTIL_HEALED) {
       simulator.at(endNs, this, END, entry);
     }
@@ -220,24 +214,6 @@ public final class FaultInjection implements EventTarget {
     return cameNs == null ? TimedFault.UNTIL_HEALED : Math.max(nowNs, cameNs + timed.durationNs());
   }
 
-  private void happen(Fault fault) {
-    if (fault instanceof Fault.FlowWipe(String node)) {
-      condition(node).wipeFlows();
-    } else if (fault instanceof Fault.ClockJump(String node, int ticks)) {
-      condition(node).jump(ticks);
-    } else if (fault instanceof Fault.Reboot(String node)) {
-      condition(node).reboot();
-    } else if (fault instanceof Fault.LogTorn(String node)) {
-      condition(node).tearLog();
-    } else if (fault instanceof Fault.DiskLost(String node)) {
-      condition(node).loseDisk();
-    } else if (fault instanceof Fault.HandOver(String to)) {
-      switches.values().forEach(each -> each.handOver(to));
-    } else if (fault instanceof Fault.Reconfigure requested) {
-      operator.accept(requested);
-    }
-  }
-
   private void end(Entry entry) {
     entry.stage = Stage.OVER;
     apply(entry.timed.fault(), false);
@@ -245,6 +221,7 @@ public final class FaultInjection implements EventTarget {
     moments.ended(entry.timed.fault());
   }
 
+  /** Begins or ends a fault. An instant one only begins. */
   private void apply(Fault fault, boolean on) {
     switch (fault) {
       case Fault.Crash(String node) -> condition(node).crash(on ? 1 : -1);
@@ -269,14 +246,13 @@ public final class FaultInjection implements EventTarget {
       case Fault.ControllerDelay(String node, long extraNs) ->
           condition(node).delayController(on ? extraNs : -extraNs);
       case Fault.DataPlaneDown() -> switches.values().forEach(each -> each.dropDataPlane(on));
-      case Fault.FlowWipe _,
-          Fault.Reboot _,
-          Fault.LogTorn _,
-          Fault.DiskLost _,
-          Fault.HandOver _,
-          Fault.Reconfigure _,
-          Fault.ClockJump _ ->
-          throw new AssertionError("has no duration: " + fault);
+      case Fault.FlowWipe(String node) -> condition(node).wipeFlows();
+      case Fault.ClockJump(String node, int ticks) -> condition(node).jump(ticks);
+      case Fault.Reboot(String node) -> condition(node).reboot();
+      case Fault.LogTorn(String node) -> condition(node).tearLog();
+      case Fault.DiskLost(String node) -> condition(node).loseDisk();
+      case Fault.HandOver(String to) -> switches.values().forEach(each -> each.handOver(to));
+      case Fault.Reconfigure requested -> operator.accept(requested);
     }
   }
 

@@ -18,7 +18,7 @@ final class Moments {
 
   /** Is told of a moment that was awaited, when it comes. */
   interface Listener {
-    void came(Moment moment);
+    void reached(Moment moment);
   }
 
   private final LongSupplier nowNs;
@@ -95,7 +95,7 @@ final class Moments {
     for (Map.Entry<Moment, @Nullable Long> each : awaited.entrySet()) {
       if (each.getValue() == null && hasCome(each.getKey())) {
         each.setValue(nowNs.getAsLong());
-        listener.came(each.getKey());
+        listener.reached(each.getKey());
       }
     }
   }

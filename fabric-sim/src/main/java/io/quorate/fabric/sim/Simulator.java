@@ -58,7 +58,7 @@ public final class Simulator implements Agenda {
     at(Math.addExact(nowNs, delayNs), target, code, payload);
   }
 
-  /** Schedules something that happens once; for set-up and tests, where ease is worth an object. */
+  /** Schedules a one-off action. It allocates, so it is for set-up and tests. */
   public void at(long timeNs, Runnable action) {
     at(timeNs, (code, payload) -> action.run(), 0, null);
   }

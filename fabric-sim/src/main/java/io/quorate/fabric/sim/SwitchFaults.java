@@ -35,7 +35,7 @@ public interface SwitchFaults {
   /**
    * The clock jumps.
    *
-   * @param ticks that come at once; if negative, so many that do not come
+   * @param ticks delivered at once or, if negative, skipped
    */
   void jump(int ticks);
 

@@ -114,11 +114,11 @@ final class AcceptorBugs {
           named("elected-by-one-too-few", "A candidate leads with one promise fewer than a quorum.")
               .in(
                   "paxos/consensus/Candidate",
-                  "return !isOutrun() && epochs.stream()",
+                  "return !isTooFarBehind() && epochs.stream()",
                   """
                   BitSet complete = (BitSet) this.complete.clone();
                   complete.set(complete.nextClearBit(0));
-                  return !isOutrun() && epochs.stream()
+                  return !isTooFarBehind() && epochs.stream()
                   """),
           named(
                   "outrun-candidate-leads",

@@ -60,7 +60,7 @@ public final class SwitchFaultInjector {
       case Fault.ClockJump(String node, int ticks) ->
           at(node).tell(new SwitchRequest.ClockJump(ticks));
       case Fault.OfSwitch struck -> at(struck.node()).apply(fault, on);
-      default -> throw new IllegalArgumentException("not a switch fault:  " + fault);
+      default -> throw new IllegalArgumentException("not a switch fault: " + fault);
     }
     switches.values().forEach(each -> each.settle(planeFaults == 0));
   }

@@ -146,7 +146,7 @@ public final class Acceptor {
 
   /**
    * True if this member's promise would show a candidate that it is too far behind to lead ({@link
-   * Candidate#isOutrun}).
+   * Candidate#isTooFarBehind}).
    *
    * @param fromSlot the first slot that the candidate has not delivered
    */

@@ -93,7 +93,7 @@ public final class Candidate {
    *
    * @return true if it was the requested page; a repeated or foreign one changes nothing
    */
-  public boolean promise(int member, Promise page) {
+  public boolean countPromise(int member, Promise page) {
     if (!page.ballot().equals(ballot) || page.fromSlot() != nextPage(member)) {
       return false;
     }
@@ -138,7 +138,7 @@ public final class Candidate {
    * window, which this node could not propose again. In either case it must not propose another
    * value in its place.
    */
-  public boolean isOutrun() {
+  public boolean isTooFarBehind() {
     return chosenBelow > fromSlot;
   }
 
@@ -149,7 +149,8 @@ public final class Candidate {
 
   /** True if a phase-1 quorum of every configuration has sent all its votes. */
   public boolean hasQuorum() {
-    return !isOutrun() && epochs.stream().allMatch(each -> each.quorums().isPhase1Quorum(complete));
+    return !isTooFarBehind()
+        && epochs.stream().allMatch(each -> each.quorums().isPhase1Quorum(complete));
   }
 
   /** The version of the newest configuration of which a quorum is asked. */

@@ -172,7 +172,7 @@ public final class Leader {
   }
 
   /** Starts the next interval; what was proposed before the one that ends may be repeated. */
-  void turnRepeat() {
+  void startRepeatInterval() {
     repeatEnd = repeatBelow;
     repeatBelow = nextSlot;
   }

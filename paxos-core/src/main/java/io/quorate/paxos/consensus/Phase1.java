@@ -69,7 +69,7 @@ public final class Phase1 {
     int self = members.selfIndex();
     out.add(new Effect.Broadcast(candidate.nextPrepare(self)));
     while (!candidate.isComplete(self)) {
-      candidate.promise(self, page(candidate.nextPrepare(self).fromSlot()));
+      candidate.countPromise(self, page(candidate.nextPrepare(self).fromSlot()));
     }
     takeOverIfElected(candidate, out);
   }
@@ -106,12 +106,12 @@ public final class Phase1 {
    * @return the slot that this node must catch up to, if it is too far behind to lead; otherwise 0
    */
   public long onPromise(Candidate candidate, int index, Promise promise, EffectSink out) {
-    if (!candidate.promise(index, promise)) {
+    if (!candidate.countPromise(index, promise)) {
       return 0;
     }
     member.window().raise(promise.watermark());
     detector.heard();
-    if (candidate.isOutrun()) {
+    if (candidate.isTooFarBehind()) {
       leadership.stepDown(candidate.ballot().round());
       return candidate.chosenBelow();
     }

@@ -90,8 +90,8 @@ public final class Phase2 {
 
   /** Counts a vote. LEARN carries no value, so at a quorum this member's own vote supplies it. */
   private void learn(int member, Ballot ballot, long slot) {
-    boolean lacksValueAlone = learner.learn(member, ballot, slot);
-    Value voted = lacksValueAlone ? acceptor.votedValue(slot) : null;
+    boolean isChosenWithoutValue = learner.learn(member, ballot, slot);
+    Value voted = isChosenWithoutValue ? acceptor.votedValue(slot) : null;
     if (voted != null) {
       offer(acceptor.votedBallot(slot), slot, voted);
     }

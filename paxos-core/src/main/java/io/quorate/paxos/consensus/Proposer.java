@@ -118,7 +118,7 @@ public final class Proposer {
       leadership.heartbeats().send(leader, out);
     }
     if (leader.repeatDue()) {
-      leader.turnRepeat();
+      leader.startRepeatInterval();
       repeatAccepts(leader, out);
     }
   }

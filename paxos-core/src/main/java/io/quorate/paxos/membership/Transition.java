@@ -187,7 +187,7 @@ public final class Transition {
         .send(leading, out); // New members learn who leads, and start to catch up.
     int self = members.selfIndex();
     while (!open.isComplete(self)) {
-      open.promise(
+      open.countPromise(
           self,
           acceptor.page(open.nextPrepare(self).fromSlot(), window.watermark(), incarnations.get()));
     }
@@ -216,11 +216,11 @@ public final class Transition {
     if (leading == null
         || open == null
         || leading != leadership.leader()
-        || !open.promise(member, promise)) {
+        || !open.countPromise(member, promise)) {
       return 0;
     }
     window.raise(promise.watermark());
-    if (open.isOutrun()) {
+    if (open.isTooFarBehind()) {
       asking = null;
       leadership.abdicate(out);
       return open.chosenBelow();

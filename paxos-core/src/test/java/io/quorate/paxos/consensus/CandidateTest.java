@@ -37,8 +37,8 @@ final class CandidateTest {
 
   @Test
   void theHighestVoteCounts() {
-    candidate.promise(0, promise(0, new Vote(11, HIGH, A)));
-    candidate.promise(1, promise(0, new Vote(11, LOW, B)));
+    candidate.countPromise(0, promise(0, new Vote(11, HIGH, A)));
+    candidate.countPromise(1, promise(0, new Vote(11, LOW, B)));
 
     assertThat(candidate.hasQuorum()).isTrue();
     assertThat(candidate.valueFor(11)).isEqualTo(A);
@@ -48,35 +48,35 @@ final class CandidateTest {
 
   @Test
   void aPromiseThatComesTwiceIsOnePromise() {
-    candidate.promise(0, promise(0));
+    candidate.countPromise(0, promise(0));
 
-    assertThat(candidate.promise(0, promise(0))).isFalse();
+    assertThat(candidate.countPromise(0, promise(0))).isFalse();
     assertThat(candidate.hasQuorum()).isFalse();
   }
 
   @Test
   void whereAMemberMayHaveForgottenVotesNothingElseIsProposed() {
-    candidate.promise(0, promise(0));
-    candidate.promise(1, promise(13));
+    candidate.countPromise(0, promise(0));
+    candidate.countPromise(1, promise(13));
 
     assertThat(candidate.hasQuorum()).isFalse();
-    assertThat(candidate.isOutrun()).isTrue();
+    assertThat(candidate.isTooFarBehind()).isTrue();
     assertThat(candidate.chosenBelow()).isEqualTo(13);
   }
 
   @Test
   void votesForgottenBelowWhatIsDeliveredHereDoNotMatter() {
-    candidate.promise(0, promise(10));
-    candidate.promise(1, promise(10));
+    candidate.countPromise(0, promise(10));
+    candidate.countPromise(1, promise(10));
 
     assertThat(candidate.hasQuorum()).isTrue();
   }
 
   @Test
   void aVoteBeyondTheWindowTellsThatOthersAreAhead() {
-    candidate.promise(0, promise(0, new Vote(18, LOW, A)));
+    candidate.countPromise(0, promise(0, new Vote(18, LOW, A)));
 
-    assertThat(candidate.isOutrun()).isTrue();
+    assertThat(candidate.isTooFarBehind()).isTrue();
     assertThat(candidate.chosenBelow()).isEqualTo(11);
   }
 
@@ -85,9 +85,9 @@ final class CandidateTest {
     Promise still = new Promise(BALLOT, 10, List.of(), 10, false, 0, 0);
     Promise further = new Promise(BALLOT, 10, List.of(), 11, false, 0, 0);
 
-    assertThat(candidate.promise(0, still)).isFalse();
+    assertThat(candidate.countPromise(0, still)).isFalse();
     assertThat(candidate.nextPrepare(0).fromSlot()).isEqualTo(10);
-    assertThat(candidate.promise(0, further)).isTrue();
+    assertThat(candidate.countPromise(0, further)).isTrue();
     assertThat(candidate.nextPrepare(0).fromSlot()).isEqualTo(11);
   }
 

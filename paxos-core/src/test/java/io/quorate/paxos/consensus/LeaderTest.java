@@ -55,8 +55,8 @@ final class LeaderTest {
     for (int slot = 10; slot < 30; slot++) {
       leader.takeSlot();
     }
-    leader.turnRepeat();
-    leader.turnRepeat();
+    leader.startRepeatInterval();
+    leader.startRepeatInterval();
     assertThat(leader.repeatEnd()).isEqualTo(30);
 
     leader.repeated(20);
