@@ -59,6 +59,19 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- The browser, for the test of a run's page in testkit. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/quorate/check/report/Browser*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

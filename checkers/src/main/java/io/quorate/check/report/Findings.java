@@ -111,8 +111,11 @@ public record Findings(
 
   /** Whether the history has all the operations of the orders and the failure. */
   public boolean fits(History history) {
-    return Stream.concat(
-            involved.stream(), orders.stream().flatMap(each -> each.operations().stream()))
+    return Stream.of(
+            involved.stream(),
+            blocked.stream().map(Blocked::operation),
+            orders.stream().flatMap(each -> each.operations().stream()))
+        .flatMap(ids -> ids)
         .allMatch(id -> id >= 0 && id < history.size());
   }
 

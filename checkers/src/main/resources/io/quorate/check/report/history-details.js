@@ -89,7 +89,7 @@ export function verdictTab() {
 
 /** The checker's explanations, as the command prints them. */
 export function reports() {
-  return entries.map(({ name, findings }) => element('pre', 'report', `${name && `${name}: `}${findings.explanation}`));
+  return entries.map(({ name, findings }) => element('pre', '', `${name && `${name}: `}${findings.explanation}`));
 }
 
 /** The shown operation before or after the selected one, or else the cursor. @param {number} direction */

@@ -20,7 +20,7 @@ const ROOMY = 36;
 
 /** @param {number} rowHeight */
 function barHeight(rowHeight) {
-  return rowHeight < ROOMY ? Math.min(20, rowHeight - 4) : Math.min(30, rowHeight - 19);
+  return rowHeight < ROOMY ? Math.min(20, rowHeight - 4) : Math.min(26, Math.max(17, rowHeight / 3));
 }
 
 /** @type {Order} */
@@ -75,8 +75,10 @@ function drawRow({ surface, x, y, rowHeight }, row) {
     surface.targetBox(left, top, width, height, `operation:${operation.id}`);
     const text = anomalies.length ? `T${operation.number}  ${operation.text}` : operation.text;
     const textX = Math.max(left, GUTTER) + 5;
-    if (height >= 11 && right - textX > 24) surface.text(text, textX, top + height / 2, { width: right - textX - 4 });
-    else if (focused()) surface.label(text, [{ x: right + 6 + Math.min(200, surface.measure(text)) / 2, y: top + height / 2 }]);
+    const room = right - textX - 4;
+    const wantsAbove = rowHeight >= ROOMY + 16 && (focused() || row.length < 40) && surface.measure(text) > room;
+    const isAbove = wantsAbove && surface.label(text, [6, 18].filter((up) => up < (rowHeight - height) / 2).map((up) => ({ x: left + width / 2, y: top - up })), { width: 260 });
+    if (!isAbove && height >= 11 && room > 20) surface.text(text, textX, top + height / 2, { width: room });
   }
   return { drawn, density, top, height };
 }
@@ -164,7 +166,7 @@ export function addHistoryTrack(withNotes) {
   const { note } = track('History', { least: 17, most: 130 }, () => shownRows().length, (surface, { x }, rowHeight) => {
     const shown = shownRows();
     const places = new Map(shown.map((row, place) => [row.index, place]));
-    const lift = rowHeight >= ROOMY ? 7 : 0;
+    const lift = rowHeight >= ROOMY && rowHeight < ROOMY + 16 ? 7 : 0;
     /** @type {Frame} */
     const frame = { surface, x, rowHeight, y: ({ row }) => ((places.get(row) ?? 0) + 0.5) * rowHeight - lift };
     for (const [from, to] of windows) surface.fill(x(from), 0, Math.max(2, x(to) - x(from)), surface.height, 'bad-soft', 0.45);

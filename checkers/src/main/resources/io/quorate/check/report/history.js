@@ -143,7 +143,7 @@ entries.forEach((entry, index) => {
     number,
     process: `process ${entry.process[number]}`,
     row: 0,
-    text: entry.calls[call].replace(/^txn \[\[.*\]\] → (?=\[\[)/s, 'txn '),
+    text: entry.calls[call].replace(/^request (?=")/, '').replace(/^txn \[\[.*\]\] → (?=\[\[)/s, 'txn '),
     outcome: entry.outcomes[call],
     error: entry.errors[number] ?? '',
     from: clock[invoked[number]],

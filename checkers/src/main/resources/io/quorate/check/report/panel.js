@@ -40,7 +40,7 @@ export function track(title, rowHeights, rowCount, draw) {
   navigable(surface);
   onPaint(() => {
     const rows = Math.max(1, rowCount());
-    made.root.style.flex = `${Math.min(rows, 14) * rowHeights.least} 1 40px`;
+    made.root.style.flex = `${Math.min(rowCount(), 14) * rowHeights.least} 1 52px`;
     if (!made.body.clientHeight) return;
     const rowHeight = Math.max(rowHeights.least, Math.min(rowHeights.most, Math.floor(made.body.clientHeight / rows)));
     const squeezed = Math.min(rowHeight, 8000 / rows);

@@ -213,7 +213,7 @@ export class Surface {
   }
 
   /**
-   * Draws text centred on the first of the places where it covers no other label, if there is one.
+   * Draws text centred on the first of the places where it covers no other label; returns whether there was one.
    * @param {string} text @param {Point[]} places @param {TextStyle} style
    */
   label(text, places, style = {}) {
@@ -222,8 +222,9 @@ export class Surface {
       const left = Math.max(this.labelsFrom + 3, Math.min(x - width / 2, this.width - width - 4));
       if (x >= this.labelsFrom && x < this.width && this.reserve(left - 2, y - 5.5, width + 4, 11)) {
         this.text(text, left, y, { ...style, width: width + 1, halo: true });
-        return;
+        return true;
       }
     }
+    return false;
   }
 }

@@ -24,6 +24,9 @@ public final class RunPage {
   /** Starts the page's events wherever they show the failure, or else at the run's start. */
   public static final long ANYWHERE = -1;
 
+  /** So many events make a page of about 5 MB. */
+  public static final int EVENTS_MAX = 600_000;
+
   /** What {@code events.js} reads as {@code run}. */
   private record Run(
       String outcome,
@@ -55,15 +58,11 @@ public final class RunPage {
    * @throws java.io.UncheckedIOException if the page cannot be written
    */
   public static void write(Path directory, Path file) {
-    write(directory, file, ANYWHERE);
+    write(directory, file, ANYWHERE, EVENTS_MAX);
   }
 
-  /** As above; if the run has too many events for a page, keeps those from {@code fromNs} on. */
-  public static void write(Path directory, Path file, long fromNs) {
-    write(directory, file, fromNs, TimelinePart.EVENTS_MAX);
-  }
-
-  static void write(Path directory, Path file, long fromNs, int eventsMax) {
+  /** As above; keeps at most {@code eventsMax} consecutive events, from {@code fromNs} on. */
+  public static void write(Path directory, Path file, long fromNs, int eventsMax) {
     SavedRun run = SavedRun.open(directory);
     Cause cause = Cause.of(run);
     Page page = new Page(String.valueOf(directory.toAbsolutePath().normalize().getFileName()));

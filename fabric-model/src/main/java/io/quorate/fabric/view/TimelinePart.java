@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimelinePart {
 
-  static final int EVENTS_MAX = 600_000;
-
   /**
    * @param shapes the distinct combinations of an event's texts
    * @param total the number of events in the file
@@ -38,6 +36,7 @@ final class TimelinePart {
       List<String> requests,
       List<String> slots,
       long total,
+      long leftOut,
       long fullFromNs,
       long fullToNs,
       long lastNs) {}
@@ -58,6 +57,7 @@ final class TimelinePart {
   private int room;
   private int roomOutside;
   private long total;
+  private long leftOut;
   private long fullFromNs = -1;
   private long fullToNs;
   private long lastNs;
@@ -71,7 +71,7 @@ final class TimelinePart {
     }
     int failurePosition = cause.stream().reduce(0, Math::max);
     this.fromNs = fromNs;
-    this.firstPosition = fromNs == RunPage.ANYWHERE ? failurePosition - eventsMax * 9 / 10 : 0;
+    this.firstPosition = fromNs == RunPage.ANYWHERE ? failurePosition - eventsMax * 3 / 4 : 0;
     this.room = eventsMax;
     this.roomOutside = eventsMax / 4;
   }
@@ -79,6 +79,9 @@ final class TimelinePart {
   void add(TraceEvent event, int position) {
     total++;
     lastNs = Math.max(lastNs, event.timeNs());
+    if (event.kind() == TraceEvent.Kind.SEND && !cause.contains(position)) {
+      return; // An arrow shows the departure already.
+    }
     boolean landmark = isLandmark(event);
     if (room > 0 && position >= firstPosition && event.timeNs() >= fromNs) {
       room--;
@@ -87,6 +90,8 @@ final class TimelinePart {
       keep(event, position);
     } else if (cause.contains(position) || (landmark && roomOutside-- > 0)) {
       keep(event, position);
+    } else {
+      leftOut++;
     }
   }
 
@@ -95,7 +100,7 @@ final class TimelinePart {
     boolean newRole = !role.isEmpty() && !role.equals(roles.put(event.node(), role));
     return switch (event.kind()) {
       case FAULT, ELECTION, CONFIGURATION -> true;
-      case NOTE -> event.node().isEmpty() || !event.ballot().isEmpty();
+      case NOTE -> event.node().isEmpty() || !event.ballot().isEmpty() || newRole;
       default -> newRole;
     };
   }
@@ -159,6 +164,7 @@ final class TimelinePart {
             List.copyOf(requests.keySet()),
             run.has(SlotsFile.NAME) ? slots(run.file(SlotsFile.NAME)) : List.of(),
             total,
+            leftOut,
             fullFromNs,
             fullToNs,
             lastNs));

@@ -29,7 +29,7 @@ const [packed, position, time, flight, shapeColumn, slotColumn, requestColumn] =
   json('timeline'), sums('position'), times('time'), numbers('flight'), numbers('shape'), numbers('slot'), numbers('request'),
 ]);
 
-/** @type {{shapes: string[][], requests: string[], slots: string[], total: number, fullFromNs: number, fullToNs: number, lastNs: number}} */
+/** @type {{shapes: string[][], requests: string[], slots: string[], total: number, leftOut: number, fullFromNs: number, fullToNs: number, lastNs: number}} */
 export const timeline = packed;
 
 export { time };
@@ -38,7 +38,7 @@ export const count = time.length;
 /** The texts of an event. A frame goes from `source` to `target` over one link; `from` and `to` are its ends. */
 const shapes = timeline.shapes.map(([kind, node, peer, ballot, text, from, to, role, status]) => {
   const isFrame = kind === 'receive' || kind === 'drop';
-  const [source, target] = kind === 'receive' ? [peer, node] : [node, peer];
+  const [source, target] = kind === 'receive' ? [peer, node] : [node, isFrame ? peer : ''];
   const type = isFrame ? (/^[^\s,:([{]+/.exec(text)?.[0] ?? '') : '';
   return { kind, node, ballot, text, from, to, role, status, isFrame, source, target, type };
 });
@@ -124,9 +124,14 @@ export const types = (() => {
   return totals.filter(([type]) => type).sort((a, b) => b[1] - a[1]).map(([type]) => type);
 })();
 
-const typeColours = new Map(types.filter((type) => type !== 'REPLY').slice(0, 5).map((type, i) => [type, `series-${i}`]));
+const PAXOS_TYPES = ['ACCEPT', 'LEARN', 'PREPARE', 'CLIENT', 'PROMISE'];
+const coloured = types.includes('TRUST') ? PAXOS_TYPES : types.filter((type) => type !== 'REPLY').slice(0, PAXOS_TYPES.length);
+const typeColours = new Map(coloured.map((type, i) => [type, `series-${i}`]));
 
-/** Five types have a colour of their own; answers on their way back and rare types are grey. @param {string} type */
+/** The kinds of event that the run has. */
+export const kinds = new Set(shapes.map(({ kind }) => kind));
+
+/** Five types have a colour of their own; the others are grey. @param {string} type */
 export function colourOf(type) {
   return typeColours.get(type) ?? 'series-5';
 }
@@ -134,7 +139,7 @@ export function colourOf(type) {
 /** The events that pass the filters, ascending. */
 export const shown = cached(filterKey, () => {
   const only = focused()?.events;
-  const passes = (/** @type {Shape} */ { type, kind }) => kind !== 'send' && !state.hidden.includes(type);
+  const passes = (/** @type {Shape} */ { type, kind }) => !state.hidden.length || !(state.hidden.includes(type) || state.hidden.includes(kind));
   return only ? [...only].filter((event) => passes(shapeOf(event))).sort((a, b) => a - b) : eventsWhere(passes);
 });
 
@@ -160,16 +165,23 @@ export function spanOfEvents(events) {
   return [d3.min(events, (event) => sent[event]) ?? 0, d3.max(events, (event) => time[event]) ?? 0];
 }
 
+/** The slot and ballot, unless a text names them already. @param {number} event @param {string} text */
+function numbersText(event, text) {
+  const { ballot } = shapeOf(event);
+  const number = slot[event] < 0 || text.includes(`slot ${slot[event]}`) ? '' : ` #${slot[event]}`;
+  return number + (ballot && !text.includes(ballot) ? ` b${ballot}` : '');
+}
+
 /** The text of a frame with its slot and ballot, without the reason for a loss. @param {number} event */
 export function frameText(event) {
-  const { text, ballot, kind } = shapeOf(event);
+  const { text, kind } = shapeOf(event);
   const what = kind === 'drop' ? text.replace(/: [^:]*$/, '') : text;
-  return `${what}${slot[event] >= 0 ? ` #${slot[event]}` : ''}${ballot && ` b${ballot}`}`;
+  return what + numbersText(event, what);
 }
 
 /** What happened, without the node's name. @param {number} event */
 export function eventText(event) {
-  const { kind, text, ballot, role, status } = shapeOf(event);
+  const { kind, text, role, status } = shapeOf(event);
   const plain = kind === 'chosen' ? `chosen ${text}`.trim() : text || [role, status].filter(Boolean).join(', ') || kind;
-  return `${plain}${slot[event] >= 0 ? ` #${slot[event]}` : ''}${ballot && ` b${ballot}`}`;
+  return plain + numbersText(event, plain);
 }

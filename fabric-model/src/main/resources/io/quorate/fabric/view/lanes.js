@@ -1,11 +1,12 @@
 // A lane for each node, with its events as marks and each hop of a message as an arrow.
-import { GUTTER, axis, show } from 'report/axis.js';
-import { button, byId, legendKey, publish } from 'report/dom.js';
+import { GUTTER, axis, scale, show } from 'report/axis.js';
+import { button, byId, publish } from 'report/dom.js';
 import { counted, instant } from 'report/format.js';
 import { drawGutter, emptyPanel, track } from 'report/panel.js';
-import { cached, filterKey, highlighted, onPaint, state, update } from 'report/state.js';
+import { cached, filterKey, highlighted, state } from 'report/state.js';
 import { between } from 'report/surface.js';
-import { colourOf, count, during, eventText, frameText, lastUntil, nodes, run, sent, shapeOf, shown, slot, spanOfEvents, time, timeline, types } from 'view/events.js';
+import { colourOf, count, during, eventText, frameText, lastUntil, nodes, run, sent, shapeOf, shown, slot, spanOfEvents, time, timeline } from 'view/events.js';
+import { addLegend } from 'view/legend.js';
 import { leads, memberAt, members, stops } from 'view/spans.js';
 import { sentenceOf } from 'view/story.js';
 
@@ -18,7 +19,6 @@ const ARROWS_MAX = 2500;
 const LABELS_MAX = 150;
 /** The number of events that the button to zoom in shows. */
 const CLOSE_UP_EVENTS = 45;
-const LEGEND_TYPES_MAX = 6;
 
 /** The shape, colour and hollowness of each kind's mark. @type {Record<string, [d3.SymbolType, string, boolean]>} */
 const MARKS = {
@@ -36,10 +36,39 @@ const MARKS = {
 /** Kinds that are drawn even where the others are a density. */
 const LANDMARKS = new Set(['election', 'fault', 'configuration']);
 
+/** Kinds that are labelled only where there is room. */
+const MINOR = new Set(['disk', 'timer', 'state', 'send']);
+
 const lanes = cached(filterKey, () => {
   const used = new Set();
   for (const event of shown()) used.add(shapeOf(event).source).add(shapeOf(event).target);
   return nodes.map(({ name }) => name).filter((name) => used.has(name));
+});
+
+/** Changes with the range, but not with the cursor, so that playing computes nothing again. */
+function viewKey() {
+  return [filterKey(), state.from, state.to, state.steps, axis.width].join();
+}
+
+const inView = cached(viewKey, () => {
+  const events = during(shown(), state.from, state.to);
+  const landmarks = events.filter((event) => LANDMARKS.has(shapeOf(event).kind) && shapeOf(event).node);
+  return { events, landmarks: landmarks.slice(0, ARROWS_MAX) };
+});
+
+/** For each lane, the number of events in each pixel, and the pixels in which a frame was lost. */
+const densities = cached(viewKey, () => {
+  const columns = new Map(lanes().map((lane) => [lane, { all: new Uint32Array(axis.width), lost: new Set() }]));
+  const current = scale();
+  let [pixel, next] = [GUTTER - 1, -Infinity];
+  for (const event of inView().events) {
+    while (time[event] >= next && pixel < axis.width) next = current.time(++pixel + 1);
+    const { node, kind } = shapeOf(event);
+    const column = columns.get(node);
+    if (column) column.all[pixel]++;
+    if (kind === 'drop') column?.lost.add(pixel);
+  }
+  return columns;
 });
 
 /** Each lane's line, and the spans in which its node leads or is stopped. @param {Frame} frame */
@@ -111,22 +140,17 @@ function drawSentenceNumber({ surface, x, y }, event) {
   const sentence = sentenceOf.get(event);
   if (sentence === undefined) return;
   const { node } = shapeOf(event);
-  const [left, top] = [x(time[event]) - 9, (node ? y(node) : 22) - 7];
-  if (!surface.reserve(left, top, 18, 14)) return;
+  const left = x(time[event]) - 9;
+  const top = [-7, 9, -23].map((offset) => (node ? y(node) : 24) + offset).find((each) => surface.reserve(left, each, 18, 14));
+  if (top === undefined) return;
   const colour = state.selected === `sentence:${sentence}` ? 'bad' : 'ink';
   surface.box(left, top, 18, 14, { fill: colour, edge: 'paper' });
   surface.text(String(sentence + 1), left + 9, top + 8, { colour: 'paper', bold: true, align: 'center' });
 }
 
-/** Each lane's events in a pixel as a column, and its lost frames as ticks below. @param {Frame} frame @param {number[]} events */
-function drawDensity({ surface, x, y, rowHeight }, events) {
-  const columns = new Map(lanes().map((lane) => [lane, { all: new Uint32Array(surface.width), lost: new Set() }]));
-  for (const event of events) {
-    const { node, kind } = shapeOf(event);
-    const [column, pixel] = [columns.get(node), Math.floor(x(time[event]))];
-    if (column) column.all[pixel]++;
-    if (kind === 'drop') column?.lost.add(pixel);
-  }
+/** Each lane's events in a pixel as a column, and its lost frames as ticks below. @param {Frame} frame */
+function drawDensity({ surface, y, rowHeight }) {
+  const columns = densities();
   const most = d3.max(columns.values(), ({ all }) => d3.max(all)) ?? 1;
   for (const [lane, { all, lost }] of columns) {
     all.forEach((number, pixel) => {
@@ -139,7 +163,7 @@ function drawDensity({ surface, x, y, rowHeight }, events) {
 
 /** Says so where the page lacks the run's messages. @param {Frame} frame */
 function drawLeftOut({ surface, x }) {
-  if (count === timeline.total || state.focus) return;
+  if (!timeline.leftOut || state.focus) return;
   for (const [from, to] of [[0, timeline.fullFromNs], [timeline.fullToNs, timeline.lastNs]]) {
     const [left, right] = [Math.max(GUTTER, x(from)), Math.min(surface.width, x(to))];
     if (right - left < 2) continue;
@@ -161,9 +185,11 @@ function drawEvents(frame, events) {
   for (const event of chosen) drawEvent(frame, event, chosen.length < events.length && chosen.length < 12);
   if (state.focus === 'cause:0') for (const event of [...chosen, ...others.toReversed()]) drawSentenceNumber(frame, event);
   const landmarks = marks.filter((event) => LANDMARKS.has(shapeOf(event).kind));
-  const rest = events.length <= LABELS_MAX ? [...marks.filter((event) => !landmarks.includes(event)), ...frames] : [];
+  const brief = events.length > LABELS_MAX / 3;
+  const [minor, major] = [true, false].map((wanted) => marks.filter((event) => MINOR.has(shapeOf(event).kind) === wanted && !LANDMARKS.has(shapeOf(event).kind)));
+  const rest = events.length <= LABELS_MAX ? [...major, ...frames, ...(brief ? [] : minor)] : [];
   for (const event of events.length <= LABELS_MAX ? marks : []) frame.surface.reserve(frame.x(time[event]) - 4, frame.y(shapeOf(event).node) - 4, 8, 8);
-  for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event, events.length > LABELS_MAX / 3);
+  for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event, brief);
 }
 
 /** Beside each member's name, its role at the cursor. @param {Frame} frame */
@@ -184,17 +210,6 @@ function showCloseUp() {
   show(from, to, 0.03);
 }
 
-/** @param {string} type */
-function typeSwitch(type) {
-  const toggle = () => update({ hidden: state.hidden.includes(type) ? state.hidden.filter((each) => each !== type) : [...state.hidden, type] });
-  const made = button(legendKey('→', colourOf(type), type.slice(0, 20)), toggle, 'key');
-  made.title = `Hide or show ${type}`;
-  onPaint(() => {
-    made.ariaPressed = String(!state.hidden.includes(type));
-  });
-  return made;
-}
-
 export function addLanes() {
   if (!count) {
     emptyPanel('tracks', 'Lanes', run.hasTimeline ? 'The timeline of this run has no events.' : 'This run has no timeline.jsonl, so its messages cannot be shown.');
@@ -207,12 +222,12 @@ export function addLanes() {
     const places = new Map(lanes().map((lane, place) => [lane, (place + 0.5) * rowHeight]));
     /** @type {Frame} */
     const frame = { surface, x, rowHeight, y: (node) => places.get(node) ?? 0 };
-    const events = during(shown(), state.from, state.to);
+    const { events, landmarks } = inView();
     const dense = events.length > ARROWS_MAX;
     drawLanes(frame);
     drawLeftOut(frame);
-    if (dense) drawDensity(frame, events);
-    const single = dense ? events.filter((event) => LANDMARKS.has(shapeOf(event).kind) && shapeOf(event).node).slice(0, ARROWS_MAX) : events;
+    if (dense) drawDensity(frame);
+    const single = dense ? landmarks : events;
     drawEvents(frame, single);
     drawGutter(surface, lanes(), rowHeight);
     drawRoles(frame);
@@ -220,7 +235,6 @@ export function addLanes() {
     closeUp.hidden = events.length <= LABELS_MAX;
     publish({ events: events.length, lanes: lanes().length, lost: single.filter((event) => shapeOf(event).kind === 'drop').length, dense });
   });
-  const marks = members.length ? [legendKey('◆', 'ink', 'chosen'), legendKey('■', 'accent', 'delivered'), legendKey('★', 'accent', 'election')] : [];
-  note.before(...types.slice(0, LEGEND_TYPES_MAX).map(typeSwitch), legendKey('✕', 'bad', 'lost'), ...marks);
+  addLegend(note);
   byId('range').before(closeUp);
 }

@@ -1,14 +1,15 @@
 // What clients saw over time: their rate of answers, their latency, and outages.
 import { lastTime, operations } from 'report/history.js';
 
-/** An outage is this many times the median latency, or longer. */
+/** An outage lasts at least this many median latencies, and at least this long. */
 const OUTAGE_LATENCIES = 20;
+const OUTAGE_NS = 50e6;
 
 const answered = operations.filter(({ to }) => Number.isFinite(to)).sort((a, b) => a.to - b.to);
 
 /** The spans in which requests waited and none was answered. @returns {{from: number, to: number}[]} */
 export function findOutages() {
-  const least = Math.max(1e7, OUTAGE_LATENCIES * (d3.median(answered, ({ from, to }) => to - from) ?? 0));
+  const least = Math.max(OUTAGE_NS, OUTAGE_LATENCIES * (d3.median(answered, ({ from, to }) => to - from) ?? 0));
   const answers = [0, ...answered.map(({ to }) => to), lastTime];
   const gaps = d3.pairs(answers).filter(([from, to]) => to - from >= least);
   return gaps.flatMap(([from, to]) => {

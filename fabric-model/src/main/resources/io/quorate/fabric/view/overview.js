@@ -7,7 +7,7 @@ import { drawCursor, panel } from 'report/panel.js';
 import { goTo } from 'report/side.js';
 import { cached, onPaint, state, update } from 'report/state.js';
 import { Surface } from 'report/surface.js';
-import { count, eventsWhere, run, time, timeline } from 'view/events.js';
+import { eventsWhere, run, time, timeline } from 'view/events.js';
 import { answerTimes, findOutages, latencies, rates } from 'view/load.js';
 import { faultText, faults, leads, members } from 'view/spans.js';
 
@@ -109,9 +109,9 @@ function drawMarks({ surface, x }) {
     surface.fill(x(tick), 3, 1, RULER - 3, 'line');
     surface.text(instant(tick, step), x(tick) + 4, RULER / 2, { colour: 'faint' });
   }
-  if (count < timeline.total) surface.fill(x(timeline.fullFromNs), RULER - 2, x(timeline.fullToNs) - x(timeline.fullFromNs), 2, 'ink');
+  if (timeline.leftOut && timeline.fullFromNs >= 0) surface.fill(x(timeline.fullFromNs), RULER - 2, x(timeline.fullToNs) - x(timeline.fullFromNs), 2, 'ink');
   const [left, width] = [x(state.from), Math.max(3, x(state.to) - x(state.from))];
-  if (width < (surface.width - GUTTER) * 0.9) surface.fill(left, 0, width, surface.height, 'accent', 0.1);
+  if (width < (surface.width - GUTTER) * 0.9) surface.fill(left, 0, width, surface.height, 'accent', 0.07);
   surface.fill(left, surface.height - 3, width, 3, 'accent');
   for (const edge of [left, left + width - 1]) surface.fill(edge, 0, 1, surface.height, 'accent');
   drawCursor(surface, x(state.cursor));
@@ -171,7 +171,7 @@ export function addOverview() {
     if (!leaders.length) why(0, run.plain ? 'A plain network has no leader.' : run.hasTimeline ? 'No member reported that it leads.' : 'Unknown: the run has no timeline.');
     drawName(surface, tops[1], 'Faults');
     drawSpans(frame, faultRows, tops[1], 'fault');
-    if (!faults.length) why(1, run.hasTimeline ? 'None.' : 'None recorded.');
+    if (!faults.length) why(1, run.hasTimeline ? 'None.' : 'Unknown: the run has no timeline.');
     drawName(surface, tops[2], operations.length ? 'Requests a second' : 'Frames a second', drawRate(frame, rate, tops[2]));
     drawOutages(frame, tops[2]);
     drawName(surface, tops[3], latency.length ? 'Latency (log)' : 'Latency', latency.length ? drawLatency(frame, latency, bins, tops[3]) : '');

@@ -11,7 +11,7 @@ import { start } from 'report/shell.js';
 import { addTab, showTab } from 'report/side.js';
 import { resolve, state, update } from 'report/state.js';
 import { addRunSubjects, requestLink } from 'view/details.js';
-import { count, lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
+import { lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
 import { addLanes } from 'view/lanes.js';
 import { addOverview } from 'view/overview.js';
 import { addCauseSubjects, causeEvents, causeTab, hasCause } from 'view/story.js';
@@ -52,9 +52,9 @@ function neighbour(direction) {
 }
 
 function leftOut() {
-  if (count === timeline.total) return '';
+  if (!timeline.leftOut) return '';
   const kept = timeline.fullFromNs < 0 ? 'no messages' : `all messages from ${instant(timeline.fullFromNs, 1e6)} to ${instant(timeline.fullToNs, 1e6)}`;
-  return `This page leaves out ${counted(timeline.total - count, 'event')} of ${timeline.total.toLocaleString('en')}. It has the whole history and overview, and ${kept}; quorate view --from TIME keeps another stretch.`;
+  return `This page leaves out ${counted(timeline.leftOut, 'event')} of ${timeline.total.toLocaleString('en')}. It has the whole history and overview, and ${kept}; quorate view --from TIME keeps another stretch.`;
 }
 
 /** The lines of summary.txt have a name in their first 15 columns. */
@@ -69,7 +69,7 @@ function verdict() {
   return run.outcome === 'fine' ? 'valid' : 'unknown';
 }
 
-axis.end = Math.max(1, run.endNs, timeline.lastNs, lastTime);
+axis.end = Math.max(1, run.endNs, timeline.lastNs, time.at(-1) ?? 0, lastTime);
 addCauseSubjects();
 addRunSubjects();
 addHistorySubjects(requestLink);
@@ -86,7 +86,7 @@ if (hasCause) showFailure();
 else showWhole();
 start({
   verdict: verdict(),
-  headline: [run.cause?.rule, leftOut()].filter(Boolean).join(' '),
+  headline: [run.cause?.rule.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), leftOut()].filter(Boolean).join(' '),
   facts: [
     `${run.live ? 'live' : 'simulated'} ${run.plain ? 'network' : 'run'} of ${duration(axis.end)}`,
     entries.length ? counted(operations.length, 'request') : '',

@@ -1,0 +1,210 @@
+package io.quorate.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.check.report.Browser;
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.run.Progress;
+import io.quorate.fabric.run.Run;
+import io.quorate.fabric.run.RunDirectory;
+import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.view.RunPage;
+import io.quorate.spi.Step;
+import io.quorate.testkit.example.Stock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pages of real runs in a real browser. The scripts depend on the timeline's wording. */
+@Tag("browser")
+final class RunPageTest {
+
+  private static final long MS = 1_000_000;
+  private static final String HOSTILE = "</script><img src=//127.0.0.1:9/ onerror=alert(1)>@DATA@$1";
+
+  @TempDir private static Path temp = Path.of("");
+  private static Path crashed = Path.of("");
+  private static @Nullable Browser opened;
+
+  @BeforeAll
+  static void start() {
+    opened = new Browser(temp.resolve("profile"));
+    crashed =
+        run(
+            "wan-three",
+            """
+            - {at: 20ms, link-down: S1-S3, for: 10ms}
+            - {at: 40ms, crash: S1, for: 100ms}
+            """);
+  }
+
+  @AfterEach
+  void pageComplainsOfNothing() {
+    assertThat(browser().complaints()).isEmpty();
+  }
+
+  @AfterAll
+  static void end() {
+    if (opened != null) {
+      opened.close();
+    }
+  }
+
+  private static Browser browser() {
+    return Objects.requireNonNull(opened);
+  }
+
+  private static Path run(String fabricName, String faults) {
+    Fabric fabric = TestFabrics.shipped(fabricName);
+    Scenario scenario =
+        new Scenario(
+            fabric,
+            Workload.parse("kv:clients=1,think=5ms"),
+            TestFabrics.faults("faults:\n" + faults, fabric),
+            1,
+            200 * MS);
+    try (RunDirectory directory = RunDirectory.create(temp.resolve(fabricName), scenario)) {
+      directory.finish(
+          Run.execute(
+              scenario, directory.outputs(), Progress.NONE, Budget.of(Duration.ofMinutes(10))));
+      return directory.place();
+    }
+  }
+
+  private static Browser open(Path run, String fragment) {
+    Path page = run.resolve(RunPage.NAME);
+    RunPage.write(run, page);
+    browser().open(page.toUri() + fragment);
+    return browser();
+  }
+
+  @Test
+  void aLinkLeadsToAMomentOfARunWhoseLeaderCrashes() {
+    Browser page = open(crashed, "#at=" + 100 * MS);
+
+    assertThat(page.text("#outcome")).contains("Passed");
+    assertThat(page.count("leaders")).isEqualTo(2);
+    assertThat(page.count("faults")).isEqualTo(2);
+    assertThat(page.count("outages")).isPositive();
+    assertThat(page.count("nodes")).isEqualTo(16);
+    assertThat(page.text("#members")).contains("S1down", "leader", "follower");
+
+    page.press("p");
+    page.press("p");
+    assertThat(Double.parseDouble(page.figure("cursor"))).isGreaterThan(100.0 * MS);
+
+    page.search("lost S1");
+    page.click("#close-up");
+    assertThat(page.count("lost")).isPositive();
+  }
+
+  @Test
+  void aSlotHasItsVotesAndARequestItsWayToTheAnswer() {
+    Browser page = open(crashed, "#only=slot:2&select=slot:2");
+
+    assertThat(page.text("#pane")).startsWith("slot 2").contains("0.1S1, S2, S3chosen by");
+    assertThat(page.count("events")).isBetween(10, 60);
+
+    page.search("request c1.0 2 ");
+    page.click("#tabs button:nth-last-child(2)");
+    assertThat(page.text("#pane"))
+        .containsSubsequence("c1 sends c1.0 2", "ACCEPT", "LEARN", "c1 receives c1.0 2");
+    assertThat(page.count("drawn")).as("its operation").isEqualTo(1);
+  }
+
+  @Test
+  void aRunThatIsTooLongSaysWhatIsLeftOutAndKeepsItsOverview() {
+    Path file = temp.resolve("short.html");
+    RunPage.write(crashed, file, 150 * MS, 400);
+    browser().open(file);
+
+    assertThat(browser().text("#headline")).contains("leaves out", "all messages from 15");
+    assertThat(browser().count("events")).isBetween(400, 500);
+    assertThat(browser().count("leaders")).isEqualTo(2);
+    assertThat(browser().count("faults")).isEqualTo(2);
+  }
+
+  @Test
+  void aFailedTrialOpensOnItsCauseWithTheStatesOfItsOwnModel() {
+    Trial trial =
+        Trial.service(() -> request -> "busy")
+            .requests(_ -> HOSTILE)
+            .model("free", (state, _) -> new Step<>(state, HOSTILE))
+            .withoutFaults();
+    Browser page = open(failed(trial, trial::check, "lock"), "");
+
+    assertThat(page.text("#outcome")).contains("Failed");
+    assertThat(page.figure("focus")).isEqualTo("cause:0");
+    assertThat(page.text("#pane")).contains("\"free\"", "rejected: the right answer is \"" + HOSTILE);
+    assertThat(page.evaluate("document.images.length")).isEqualTo("0");
+    int ofCause = page.count("events");
+    page.click("#focus");
+    page.press("0");
+    assertThat(page.count("events")).isGreaterThan(5 * ofCause);
+  }
+
+  @Test
+  void aNodeTrialShowsWhoLed() {
+    NodeTrial trial =
+        NodeTrial.of(Stock::new)
+            .commands(_ -> "1")
+            .model(0, (count, _) -> new Step<>(count + 1, count < 3 ? "ok" : "full"))
+            .withoutFaults();
+    Browser page = open(failed(trial, trial::check, "nodes"), "");
+
+    assertThat(page.figure("focus")).isEqualTo("cause:0");
+    assertThat(page.count("points")).isPositive();
+    assertThat(page.text("#members")).contains("leader");
+  }
+
+  private static Path failed(TrialSettings<?> trial, Runnable check, String name) {
+    trial.named(name).seed(1).runs(1).longestRun(Duration.ofMillis(200));
+    trial.shrinking(Duration.ZERO).keptIn(temp);
+    assertThatThrownBy(check::run).hasMessageContaining("not linearizable");
+    return temp.resolve(name + "-1");
+  }
+
+  @Test
+  void aPlainNetworkSaysWhyItHasNoHistory() {
+    Browser page = open(run("campus", "- {at: 20ms, link-down: east-core, for: 10ms}"), "");
+
+    assertThat(page.text("#history")).contains("A plain network has no");
+    assertThat(page.count("faults")).isEqualTo(1);
+    assertThat(page.count("lanes")).isEqualTo(10);
+  }
+
+  @Test
+  void aTimelineAloneOpensWithWhateverNamesItHas() throws IOException {
+    Path run = Files.createDirectory(temp.resolve("<b>&amp;"));
+    Files.writeString(
+        run.resolve("timeline.jsonl"),
+        """
+        {"time":5,"node":"NAME","kind":"note","role":"leader","state":"NAME"}
+        {"time":9,"node":"__proto__","kind":"receive","peer":"NAME","slot":7,"text":"NAME","sent":5}
+        {"time":9,"node":"__proto__","kind":"drop","peer":"NAME","text":"constructor: lost"}
+        """
+            .replace("NAME", HOSTILE));
+    Browser page = open(run, "#at=7&select=event:99&only=slot:8");
+
+    assertThat(page.evaluate("document.title")).isEqualTo("<b>&amp;");
+    assertThat(page.text("#members")).contains(HOSTILE + "leader" + HOSTILE);
+    assertThat(page.count("flying")).isEqualTo(1);
+    assertThat(page.count("lost")).isEqualTo(1);
+    page.press("]");
+    assertThat(page.text("#pane")).contains(HOSTILE + " → __proto__", "Sent5 ns");
+    assertThat(page.evaluate("document.images.length")).isEqualTo("0");
+  }
+}
