@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class RunPageTest {
 
   private static final long MS = 1_000_000;
-  private static final String HOSTILE = "</script><img src=//127.0.0.1:9/ onerror=alert(1)>@DATA@$1";
+  private static final String HOSTILE =
+      "</script><img src=//127.0.0.1:9/ onerror=alert(1)>@DATA@$1";
 
   @TempDir private static Path temp = Path.of("");
   private static Path crashed = Path.of("");
@@ -148,7 +149,8 @@ final class RunPageTest {
 
     assertThat(page.text("#outcome")).contains("Failed");
     assertThat(page.figure("focus")).isEqualTo("cause:0");
-    assertThat(page.text("#pane")).contains("\"free\"", "rejected: the right answer is \"" + HOSTILE);
+    assertThat(page.text("#pane"))
+        .contains("\"free\"", "rejected: the right answer is \"" + HOSTILE);
     assertThat(page.evaluate("document.images.length")).isEqualTo("0");
     int ofCause = page.count("events");
     page.click("#focus");

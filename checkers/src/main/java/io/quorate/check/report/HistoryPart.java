@@ -68,7 +68,7 @@ public final class HistoryPart {
             errors(history),
             history.annotations().stream().map(HistoryPart::note).toList(),
             findings);
-    addColumns(history, times, entries.size());
+    addColumns(history, times, timed, entries.size());
     entries.add(entry);
   }
 
@@ -77,13 +77,23 @@ public final class HistoryPart {
     page.json("histories", entries);
   }
 
-  private void addColumns(History history, long[] times, int index) {
+  /**
+   * An operation's length is in events. If it never returned, that is -1, or -2 minus the
+   * nanoseconds after which its client gave up.
+   */
+  private void addColumns(History history, long[] times, boolean timed, int index) {
     long[] invoked = new long[history.size()];
     long[] lengths = new long[history.size()];
     Arrays.setAll(invoked, history::invokedAt);
     Arrays.setAll(
         lengths,
         op -> history.returnedAt(op) == History.NEVER ? -1 : history.returnedAt(op) - invoked[op]);
+    for (int op = 0; op < lengths.length; op++) {
+      long gaveUpNs = lengths[op] < 0 ? history.operation(op).returnedNs() : Event.NO_TIME;
+      if (timed && gaveUpNs != Event.NO_TIME) {
+        lengths[op] = -2 - Math.max(0, gaveUpNs - history.operation(op).invokedNs());
+      }
+    }
     page.differences("times-" + index, times);
     page.differences("invoked-" + index, invoked);
     page.numbers("lengths-" + index, lengths);

@@ -17,8 +17,8 @@ export const axis = {
   sources: [],
 };
 
-/** The space to the right of every track, in pixels. */
-export const MARGIN = 16;
+/** The space on both sides of the range, in pixels. */
+export const MARGIN = 10;
 const FOCUS_MARGIN = 0.05;
 
 /** The shown times, ascending and distinct. Steps of a nanosecond on both sides make a margin. */
@@ -59,7 +59,7 @@ function timeOf(position) {
 
 /** Converts between times and pixels, for the current range. */
 export function scale() {
-  const linear = d3.scaleLinear([positionOf(state.from), positionOf(state.to)], [GUTTER, axis.width - MARGIN]);
+  const linear = d3.scaleLinear([positionOf(state.from), positionOf(state.to)], [GUTTER + MARGIN, axis.width - MARGIN]);
   return {
     /** Far positions are clamped, because canvases lose precision there. @param {number} time */
     x: (time) => Math.max(-1e6, Math.min(1e6, linear(positionOf(time)))),

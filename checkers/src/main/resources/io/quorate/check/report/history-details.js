@@ -26,6 +26,7 @@ function orderTable({ key, steps, states, blocked }, around, tab = 'Details') {
   /** @type {(Node | string)[][]} */
   const rows = [['', element('span', 'faint', first ? `after ${first} steps` : 'at the start'), stateAt(first)]];
   for (let i = first; i < last; i++) rows.push([String(i + 1), link(`operation:${steps[i].id}`, steps[i].text, tab), stateAt(i + 1)]);
+  if (last < steps.length) rows.push(['', link(`operation:${steps[last].id}`, `${steps.length - last} more…`), '']);
   for (const each of last === steps.length ? blocked : []) {
     rows.push([element('span', 'bad', '✕'), link(`operation:${each.id}`, each.text, tab), element('span', 'bad', whyBlocked(each))]);
   }

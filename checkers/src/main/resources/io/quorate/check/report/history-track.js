@@ -12,8 +12,9 @@ import { between } from 'report/surface.js';
 /** @typedef {import('report/surface.js').Surface} Surface */
 /** @typedef {{surface: Surface, x: (time: number) => number, y: (operation: Operation) => number, rowHeight: number}} Frame */
 
-/** Narrower operations are drawn as a density. */
+/** Narrower operations are drawn as a density, unless their row shows only a few. */
 const BAR_WIDTH_MIN = 3;
+const FEW = 30;
 const POINTS_MAX = 400;
 /** Rows of this height have room for the model's states. */
 const ROOMY = 36;
@@ -22,6 +23,9 @@ const ROOMY = 36;
 function barHeight(rowHeight) {
   return rowHeight < ROOMY ? Math.min(20, rowHeight - 4) : Math.min(26, Math.max(17, rowHeight / 3));
 }
+
+const byStart = d3.bisector((/** @type {Operation} */ each) => each.from);
+const byEnd = d3.bisector((/** @type {Operation} */ each) => each.end);
 
 /** @type {Order} */
 const NO_ORDER = { key: '', steps: [], states: [], points: [], blocked: [] };
@@ -60,13 +64,11 @@ function drawRow({ surface, x, y, rowHeight }, row) {
   const height = barHeight(rowHeight);
   const top = y(row[0]) - height / 2;
   const density = new Uint32Array(surface.width + 1);
-  let drawn = 0;
-  for (let i = d3.bisector((/** @type {Operation} */ each) => each.end).left(row, state.from); i < row.length; i++) {
-    const operation = row[i];
+  const visible = row.slice(byEnd.left(row, state.from), byStart.right(row, state.to));
+  const few = visible.length <= FEW;
+  for (const operation of visible) {
     const [left, right] = [Math.max(GUTTER - 4, x(operation.from)), Math.min(surface.width + 4, x(operation.end))];
-    if (left > surface.width) break;
-    drawn++;
-    if (right - left < BAR_WIDTH_MIN && !operation.blocked && !focused() && !highlighted()?.operations.has(operation.id)) {
+    if (right - left < BAR_WIDTH_MIN && !operation.blocked && !few && !highlighted()?.operations.has(operation.id)) {
       density[Math.floor(left)]++;
       continue;
     }
@@ -76,11 +78,11 @@ function drawRow({ surface, x, y, rowHeight }, row) {
     const text = anomalies.length ? `T${operation.number}  ${operation.text}` : operation.text;
     const textX = Math.max(left, GUTTER) + 5;
     const room = right - textX - 4;
-    const wantsAbove = rowHeight >= ROOMY + 16 && (focused() || row.length < 40) && surface.measure(text) > room;
+    const wantsAbove = rowHeight >= ROOMY + 16 && few && surface.measure(text) > room;
     const isAbove = wantsAbove && surface.label(text, [6, 18].filter((up) => up < (rowHeight - height) / 2).map((up) => ({ x: left + width / 2, y: top - up })), { width: 260 });
     if (!isAbove && height >= 11 && room > 20) surface.text(text, textX, top + height / 2, { width: room });
   }
-  return { drawn, density, top, height };
+  return { drawn: visible.length, density, top, height };
 }
 
 /** Columns whose height is the number of operations that start in a pixel. @param {Surface} surface @param {ReturnType<typeof drawRow>[]} drawnRows */

@@ -12,7 +12,7 @@ import { json, numbers, sums, times } from 'report/packed.js';
  * @property {string} error
  * @property {number} from
  * @property {number} to Infinity if it never returned
- * @property {number} end where its bar ends
+ * @property {number} end where its bar ends: at its return, or when its client gave up
  * @property {Order} [order]
  * @property {number} step its place in that order
  * @property {{refused: boolean, why: string}} [blocked]
@@ -89,7 +89,7 @@ function addRows(own, prefix) {
     const all = row.flat();
     all.forEach((each, i) => {
       each.row = rows.length;
-      each.end = Number.isFinite(each.to) ? each.to : (all[i + 1]?.from ?? lastTime);
+      each.end = Math.min(each.to, each.end, all[i + 1]?.from ?? lastTime);
     });
     rows.push({ name: prefix + all[0].process + (row.length > 1 ? ` +${row.length - 1}` : ''), operations: all });
   }
@@ -98,7 +98,7 @@ function addRows(own, prefix) {
 /** @param {Operation[]} process */
 function lastSeen(process) {
   const last = process[process.length - 1];
-  return Number.isFinite(last.to) ? last.to : last.from;
+  return [last.to, last.end].find(Number.isFinite) ?? last.from;
 }
 
 /** Spreads the steps over the times at which they can take effect. @param {Operation[]} steps @param {number} limit */
@@ -148,7 +148,7 @@ entries.forEach((entry, index) => {
     error: entry.errors[number] ?? '',
     from: clock[invoked[number]],
     to: lengths[number] < 0 ? Infinity : clock[invoked[number] + lengths[number]],
-    end: 0,
+    end: lengths[number] < -1 ? clock[invoked[number]] - lengths[number] - 2 : Infinity,
     step: -1,
   }));
   for (const each of own) operations.push(each);
@@ -158,7 +158,7 @@ entries.forEach((entry, index) => {
   if (entry.findings.window.length) windows.push(entry.findings.window.map((at) => clock[at]));
 });
 
-/** The times that some operations cover; one that never returned counts with its start. @param {Operation[]} some @returns {[number, number]} */
+/** The times that some operations cover. @param {Operation[]} some @returns {[number, number]} */
 export function spanOf(some) {
   return [d3.min(some, (each) => each.from) ?? 0, d3.max(some, (each) => lastSeen([each])) ?? lastTime];
 }

@@ -1,5 +1,5 @@
 // Titled panels, and tracks: panels that draw along the shared axis.
-import { GUTTER, axis, pan, scale, zoom } from 'report/axis.js';
+import { GUTTER, MARGIN, axis, pan, scale, zoom } from 'report/axis.js';
 import { button, byId, element } from 'report/dom.js';
 import { select } from 'report/side.js';
 import { onPaint, state, update } from 'report/state.js';
@@ -83,7 +83,7 @@ export function navigable(surface) {
     })
     .on('zoom', ({ transform, sourceEvent }) => {
       if (transform.k === last.k) {
-        pan((last.x - transform.x) / (axis.width - GUTTER));
+        pan((last.x - transform.x) / (axis.width - GUTTER - 2 * MARGIN));
         if (sourceEvent?.type === 'mousemove') parent.scrollTop += lastY - sourceEvent.clientY;
       } else {
         const fixedX = (transform.x * last.k - last.x * transform.k) / (last.k - transform.k);

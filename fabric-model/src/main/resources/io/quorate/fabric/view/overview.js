@@ -150,7 +150,7 @@ function listen(surface, x) {
 export function addOverview() {
   const { body, note } = panel('above', 'Overview');
   const surface = new Surface(body, 'Leaders, faults, rate of requests and latency over the whole run');
-  const x = () => d3.scaleLinear([0, axis.end], [GUTTER, body.clientWidth - MARGIN]).clamp(true);
+  const x = () => d3.scaleLinear([0, axis.end], [GUTTER + MARGIN, body.clientWidth - MARGIN]).clamp(true);
   const layout = cached(() => body.clientWidth, () => {
     const frame = { surface, x: x() };
     const moments = operations.length ? answerTimes() : eventsWhere(({ isFrame }) => isFrame).map((event) => time[event]);
@@ -164,7 +164,7 @@ export function addOverview() {
     if (!body.clientWidth) return;
     const { frame, bins, leaderRows, faultRows, rate, latency } = layout();
     const tops = d3.cumsum([RULER, heightOf(leaderRows), heightOf(faultRows), CHART, latency.length ? CHART : ROW + 4]);
-    const why = (/** @type {number} */ part, /** @type {string} */ text) => surface.text(text, GUTTER + 4, tops[part] + 10, { colour: 'faint' });
+    const why = (/** @type {number} */ part, /** @type {string} */ text) => surface.text(text, GUTTER + MARGIN + 4, tops[part] + 10, { colour: 'faint' });
     surface.begin(tops[4]);
     drawName(surface, tops[0], 'Leader');
     drawSpans(frame, leaderRows, tops[0], 'accent');

@@ -7,11 +7,13 @@ import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
 import io.quorate.fabric.traffic.UnknownStart;
 import io.quorate.ovs.host.PortRecorder;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +108,13 @@ final class AttachedHistory {
       return lenient;
     }
     return verdict;
+  }
+
+  /** Saves what the user's own model found, for the run's page. */
+  void save(@Nullable Verdict verdict, Path directory) {
+    if (verdict != null && model != null && !keyValue) {
+      VerdictFile.write(directory.resolve("history.edn"), verdict, model);
+    }
   }
 
   /** The counts of what was seen at the clients' ports. */

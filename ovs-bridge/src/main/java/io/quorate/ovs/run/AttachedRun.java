@@ -252,6 +252,7 @@ public final class AttachedRun {
     LiveResult.ServiceResult service =
         new LiveResult.ServiceResult(
             attached.fabric().group().id(), observed.check(history), history, hosts);
+    observed.save(service.verdict(), directory);
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
     return new LiveResult(List.of(service), replayed, problems, unchecked, figures);

@@ -2,7 +2,10 @@ package io.quorate.ovs.run;
 
 import io.quorate.check.Checker;
 import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
@@ -144,12 +147,14 @@ public final class LiveRun {
     for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
       History history =
           MergedHistory.of(load.histories(serviceIndex), faults.player().marks(), originNs);
+      int group = live.fabric().perService().get(serviceIndex).group().id();
+      Model<?> model = scenario.application().model();
+      Verdict verdict = Checker.check(history, model, budget);
+      String name = serviceIndex == 0 ? "history.edn" : "history-" + group + ".edn";
+      VerdictFile.write(directory.resolve(name), verdict, model);
       services.add(
           new LiveResult.ServiceResult(
-              live.fabric().perService().get(serviceIndex).group().id(),
-              Checker.check(history, scenario.application().model(), budget),
-              history,
-              recordings.hosts(serviceIndex, true)));
+              group, verdict, history, recordings.hosts(serviceIndex, true)));
     }
     return new LiveResult(services, recordings.replay(tally), problems, List.of(), figures);
   }
