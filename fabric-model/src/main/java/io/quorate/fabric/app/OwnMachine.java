@@ -49,6 +49,24 @@ public record OwnMachine(
     return (isQuestion ? READ : PROPOSE) + text(request);
   }
 
+  /** True if a request of the history is a question. */
+  public static boolean isQuestion(String described) {
+    return described.startsWith(READ);
+  }
+
+  /**
+   * The bytes of a request of the history.
+   *
+   * @throws IllegalArgumentException if {@link #describe} cannot have returned the text
+   */
+  public byte[] bytes(String described) {
+    if (!isQuestion(described) && !described.startsWith(PROPOSE)) {
+      throw new IllegalArgumentException("neither a command nor a question: " + described);
+    }
+    String text = argument(described);
+    return isBinary ? HexFormat.of().parseHex(text) : text.getBytes(UTF_8);
+  }
+
   /** The machine as a service whose requests are those of the history. */
   public OwnService asService() {
     ServiceModel<?> ofRequests = specification == null ? null : new OfRequests<>(specification);
@@ -88,9 +106,8 @@ public record OwnMachine(
   private TextService singleCopy() {
     StateMachine copy = copies.get();
     return request -> {
-      String text = argument(request);
-      byte[] bytes = isBinary ? HexFormat.of().parseHex(text) : text.getBytes(UTF_8);
-      return text(request.startsWith(READ) ? copy.query(bytes) : copy.apply(bytes));
+      byte[] bytes = bytes(request);
+      return text(isQuestion(request) ? copy.query(bytes) : copy.apply(bytes));
     };
   }
 
@@ -108,7 +125,7 @@ public record OwnMachine(
     @Override
     public Step<S> next(S state, String request) {
       Step<S> step = model.next(state, argument(request));
-      return request.startsWith(READ) ? new Step<>(state, step.answer()) : step;
+      return isQuestion(request) ? new Step<>(state, step.answer()) : step;
     }
 
     @Override

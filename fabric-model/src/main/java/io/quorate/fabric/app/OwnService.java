@@ -73,8 +73,12 @@ public record OwnService(
     return new RequestSource() {
       @Override
       public Request next() {
-        String text = requests.apply(random);
-        return new Request(REQUEST, null, text, text, true);
+        return listed(requests.apply(random));
+      }
+
+      @Override
+      public Request listed(String command) {
+        return new Request(REQUEST, null, command, command, true);
       }
 
       @Override

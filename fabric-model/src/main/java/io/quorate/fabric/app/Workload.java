@@ -5,9 +5,11 @@ import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.Units;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The load that clients generate. Its text form is {@code kv:clients=2,keys=5,reads=50}; omitted
@@ -34,6 +36,8 @@ import java.util.regex.Pattern;
  * @param sharing {@code sharing}: processes of a host per native session, and thus requests in
  *     flight per session, 1..32
  * @param valueBytes {@code bytes}: minimum length of written values, 0..1000
+ * @param listed the only requests that clients send; null to generate them from the settings. The
+ *     text form omits them
  */
 public record Workload(
     Protocol protocol,
@@ -51,7 +55,8 @@ public record Workload(
     long timeoutNs,
     long timeoutMaxNs,
     int sharing,
-    int valueBytes) {
+    int valueBytes,
+    @Nullable List<ListedRequest> listed) {
 
   public static final Workload DEFAULT =
       new Workload(
@@ -113,7 +118,46 @@ public record Workload(
         0);
   }
 
+  /** Creates a workload that generates its requests. */
+  public Workload(
+      Protocol protocol,
+      int processesPerClient,
+      int keys,
+      int readPercent,
+      int readers,
+      int askers,
+      int requests,
+      int puts,
+      int appends,
+      int compares,
+      int deletes,
+      long thinkNs,
+      long timeoutNs,
+      long timeoutMaxNs,
+      int sharing,
+      int valueBytes) {
+    this(
+        protocol,
+        processesPerClient,
+        keys,
+        readPercent,
+        readers,
+        askers,
+        requests,
+        puts,
+        appends,
+        compares,
+        deletes,
+        thinkNs,
+        timeoutNs,
+        timeoutMaxNs,
+        sharing,
+        valueBytes,
+        null);
+  }
+
   public Workload {
+    listed = listed == null ? null : List.copyOf(listed);
     require(processesPerClient, 1, 1_000, "clients");
     require(keys, 1, 100_000, "keys");
     require(readPercent, 0, 100, "reads");
@@ -154,7 +198,8 @@ public record Workload(
         timeout,
         timeoutMax,
         sharing,
-        valueBytes);
+        valueBytes,
+        listed);
   }
 
   /** Returns a copy with this many processes per session. */
@@ -175,7 +220,8 @@ public record Workload(
         timeoutNs,
         timeoutMaxNs,
         processes,
-        valueBytes);
+        valueBytes,
+        listed);
   }
 
   /** Returns a copy with this minimum value length and no appends. */
@@ -196,7 +242,30 @@ public record Workload(
         timeoutNs,
         timeoutMaxNs,
         sharing,
-        bytes);
+        bytes,
+        listed);
+  }
+
+  /** Returns a copy whose clients send exactly these requests. */
+  public Workload listing(List<ListedRequest> list) {
+    return new Workload(
+        protocol,
+        processesPerClient,
+        keys,
+        readPercent,
+        readers,
+        askers,
+        requests,
+        puts,
+        appends,
+        compares,
+        deletes,
+        thinkNs,
+        timeoutNs,
+        timeoutMaxNs,
+        sharing,
+        valueBytes,
+        list);
   }
 
   private static void require(long value, long min, long max, String setting) {

@@ -3,8 +3,8 @@
  * servers in {@code io.quorate.fabric.server}; switch apps are another thing, see {@code
  * io.quorate.fabric.switchapp}.
  *
- * <p>Internal: may change in any version, except for {@code Application}, {@code Protocol}, {@code
- * UdpService} and {@code Workload}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code Application}, {@code ListedRequest},
+ * {@code Protocol}, {@code UdpService} and {@code Workload}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.app;

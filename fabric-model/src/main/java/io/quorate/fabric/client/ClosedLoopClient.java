@@ -29,6 +29,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private final String name;
   private final boolean active;
   private final RetryTimeout retryTimeout;
+  private final @Nullable RequestPlan plan;
 
   private boolean draining;
   private boolean stopped;
@@ -81,6 +82,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     this.process = process;
     this.active = active;
     this.retryTimeout = new RetryTimeout(workload, random.split("retries"));
+    this.plan = RequestPlan.of(workload, name);
     channel.open(this);
   }
 
@@ -98,7 +100,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
   private boolean hasMoreRequests() {
     boolean more = workload.requests() == 0 || requestId < workload.requests();
-    return active && more && !draining;
+    return !draining && (plan == null ? active && more : !plan.isDone());
   }
 
   void drain() {
@@ -114,14 +116,14 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     return pending != null;
   }
 
-  /** Schedules the next request, if any, after the think time. */
+  /** Schedules the next request, if any, after the think time or at its listed time. */
   private void pause() {
     if (!hasMoreRequests()) {
       return;
     }
     long thinkNs = workload.thinkNs();
     long pauseNs = thinkNs == 0 ? 0 : random.nextLong(2 * thinkNs + 1);
-    agenda.after(pauseNs, this, NEXT_REQUEST, null);
+    agenda.after(plan == null ? pauseNs : plan.waitNs(agenda.nowNs()), this, NEXT_REQUEST, null);
   }
 
   /** Handles a timer. The code is {@link #NEXT_REQUEST} or the id of the request that timed out. */
@@ -129,7 +131,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   public void act(long code, @Nullable Object payload) {
     if (code == NEXT_REQUEST) {
       if (hasMoreRequests()) {
-        invoke(requests.next());
+        invoke(plan == null ? requests.next() : requests.listed(plan.take().text()));
       }
     } else if (pending == null || stopped || code != requestId) {
       // The timer is obsolete.

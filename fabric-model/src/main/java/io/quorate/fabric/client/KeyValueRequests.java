@@ -1,18 +1,23 @@
 package io.quorate.fabric.client;
 
+import io.quorate.check.history.Call;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Generates a process's key-value requests. Written values are unique within a run, so a value that
  * is read identifies its write.
  */
-final class KeyValueRequests implements RequestSource {
+public final class KeyValueRequests implements RequestSource {
+
+  private static final Pattern COMMAND =
+      Pattern.compile("(get|del) [!-~]+|(put|append)( [!-~]+){2}|cas( [!-~]+){3}");
 
   private final String process;
   private final Workload workload;
@@ -61,6 +66,36 @@ final class KeyValueRequests implements RequestSource {
     return write("delete", key, null, "", "del " + key);
   }
 
+  @Override
+  public Request listed(String command) {
+    if (!isCommand(command)) {
+      throw new IllegalArgumentException("not a key-value request: " + command);
+    }
+    String[] words = command.split(" ", -1);
+    String key = words[1];
+    return switch (words[0]) {
+      case "get" -> request("get", key, null, "", command, true);
+      case "del" -> write("delete", key, null, "", command);
+      case "cas" -> write("cas", key, List.of(words[2], words[3]), "", command);
+      default -> write(words[0], key, words[2], "", command);
+    };
+  }
+
+  /** True if the key-value store understands the text. */
+  public static boolean isCommand(String text) {
+    return COMMAND.matcher(text).matches();
+  }
+
+  /** The command that caused a call of the history. */
+  public static String command(Call call) {
+    String head = (call.f().equals("delete") ? "del" : call.f()) + " " + call.key();
+    return switch (call.input()) {
+      case null -> head;
+      case List<?> values -> head + " " + values.getFirst() + " " + values.getLast();
+      case Object value -> head + " " + value;
+    };
+  }
+
   private Request write(
       String f, String key, @Nullable Object input, String value, String command) {
     return request(f, key, input, value, command, workload.protocol().remembersAnswers());
@@ -74,7 +109,6 @@ final class KeyValueRequests implements RequestSource {
       String command,
       boolean mayRepeat) {
     latestF = f;
-
     latestValue = value;
     return new Request(f, key, input, command, mayRepeat);
   }

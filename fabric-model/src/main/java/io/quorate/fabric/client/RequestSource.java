@@ -20,6 +20,9 @@ public interface RequestSource {
 
   Request next();
 
+  /** Makes the request with this command the latest one, instead of generating it. */
+  Request listed(String command);
+
   /**
    * Records the completion of the latest request.
    *

@@ -1,12 +1,17 @@
 package io.quorate.fabric.nodes;
 
+import io.quorate.fabric.app.ListedRequest;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.client.RequestPlan;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.node.RefusedException;
 import io.quorate.node.RequestId;
 import io.quorate.node.UnknownOutcomeException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,10 +39,11 @@ final class NodeClient {
   private final Consumer<Computer> onResult;
   private final SeededRandom random;
   private final SeededRandom requests;
+  private final @Nullable RequestPlan plan;
+  private final List<ListedRequest> made = new ArrayList<>();
   private boolean isWaiting = true;
   private long requestsMax;
   private boolean stopped;
-  private long made;
   private long answered;
   private long retries;
 
@@ -55,6 +61,7 @@ final class NodeClient {
     this.onResult = onResult;
     this.random = context.random().split("client/" + process);
     this.requests = random.split("requests");
+    this.plan = RequestPlan.of(context.workload(), Integer.toString(process));
     int limit = context.workload().requests();
     this.requestsMax = limit == 0 ? Long.MAX_VALUE : limit;
   }
@@ -71,11 +78,11 @@ final class NodeClient {
   void start() {
     if (isWaiting) {
       isWaiting = false;
-      think(this::next);
+      awaitNext();
     }
   }
 
-  /** Makes requests without a limit. */
+  /** Makes requests without a limit, unless they are listed. */
   void goOn() {
     requestsMax = Long.MAX_VALUE;
     start();
@@ -90,32 +97,74 @@ final class NodeClient {
     return !context.history().isPending(process);
   }
 
-  /** The mean of the pauses is the workload's think time. */
+  /** True if the client has made all its listed requests. */
+  boolean isDone() {
+    return plan != null && plan.isDone();
+  }
+
+  /** The requests so far, as a list that repeats them. */
+  List<ListedRequest> made() {
+    return made;
+  }
+
+  /**
+   * A listed request takes the same random draws as a generated one, so that listing the requests
+   * of a run does not change its retries.
+   */
+  private void awaitNext() {
+    if (plan == null) {
+      think(this::next);
+    } else if (!plan.isDone()) {
+      var _ = thinkNs();
+      after(plan.waitNs(context.simulator().nowNs()), this::next);
+    }
+  }
+
   private void think(Consumer<Computer> then) {
+    after(thinkNs(), then);
+  }
+
+  /** The mean of the pauses is the workload's think time. */
+  private long thinkNs() {
     long scaleNs = (context.workload().thinkNs() * THINK_SCALES) >> random.nextInt(THINK_SCALES);
+    return THINK_NS_LEAST + random.nextLong(scaleNs + 1);
+  }
+
+  private void after(long pauseNs, Consumer<Computer> then) {
     context
         .simulator()
         .after(
-            THINK_NS_LEAST + random.nextLong(scaleNs + 1),
-            () -> operator.any(random).ifPresentOrElse(then, () -> thinkAfterTick(then)));
+            pauseNs, () -> operator.any(random).ifPresentOrElse(then, () -> thinkAfterTick(then)));
   }
 
   private void thinkAfterTick(Consumer<Computer> then) {
     context.simulator().after(context.group().tickNs(), () -> think(then));
   }
 
-  private void next(Computer at) {
-    isWaiting = made == requestsMax;
+  /** Some deadlines are too short, so that refusals and retries occur. */
+  private void next(Computer any) {
+    isWaiting = plan == null && made.size() == requestsMax;
     if (stopped || isWaiting) {
       return;
     }
-    made++;
-    Function<? super RandomGenerator, byte[]> questions = context.machine().questions();
-    if (questions != null && requests.nextInt(100) < context.workload().readPercent()) {
-      new Call(true, questions.apply(requests).clone()).start(at);
-    } else {
-      new Call(false, context.machine().commands().apply(requests).clone()).start(at);
+    long deadlineNs =
+        ClusterContext.anyScale(random, 2 * context.group().tickNs(), DEADLINE_SCALES);
+    if (plan == null) {
+      generated().start(any, deadlineNs);
+      return;
     }
+    ListedRequest listed = plan.take();
+    new Call(OwnMachine.isQuestion(listed.text()), context.machine().bytes(listed.text()))
+        .start(
+            operator.named(listed.node()).orElse(any),
+            listed.deadlineNs() == 0 ? deadlineNs : listed.deadlineNs());
+  }
+
+  private Call generated() {
+    Function<? super RandomGenerator, byte[]> questions = context.machine().questions();
+    return questions != null && requests.nextInt(100) < context.workload().readPercent()
+        ? new Call(true, questions.apply(requests).clone())
+        : new Call(false, context.machine().commands().apply(requests).clone());
   }
 
   /** One operation of the history. */
@@ -134,13 +183,12 @@ final class NodeClient {
       this.number = context.history().invoke(process, OwnService.REQUEST, text, startNs);
     }
 
-    /** Some deadlines are too short, so that refusals and retries occur. */
-    void start(Computer at) {
+    void start(Computer at, long deadlineNs) {
+      made.add(
+          new ListedRequest(Integer.toString(process), startNs, text, at.toString(), deadlineNs));
       log(at, TraceEvent.Kind.REQUEST, () -> text);
       byte[] request = WatchedMachine.numbered(number, bytes);
-      long leastNs = 2 * context.group().tickNs();
-      Duration deadline =
-          Duration.ofNanos(ClusterContext.anyScale(random, leastNs, DEADLINE_SCALES));
+      Duration deadline = Duration.ofNanos(deadlineNs);
       at.<byte[]>request(
           group -> isQuestion ? group.read(request, deadline) : group.propose(request, deadline),
           (reply, failure) -> onOutcome(at, reply, failure));
@@ -181,7 +229,7 @@ final class NodeClient {
         }
         context.history().info(process, failure.getMessage(), nowNs);
       }
-      think(NodeClient.this::next);
+      awaitNext();
     }
 
     private void log(Computer at, TraceEvent.Kind kind, Supplier<String> event) {

@@ -1,5 +1,6 @@
 package io.quorate.fabric.nodes;
 
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.sim.SwitchFaults;
 import io.quorate.node.Group;
@@ -25,6 +26,9 @@ public final class NodeCluster {
     /** Runs until the condition holds. Returns false if the run has ended first, or fails now. */
     boolean until(BooleanSupplier condition, String otherwise);
   }
+
+  /** How long a step of the recovery waits for listed requests that are not yet due. */
+  private static final long LISTED_WAIT_NS = 1_000_000_000;
 
   private final ClusterContext context;
   private final Ledger ledger;
@@ -102,9 +106,17 @@ public final class NodeCluster {
       return false;
     }
     serving.clear();
+    long endNs = context.simulator().nowNs() + LISTED_WAIT_NS;
     return waiting.until(
-        () -> serving.containsAll(operator.wanted()),
+        () -> serving.containsAll(operator.wanted()) || hasListEnded(endNs),
         "not every member answered a command after " + after);
+  }
+
+  /** Listed requests need not reach every member, so they only have to end. */
+  private boolean hasListEnded(long endNs) {
+    boolean isLate = context.simulator().nowNs() >= endNs;
+    return context.workload().listed() != null
+        && clients.stream().allMatch(each -> each.isIdle() && (isLate || each.isDone()));
   }
 
   private boolean restartsFromSnapshots(Waiting waiting) {
@@ -135,6 +147,11 @@ public final class NodeCluster {
   /** What each member reports, on indented lines. */
   public String describe() {
     return operator.describe();
+  }
+
+  /** The requests so far, client by client. */
+  public List<ListedRequest> requests() {
+    return clients.stream().flatMap(each -> each.made().stream()).toList();
   }
 
   public long answered() {

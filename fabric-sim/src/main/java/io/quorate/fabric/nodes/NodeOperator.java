@@ -50,6 +50,13 @@ final class NodeOperator {
     return up.isEmpty() ? Optional.empty() : Optional.of(up.get(random.nextInt(up.size())));
   }
 
+  /** The computer of a member, if it is up. */
+  Optional<Computer> named(String member) {
+    return computers.stream()
+        .filter(each -> each.isUp() && each.toString().equals(member))
+        .findFirst();
+  }
+
   /** True if the wanted members are up, and all know that exactly they vote. */
   boolean isSettled() {
     List<Integer> ids = List.copyOf(wanted);

@@ -5,6 +5,7 @@ import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
@@ -87,6 +88,12 @@ final class NodeRun implements ClusterWatcher, FaultWatcher {
         new FlowTallies(network.fabric()).counted(),
         List.of(),
         faults.moments());
+  }
+
+  /** Runs the scenario only to learn its requests. */
+  List<ListedRequest> requests() {
+    Run.reportingExceptions(this::simulate, this::violated);
+    return cluster.requests();
   }
 
   private void simulate() {

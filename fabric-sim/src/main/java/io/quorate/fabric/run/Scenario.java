@@ -37,6 +37,14 @@ public record Scenario(
     return new Scenario(fabric, workload, faults, seed, durationNs, other);
   }
 
+  public Scenario with(Fabric other) {
+    return new Scenario(other, workload, faults, seed, durationNs, application);
+  }
+
+  public Scenario with(Workload other) {
+    return new Scenario(fabric, other, faults, seed, durationNs, application);
+  }
+
   public Scenario with(FaultSchedule others) {
     return new Scenario(fabric, workload, others, seed, durationNs, application);
   }

@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
@@ -33,15 +34,25 @@ final class ScenarioFile {
 
   private static final List<String> KEYS =
       List.of(
-          "version", "seed", "duration", "workload", "fabric", "faults", "digest", SERVICE, MODEL);
+          "version",
+          "seed",
+          "duration",
+          "workload",
+          "fabric",
+          "faults",
+          "digest",
+          SERVICE,
+          MODEL,
+          RequestListText.KEY);
 
-  private static final long DURATION_NS_MAX = 24L * 3_600 * 1_000_000_000;
+  static final long DURATION_NS_MAX = 24L * 3_600 * 1_000_000_000;
 
   private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{16}");
 
   private ScenarioFile() {}
 
   static String write(Scenario scenario, RunResult result) {
+    List<ListedRequest> listed = scenario.workload().listed();
     return """
         # Everything that decides this run; `quorate replay` reads it.
         version: "%s"
@@ -51,7 +62,7 @@ final class ScenarioFile {
         fabric: %s
         faults: %s
         digest: "%s"
-        %s"""
+        %s%s"""
         .formatted(
             ProgramVersion.current(),
             scenario.seed(),
@@ -60,7 +71,8 @@ final class ScenarioFile {
             RunDirectory.FABRIC,
             RunDirectory.FAULTS,
             result.digestText(),
-            serviceText(scenario.application()));
+            serviceText(scenario.application()),
+            listed == null ? "" : RequestListText.write(listed));
   }
 
   /** What is needed to find a service that does not ship. */
@@ -95,6 +107,10 @@ final class ScenarioFile {
     Application application =
         given == null ? application(fields, workload) : fitting(fields, given);
     Scenario scenario = new Scenario(fabric, workload, faults, seed, durationNs, application);
+    Entry listed = fields.get(RequestListText.KEY);
+    if (listed != null) {
+      scenario = scenario.with(workload.listing(RequestListText.read(listed, scenario)));
+    }
     return new RunDirectory.Recorded(scenario, digest(fields), version);
   }
 

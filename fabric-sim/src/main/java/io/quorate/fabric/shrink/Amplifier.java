@@ -1,6 +1,5 @@
 package io.quorate.fabric.shrink;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -35,7 +34,7 @@ final class Amplifier {
 
   /** With links and disks that always take the same time. */
   Scenario steady() {
-    return on(SteadyFabric.steady(scenario.fabric()));
+    return scenario.with(SteadyFabric.steady(scenario.fabric()));
   }
 
   /** With a fault that begins at a named moment. */
@@ -50,13 +49,9 @@ final class Amplifier {
 
   /** All candidates, the most promising first. */
   List<Scenario> all() {
-    List<Scenario> all = new ArrayList<>(sustained());
-    SteadyFabric.withBackup(scenario.fabric()).forEach(each -> all.add(on(each)));
-    all.add(under(SmallerWorkload.withoutPauses(scenario.workload()), scenario.durationNs()));
-    all.add(scaled("clients", 2, 1));
-    all.add(scaled("clients", 4, 1));
-    all.add(scaled("requests", 2, 2));
-    all.add(scaled("requests", 4, 4));
+    List<Scenario> all =
+        new ArrayList<>(scenario.workload().listed() == null ? busier() : List.of());
+    SteadyFabric.withBackup(scenario.fabric()).forEach(each -> all.add(scenario.with(each)));
     all.add(under(scenario.workload(), 2 * scenario.durationNs()));
     List<TimedFault> faults = scenario.faults().faults();
     for (int index = 0; index < faults.size(); index++) {
@@ -66,6 +61,16 @@ final class Amplifier {
       others.addAll(harder(now));
       all.addAll(with(index, others));
     }
+    return all;
+  }
+
+  private List<Scenario> busier() {
+    List<Scenario> all = new ArrayList<>(sustained());
+    all.add(scenario.with(SmallerWorkload.withoutPauses(scenario.workload())));
+    all.add(scaled("clients", 2, 1));
+    all.add(scaled("clients", 4, 1));
+    all.add(scaled("requests", 2, 2));
+    all.add(scaled("requests", 4, 4));
     return all;
   }
 
@@ -98,16 +103,6 @@ final class Amplifier {
       all.add(scenario.with(FaultSchedule.inOrder(changed)));
     }
     return all;
-  }
-
-  private Scenario on(Fabric fabric) {
-    return new Scenario(
-        fabric,
-        scenario.workload(),
-        scenario.faults(),
-        scenario.seed(),
-        scenario.durationNs(),
-        scenario.application());
   }
 
   private Scenario under(Workload workload, long durationNs) {

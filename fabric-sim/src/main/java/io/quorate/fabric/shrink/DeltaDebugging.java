@@ -18,6 +18,8 @@ record DeltaDebugging<T>(
     Function<Scenario, List<T>> elements,
     BiFunction<Scenario, List<T>, @Nullable Scenario> keeping) {
 
+  private static final int ROUGH_CHUNKS = 8;
+
   /** Decides whether a candidate replaces the best scenario. */
   interface Acceptance {
     boolean accept(ShrinkSearch search, Scenario candidate);
@@ -31,10 +33,21 @@ record DeltaDebugging<T>(
     }
   }
 
+  /** Removes only large chunks, which takes few runs however many elements there are. */
+  void roughly(ShrinkSearch search, Acceptance acceptance) {
+    int chunk = elements.apply(search.best()).size();
+    while (chunk > 0 && chunk * ROUGH_CHUNKS >= elements.apply(search.best()).size()) {
+      without(chunk, search, acceptance);
+      chunk /= 2;
+    }
+  }
+
   /** Tries to remove each chunk, last first. */
   private boolean without(int chunk, ShrinkSearch search, Acceptance acceptance) {
     boolean fewer = false;
-    for (int end = elements.apply(search.best()).size(); end > 0; end -= chunk) {
+    for (int end = elements.apply(search.best()).size();
+        end > 0 && !search.isOver();
+        end -= chunk) {
       List<T> rest = new ArrayList<>(elements.apply(search.best()));
       rest.subList(Math.max(0, end - chunk), end).clear();
       Scenario candidate = keeping.apply(search.best(), rest);

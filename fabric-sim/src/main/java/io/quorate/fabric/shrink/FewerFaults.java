@@ -12,6 +12,29 @@ final class FewerFaults {
 
   private FewerFaults() {}
 
+  static DeltaDebugging<TimedFault> removal(ShrinkSearch search) {
+    return new DeltaDebugging<>(
+        scenario -> scenario.faults().faults(),
+        (scenario, kept) -> scenario.with(keeping(kept, search.result().moments())));
+  }
+
+  /** Replaces triggers by the times at which they fired: slots move when requests are removed. */
+  static FaultSchedule atFixedTimes(FaultSchedule schedule, List<TimedMoment> moments) {
+    return FaultSchedule.inOrder(
+        schedule.faults().stream()
+            .map(each -> untilItsTime(atItsTime(each, moments), moments))
+            .toList());
+  }
+
+  private static TimedFault untilItsTime(TimedFault timed, List<TimedMoment> moments) {
+    return moments.stream()
+        .filter(each -> timed.isTimed() && each.moment().equals(timed.until()))
+        .findFirst()
+        .map(trigger -> Math.max(0, trigger.timeNs() + timed.durationNs() - timed.atNs()))
+        .map(durationNs -> new TimedFault(timed.atNs(), durationNs, timed.fault()))
+        .orElse(timed);
+  }
+
   /**
    * The schedule of the kept faults. One that waited for a removed fault starts at the time at
    * which it did.

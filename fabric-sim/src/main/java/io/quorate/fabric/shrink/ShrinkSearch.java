@@ -2,10 +2,9 @@ package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +33,12 @@ final class ShrinkSearch {
   /** Every scenario that was run, and whether it failed. */
   private final Map<Scenario, Boolean> tried = new LinkedHashMap<>();
 
-  /** A non-linearizable history may not grow longer than the original. */
-  private final long operationsMax;
+  private final Size originalSize;
+
+  /** The result of the search. {@link #best} may be larger, on its way to something smaller. */
+  private Scenario smallest;
+
+  private RunResult smallestResult;
 
   private Scenario best;
   private RunResult result;
@@ -56,8 +59,9 @@ final class ShrinkSearch {
     this.failure = failure;
     this.best = original;
     this.result = result;
-    this.operationsMax =
-        result.violations().isEmpty() ? result.count(Figure.OPERATIONS) : Long.MAX_VALUE;
+    this.smallest = original;
+    this.smallestResult = result;
+    this.originalSize = Size.of(original, result);
     this.runsMax = runsMax;
     this.time = time;
     this.beganNs = time.clockNs().getAsLong();
@@ -88,17 +92,25 @@ final class ShrinkSearch {
     return failureCount;
   }
 
-  /** Returns to the original scenario but keeps the cached results. */
-  void restart(Scenario original, RunResult itsResult) {
-    best = original;
-    result = itsResult;
-    failureCount = -1;
-    perturbations = new Perturbations(original.seed(), Perturbations.FEW);
+  /** Goes back to a scenario that was the best before. */
+  void returnTo(Scenario earlier, RunResult itsResult) {
+    take(earlier, itsResult, -1);
+  }
+
+  /** Goes back to the smallest scenario so far that exceeds the original in no respect. */
+  void returnToSmallest() {
+    if (!smallest.equals(best)) {
+      take(smallest, smallestResult, -1);
+    }
   }
 
   void useFreshSeeds() {
     perturbations = perturbations.others();
     failureCount = -1;
+  }
+
+  long durationNsMax() {
+    return originalSize.durationNs();
   }
 
   int runs() {
@@ -132,8 +144,16 @@ final class ShrinkSearch {
   }
 
   boolean acceptIfFailing(Scenario candidate) {
+    if (candidate.equals(best)) {
+      return true;
+    }
     RunResult outcome = failed(candidate);
     return outcome != null && take(candidate, outcome, -1);
+  }
+
+  /** Accepts the candidate with its own seed, or else with another. */
+  boolean acceptWithAnySeed(Scenario candidate) {
+    return acceptIfFailing(candidate) || acceptIfAnySeedFails(candidate);
   }
 
   /** Accepts the candidate with the first seed that fails. */
@@ -193,8 +213,16 @@ final class ShrinkSearch {
   }
 
   private boolean take(Scenario taken, RunResult outcome, int failing) {
-    if (outcome.count(Figure.OPERATIONS) > operationsMax) {
+    Size size = Size.of(taken, outcome);
+    // Checking a longer history could take all the time that is left.
+    if (outcome.violations().isEmpty() && size.requests() > originalSize.requests()) {
       return false;
+    }
+    if (size.isWithin(originalSize)
+        && size.weight() <= Size.of(smallest, smallestResult).weight()
+        && RequestList.fitsAFile(FewerRequests.of(taken))) {
+      smallest = taken;
+      smallestResult = outcome;
     }
     best = taken;
     result = outcome;
@@ -202,15 +230,8 @@ final class ShrinkSearch {
     return true;
   }
 
-  /** The best scenario with each seed, its own first. */
-  List<Scenario> seeds() {
-    List<Scenario> all = new ArrayList<>(List.of(best));
-    all.addAll(perturbations.plain(best));
-    return all;
-  }
-
   /** True if a scenario fails in the same way. */
-  boolean fails(Scenario scenario) {
+  private boolean fails(Scenario scenario) {
     Boolean known = tried.get(scenario);
     return known == null ? failed(scenario) != null : known;
   }

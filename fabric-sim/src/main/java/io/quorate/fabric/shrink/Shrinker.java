@@ -16,9 +16,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Shrinks a failed run: faults first, then load and time, then the fabric. The result breaks the
- * same property and needs each of its faults. Among such results the search prefers those that also
- * fail with other seeds.
+ * Shrinks a failed run. It drops faults and time while requests are still generated, and then has
+ * {@link ListShrinker} remove single requests. If much remains, it looks for a run that fails more
+ * easily and shrinks that too. The result breaks the same property, and has no more faults,
+ * requests or time than the original.
  */
 public final class Shrinker {
 
@@ -28,27 +29,26 @@ public final class Shrinker {
   /** A scenario that fails much later than the original is no smaller. */
   private static final long LATER_NS = 500_000_000;
 
-  /** At this many faults the search stops trading reliability for fewer. */
-  private static final int FEW_FAULTS = 3;
+  /** A result with at most so many faults and requests is not worth a second search. */
+  private static final int FEW_FAULTS = 2;
+
+  private static final int FEW_REQUESTS = 5;
 
   /** Seeds with which a run is tried that has one fault less. */
-  private static final int SEEDS_MAX = 200;
+  private static final int SEEDS_MAX = 50;
 
   private static final Budget NOT_CHECKED = Budget.of(Duration.ZERO);
 
-  /** Random neighbours to try for a scenario that does not always fail. */
-  private static final int MUTATIONS_MAX = 400;
-
   private final ShrinkSearch search;
   private final DeltaDebugging<TimedFault> removal;
+  private final SimplerTimes times;
+  private final ListShrinker listed;
 
   private Shrinker(ShrinkSearch search) {
     this.search = search;
-    this.removal =
-        new DeltaDebugging<>(
-            scenario -> scenario.faults().faults(),
-            (scenario, kept) ->
-                scenario.with(FewerFaults.keeping(kept, search.result().moments())));
+    this.removal = FewerFaults.removal(search);
+    this.times = new SimplerTimes(search);
+    this.listed = new ListShrinker(search);
   }
 
   /**
@@ -69,13 +69,11 @@ public final class Shrinker {
     Failure failure =
         Failure.of(result).orElseThrow(() -> new IllegalArgumentException("the run did not fail"));
     ShrinkSearch search = new ShrinkSearch(run, failure, original, result, runsMax, time);
-    Shrunk found = new Shrinker(search).shrunk(failure, ShrinkSearch::acceptIfFailing);
-    if (!found.odds().areHigh() && !search.isOver()) {
-      search.restart(original, result);
-      Shrunk other = new Shrinker(search).shrunk(failure, ShrinkSearch::acceptIfNearlyAsReliable);
-      found = other.isBetterThan(found) ? other : found.after(search.runs(), other.isFinished());
-    }
-    return found;
+    new Shrinker(search).shrink();
+    boolean isFinished = !search.isOver();
+    search.useFreshSeeds();
+    Odds odds = search.odds();
+    return new Shrunk(search.best(), search.result(), failure, odds, search.runs(), isFinished);
   }
 
   /**
@@ -93,20 +91,41 @@ public final class Shrinker {
     return scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, NOT_CHECKED, endNs);
   }
 
-  /**
-   * @param acceptance decides on removing faults; accepting on one failing run is quick, but may
-   *     drop a fault that makes the failure likely
-   */
-  private Shrunk shrunk(Failure failure, DeltaDebugging.Acceptance acceptance) {
-    SimplerTimes times = new SimplerTimes(search);
-    SmallerFabric.SERVICES.in(search, acceptance);
-    times.tryShortRuns(acceptance);
-    removal.in(search, acceptance);
-    if (search.best().faults().faults().size() > FEW_FAULTS) {
-      removal.in(search, ShrinkSearch::acceptIfAnySeedFails);
+  private void shrink() {
+    if (search.best().workload().listed() == null) {
+      dropFaultsAndTime();
+      Scenario generated = search.best();
+      RunResult itsResult = search.result();
+      listed.shrink();
+      Size size = Size.of(search.best(), search.result());
+      if (size.faults() > FEW_FAULTS || size.requests() > FEW_REQUESTS) {
+        search.returnTo(generated, itsResult);
+        findAnEasierRun();
+        listed.shrink();
+      }
+      search.returnToSmallest();
     }
+    listed.shrink();
+    dropFaultsWithOtherSeeds();
+    search.returnToSmallest();
+    makeReliable();
+    search.returnToSmallest();
+    finish();
+    search.returnToSmallest();
+  }
+
+  private void dropFaultsAndTime() {
+    SmallerFabric.SERVICES.in(search, ShrinkSearch::acceptIfFailing);
+    times.tryShortRuns();
+    removal.in(search, ShrinkSearch::acceptIfFailing);
     times.endWithTheFailure();
+  }
+
+  /** A run that fails with many seeds tends to survive the removal of more faults and requests. */
+  private void findAnEasierRun() {
+    removal.in(search, ShrinkSearch::acceptIfAnySeedFails);
     times.startEarlier();
+    var _ = SmallerLimits.windows(search.best()).stream().anyMatch(search::acceptWithAnySeed);
     if (search.failsRarely()) {
       var _ = amplifier().sustained().stream().anyMatch(search::acceptIfMoreReliable);
     }
@@ -115,24 +134,29 @@ public final class Shrinker {
       before = search.best().faults().faults().size();
       new SmallerWorkload(search).run();
       times.shorter();
-      SmallerFabric.NODES.in(search, ShrinkSearch::acceptIfAsReliable);
       search.recount();
       nameMoments();
-      search.recount();
       amplify();
       removal.in(search, ShrinkSearch::acceptIfNearlyAsReliable);
     } while (!search.isOver() && search.best().faults().faults().size() < before);
+  }
+
+  /** Helps the result to survive a change to the code, which acts like another seed. */
+  private void makeReliable() {
+    amplify();
     times.rounder();
-    if (!search.isOver()) {
-      search.useFreshSeeds();
-      amplify();
-    }
-    dropFaultsWithOtherSeeds();
-    mutate();
-    makeOneMinimal();
-    Odds odds = search.odds();
-    return new Shrunk(
-        search.best(), search.result(), failure, odds, search.runs(), !search.isOver());
+    times.roundRequests();
+  }
+
+  /** Leaves only faults and requests that are needed with the final seed. */
+  private void finish() {
+    Scenario before;
+    do {
+      before = search.best();
+      removal.in(search, ShrinkSearch::acceptIfFailing);
+      FewerRequests.REMOVAL.in(search, ShrinkSearch::acceptIfFailing);
+    } while (!search.best().equals(before));
+    listed.list();
   }
 
   /** Another seed may need fewer faults, and by now runs are short enough to try many. */
@@ -143,23 +167,7 @@ public final class Shrinker {
           withoutOne(search.best())
               .flatMap(each -> Perturbations.manySeeds(each, SEEDS_MAX))
               .anyMatch(search::acceptIfFailing);
-      if (fewer) {
-        nameMoments();
-        search.recount();
-        amplify();
-      }
     }
-  }
-
-  /** Picks a seed with which every fault is needed, or else removes the spare ones. */
-  private void makeOneMinimal() {
-    for (Scenario each : search.seeds()) {
-      if (search.fails(each) && withoutOne(each).noneMatch(search::fails)) {
-        search.acceptIfFailing(each);
-        return;
-      }
-    }
-    removal.in(search, ShrinkSearch::acceptIfFailing);
   }
 
   private static Stream<Scenario> withoutOne(Scenario scenario) {
@@ -180,17 +188,7 @@ public final class Shrinker {
       var _ = amplifier().begins(index).stream().anyMatch(search::acceptIfAsReliable);
       var _ = amplifier().ends(index).stream().anyMatch(search::acceptIfAsReliable);
     }
-  }
-
-  /** Hill climbing over random neighbours; one run screens each before it is measured. */
-  private void mutate() {
-    Mutations mutations = new Mutations(search.best().seed());
-    for (int i = 0; i < MUTATIONS_MAX && !search.isOver() && !search.alwaysFails(); i++) {
-      Scenario candidate = mutations.near(search.best());
-      if (search.fails(candidate)) {
-        search.acceptIfMoreReliable(candidate);
-      }
-    }
+    search.recount();
   }
 
   private Amplifier amplifier() {

@@ -1,12 +1,16 @@
 package io.quorate.fabric.shrink;
 
-import io.quorate.fabric.Host;
+import io.quorate.base.text.Printable;
+import io.quorate.check.history.History;
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.run.ServiceVerdict;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The result of shrinking.
@@ -21,40 +25,43 @@ import java.util.List;
 public record Shrunk(
     Scenario scenario, RunResult result, Failure failure, Odds odds, int runs, boolean isFinished) {
 
-  /** A finished search wins if it is more reliable; with more faults, only if its odds are high. */
-  boolean isBetterThan(Shrunk other) {
-    int faults = scenario.faults().faults().size();
-    int others = other.scenario.faults().faults().size();
-    boolean isSurer = odds.failed() * other.odds.asked() > other.odds.failed() * odds.asked();
-    return isFinished && isSurer && (faults <= others || odds.areHigh());
-  }
+  /** A longer list of requests is left to the scenario file. */
+  private static final int REQUESTS_SHOWN = 10;
 
-  /** The same after more runs that found nothing better. */
-  Shrunk after(int allRuns, boolean finished) {
-    return new Shrunk(scenario, result, failure, odds, allRuns, finished);
-  }
-
-  /** A line of figures, then one line for each fault. */
+  /** A line of figures, then one line for each fault and, if they are few, each request. */
   public String describe() {
     List<TimedFault> faults = scenario.faults().faults();
-    long hosts =
-        scenario.fabric().hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).count();
     StringBuilder text = new StringBuilder();
     text.append(
         "%s, %s by %s, %s, %s"
             .formatted(
                 faults.isEmpty() ? "no fault" : counted(faults.size(), "fault"),
                 counted(result.count(Figure.OPERATIONS), "request"),
-                counted(
-                    Math.min(hosts, scenario.workload().askers())
-                        * scenario.workload().processesPerClient(),
-                    "client"),
+                counted(result.services().stream().mapToLong(Shrunk::clients).sum(), "client"),
                 counted(scenario.fabric().switches().size(), "switch"),
                 Units.time(scenario.durationNs())));
     for (TimedFault each : faults) {
       text.append("\n  ").append(each.isTimed() ? "at " : "").append(each.describe());
     }
+    List<ListedRequest> requests = FewerRequests.of(scenario);
+    if (requests.size() <= REQUESTS_SHOWN) {
+      requests.forEach(each -> text.append("\n  ").append(describe(each)));
+    }
     return text.append('\n').toString();
+  }
+
+  private static String describe(ListedRequest request) {
+    return "at %s client %s sends %s%s"
+        .formatted(
+            Units.time(request.atNs()),
+            request.client(),
+            Printable.visible(Printable.quoted(request.text())),
+            request.node().isEmpty() ? "" : " to " + request.node());
+  }
+
+  private static long clients(ServiceVerdict service) {
+    History history = service.history();
+    return IntStream.range(0, history.size()).map(history::processOf).distinct().count();
   }
 
   private static String counted(long number, String thing) {

@@ -1,5 +1,6 @@
 package io.quorate.fabric.shrink;
 
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.RunResult;
@@ -34,13 +35,11 @@ final class SimplerTimes {
    * Tries doubling durations, since the time of a wrong answer is unknown. Runs that break an
    * invariant stop there anyway.
    */
-  void tryShortRuns(DeltaDebugging.Acceptance acceptance) {
+  void tryShortRuns() {
     if (search.result().violations().isEmpty()) {
       long wholeNs = search.best().durationNs();
       long triedNs = Math.max(MS, wholeNs / FIRST_SHARE);
-      while (triedNs < wholeNs
-          && !acceptance.accept(search, lasting(triedNs))
-          && !search.acceptIfAnySeedFails(lasting(triedNs))) {
+      while (triedNs < wholeNs && !search.acceptWithAnySeed(lasting(triedNs))) {
         triedNs *= 2;
       }
     }
@@ -86,7 +85,10 @@ final class SimplerTimes {
   }
 
   private Scenario lasting(long durationNs) {
-    Scenario now = search.best();
+    return lasting(search.best(), durationNs);
+  }
+
+  static Scenario lasting(Scenario now, long durationNs) {
     return new Scenario(
         now.fabric(), now.workload(), now.faults(), now.seed(), durationNs, now.application());
   }
@@ -116,6 +118,22 @@ final class SimplerTimes {
         }
       }
     }
+  }
+
+  /** Rounds the times of listed requests down, and the duration up. */
+  void roundRequests() {
+    for (long grainNs : List.of(MS, MS / 10)) {
+      List<ListedRequest> rounded =
+          FewerRequests.of(search.best()).stream()
+              .map(each -> each.moved(each.client(), each.atNs() / grainNs * grainNs))
+              .toList();
+      if (rounded.isEmpty()
+          || search.acceptIfAsReliable(FewerRequests.with(search.best(), rounded))) {
+        break;
+      }
+    }
+    long wholeNs = Math.ceilDiv(search.best().durationNs(), MS) * MS;
+    search.acceptIfAsReliable(lasting(Math.min(wholeNs, search.durationNsMax())));
   }
 
   private boolean accepts(int index, TimedFault other) {

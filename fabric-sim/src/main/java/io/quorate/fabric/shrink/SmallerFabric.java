@@ -12,6 +12,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.Scenario;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes services, hosts and switches. The rest must be a valid fabric that still has the targets
- * of all faults.
+ * of all faults and the clients of all listed requests.
  */
 final class SmallerFabric {
 
@@ -108,8 +109,12 @@ final class SmallerFabric {
           from.faults().faults().stream().map(each -> keeping(each, nodes)).toList();
       FaultSchedule schedule =
           FaultFile.parse(file("faults", FaultFile.write(new FaultSchedule(faults))), fabric);
-      return new Scenario(
-          fabric, from.workload(), schedule, from.seed(), from.durationNs(), from.application());
+      Scenario scenario = from.with(fabric).with(schedule);
+      boolean hasAll =
+          RequestList.clients(scenario).containsAll(FewerRequests.clients(scenario))
+              && FewerRequests.of(scenario).stream()
+                  .allMatch(each -> each.node().isEmpty() || nodes.contains(each.node()));
+      return hasAll ? scenario : null;
     } catch (BadFile unfit) {
       return null;
     }

@@ -71,14 +71,7 @@ final class SmallerWorkload {
   }
 
   private Scenario with(String setting, long value) {
-    Scenario now = search.best();
-    return new Scenario(
-        now.fabric(),
-        with(now.workload(), setting, value),
-        now.faults(),
-        now.seed(),
-        now.durationNs(),
-        now.application());
+    return search.best().with(with(search.best().workload(), setting, value));
   }
 
   /** The workload with another value for one of its counts. */

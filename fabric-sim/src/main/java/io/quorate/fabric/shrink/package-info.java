@@ -1,6 +1,6 @@
 /**
- * Shrinks a failed run: finds the fewest faults, the least load and the smallest fabric that break
- * the same property.
+ * Shrinks a failed run: finds the fewest faults and requests and the smallest fabric that break the
+ * same property. Start with {@link io.quorate.fabric.shrink.Shrinker}.
  *
  * <p>Internal: may change in any version.
  */

@@ -5,6 +5,7 @@ import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -26,11 +27,14 @@ import java.util.function.BiFunction;
  * Runs a scenario that was found in another world. Gives the invariants that did not hold.
  *
  * <p>The number says how: 0 as it is, {@link #PATIENT} with members that wait a tenth longer before
- * they stand for election, n without the n-th fault.
+ * they become candidates, n without the n-th fault.
  */
 public final class RepeatTrial implements BiFunction<List<String>, Long, List<String>> {
 
   static final long PATIENT = -1;
+
+  /** Stands for the requests of a workload that lists none. */
+  static final String GENERATED = "generated";
 
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(2));
 
@@ -45,7 +49,7 @@ public final class RepeatTrial implements BiFunction<List<String>, Long, List<St
     Scenario scenario =
         new Scenario(
             how == PATIENT ? patient(fabric) : fabric,
-            Workload.parse(written.get(2)),
+            workload(written.get(2), written.get(5)),
             new FaultSchedule(faults),
             Long.parseLong(written.get(3)),
             Long.parseLong(written.get(4)));
@@ -56,6 +60,18 @@ public final class RepeatTrial implements BiFunction<List<String>, Long, List<St
       broken.add("not linearizable");
     }
     return broken;
+  }
+
+  private static Workload workload(String settings, String requests) {
+    Workload workload = Workload.parse(settings);
+    return requests.equals(GENERATED)
+        ? workload
+        : workload.listing(
+            requests
+                .lines()
+                .map(line -> line.split(" ", 3))
+                .map(words -> new ListedRequest(words[0], Long.parseLong(words[1]), words[2]))
+                .toList());
   }
 
   private static TextFile file(String text) {

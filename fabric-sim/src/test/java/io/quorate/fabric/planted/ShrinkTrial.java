@@ -3,9 +3,11 @@ package io.quorate.fabric.planted;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.Knobs;
 import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -17,6 +19,9 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the run in which a bug shows smaller. Gives what {@link ShrunkBug} is made of, or nothing
@@ -46,14 +51,15 @@ public final class ShrinkTrial implements BiFunction<String, Long, List<String>>
   /** By time of the processor, so that the machine's other work does not matter. */
   private static List<String> shrink(Scenario scenario, RunResult result) {
     Duration time = Duration.ofSeconds(Integer.getInteger(ShrunkBug.SECONDS, 60));
+    LongSupplier clock = ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
+    long beganNs = clock.getAsLong();
     Shrunk shrunk =
         Shrinker.shrink(
             scenario,
             result,
             Shrinker.simulator(result, BUDGET),
             Integer.getInteger(ShrunkBug.RUNS, Shrinker.RUNS_MAX),
-            Budget.of(time)
-                .withClock(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
+            Budget.of(time).withClock(clock));
     Scenario small = shrunk.scenario();
     return List.of(
         shrunk.failure().invariant(),
@@ -66,6 +72,18 @@ public final class ShrinkTrial implements BiFunction<String, Long, List<String>>
         small.workload().toString(),
         Long.toString(small.seed()),
         Long.toString(small.durationNs()),
+        lines(small.workload().listed()),
+        Long.toString(result.count(Figure.OPERATIONS)),
+        Long.toString(shrunk.result().count(Figure.OPERATIONS)),
+        Double.toString((clock.getAsLong() - beganNs) / 1e9),
         shrunk.describe());
+  }
+
+  private static String lines(@Nullable List<ListedRequest> requests) {
+    return requests == null
+        ? RepeatTrial.GENERATED
+        : requests.stream()
+            .map(each -> each.client() + " " + each.atNs() + " " + each.text())
+            .collect(Collectors.joining("\n"));
   }
 }

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
  * @param failure what goes wrong, as in the first run
  * @param faultsBefore faults of the first run
  * @param faults of the smallest
+ * @param requestsBefore requests of the first run
+ * @param requests of the smallest
+ * @param seconds of processor time that it took
  * @param runs that it took
  * @param odds with how many other seeds the shrinker saw it fail
  * @param described for people
@@ -24,6 +27,9 @@ record ShrunkBug(
     String failure,
     int faultsBefore,
     int faults,
+    int requestsBefore,
+    int requests,
+    double seconds,
     int runs,
     String odds,
     String described,
@@ -57,16 +63,19 @@ record ShrunkBug(
     }
     String failure = found.getFirst();
     int faults = Integer.parseInt(found.get(2));
-    List<String> written = found.subList(5, 10);
+    List<String> written = found.subList(5, 11);
     BiFunction<List<String>, Long, List<String>> here = mutant.make(RepeatTrial.class);
     return new ShrunkBug(
         bug.name(),
         failure,
         Integer.parseInt(found.get(1)),
         faults,
+        Integer.parseInt(found.get(11)),
+        Integer.parseInt(found.get(12)),
+        Double.parseDouble(found.get(13)),
         Integer.parseInt(found.get(3)),
         found.get(4),
-        found.get(10),
+        found.getLast(),
         IntStream.rangeClosed(1, faults)
             .noneMatch(place -> here.apply(written, (long) place).contains(failure)),
         SOUND.make(RepeatTrial.class).apply(written, 0L).isEmpty(),
@@ -77,12 +86,15 @@ record ShrunkBug(
 
   @Override
   public String toString() {
-    return "%s: %s; faults %d -> %d, needed %s, sound %s, a draw more %d, all shifted %s, patient %s, odds %s, %d runs%n%s"
+    return "%s: %s; faults %d -> %d, requests %d -> %d, %.1f s, needed %s, sound %s, a draw more %d, all shifted %s, patient %s, odds %s, %d runs%n%s"
         .formatted(
             name,
             failure,
             faultsBefore,
             faults,
+            requestsBefore,
+            requests,
+            seconds,
             isNeeded,
             isSound,
             afterOneDraw,

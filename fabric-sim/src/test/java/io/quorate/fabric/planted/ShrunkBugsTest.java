@@ -3,8 +3,10 @@ package io.quorate.fabric.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShrunkBugsTest {
 
   private static final String SHRUNK = "shrunk";
-  private static final int SAMPLE = 20;
+  private static final int SAMPLE = 12;
 
   private static ShrunkBug shrunk(PlantedBugsPage.Row row) {
     PlantedBug bug =
@@ -43,6 +45,7 @@ final class ShrunkBugsTest {
     ShrunkBug shrunk = shrunk(row);
 
     assertThat(shrunk.faults()).as("%s", shrunk).isLessThanOrEqualTo(3);
+    assertThat(shrunk.requests()).as("%s", shrunk).isLessThanOrEqualTo(5);
     assertThat(shrunk.isNeeded()).as("%s", shrunk).isTrue();
     assertThat(shrunk.isSound()).as("%s", shrunk).isTrue();
     assertThat(shrunk.afterOneDraw()).as("%s", shrunk).isEqualTo(ExtraDraws.PLACES);
@@ -53,11 +56,9 @@ final class ShrunkBugsTest {
   void figures() {
     List<String> wanted = List.of(System.getProperty(SHRUNK, "").split(","));
     List<ShrunkBug> all = new ArrayList<>();
-    // Sorting by reversed name mixes the kinds of bugs, so the first ones are a fair sample.
-    List<PlantedBugsPage.Row> rows =
-        PlantedBugsPage.rows().stream()
-            .sorted(Comparator.comparing(row -> new StringBuilder(row.name()).reverse().toString()))
-            .toList();
+    List<PlantedBugsPage.Row> rows = new ArrayList<>(PlantedBugsPage.rows());
+    rows.sort(Comparator.comparing(PlantedBugsPage.Row::name));
+    Collections.shuffle(rows, new Random(1));
     for (PlantedBugsPage.Row row : rows) {
       boolean sampled = wanted.contains("sample") && all.size() < SAMPLE;
       if (sampled || wanted.contains("all") || wanted.contains(row.name())) {
@@ -67,9 +68,10 @@ final class ShrunkBugsTest {
     }
     List<Integer> faults = all.stream().map(ShrunkBug::faults).sorted().toList();
     System.out.printf(
-        "%d bugs: median %d faults, most %d; each fault needed %d, sound without the bug %d,"
+        "%d bugs: median %d requests and %d faults, most %d faults; each fault needed %d, sound without the bug %d,"
             + " after one extra draw %.1f, with all streams shifted %d, with patient members %d%n",
         all.size(),
+        all.stream().map(ShrunkBug::requests).sorted().toList().get(all.size() / 2),
         faults.get(faults.size() / 2),
         faults.getLast(),
         count(all, ShrunkBug::isNeeded),

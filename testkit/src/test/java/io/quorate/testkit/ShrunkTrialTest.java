@@ -1,0 +1,60 @@
+package io.quorate.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.spi.Step;
+import io.quorate.spi.TextService;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A failed trial ends with the fewest requests that show its bug. */
+final class ShrunkTrialTest {
+
+  @TempDir Path runs;
+
+  /** Anybody can unlock it, although the reply says otherwise. */
+  private static final class Lock implements TextService {
+    private String holder = "";
+
+    @Override
+    public String answer(String request) {
+      Step<String> step = next(holder, request);
+      holder = request.startsWith("unlock") ? "" : step.state();
+      return Objects.requireNonNull(step.answer());
+    }
+  }
+
+  private static Step<String> next(String holder, String request) {
+    String who = request.substring(request.indexOf(' ') + 1);
+    if (request.startsWith("lock")) {
+      return holder.isEmpty() ? new Step<>(who, "granted") : new Step<>(holder, "busy");
+    }
+    return holder.equals(who) ? new Step<>("", "released") : new Step<>(holder, "not yours");
+  }
+
+  @Test
+  void aLockThatAnybodyCanUnlockTakesThreeRequestsOfOneClient() {
+    Trial trial =
+        Trial.service(Lock::new)
+            .named("lock")
+            .on("wan-three")
+            .runs(10)
+            .keptIn(runs)
+            .shrinking(Duration.ofHours(1))
+            .requests(
+                r -> (r.nextBoolean() ? "lock " : "unlock ") + (r.nextBoolean() ? "ann" : "bob"))
+            .model("", ShrunkTrialTest::next);
+
+    assertThatThrownBy(trial::check)
+        .hasMessageContaining("Shrunk to no fault, 3 requests by 1 client")
+        .hasMessageContaining("sends \"unlock ");
+    assertThat(runs.resolve("lock-1-shrunk/scenario.yaml"))
+        .content()
+        .contains("requests:", "unlock ");
+    assertThatThrownBy(trial::check).hasMessageContainingAll("still fails", "lock-1-shrunk");
+  }
+}
