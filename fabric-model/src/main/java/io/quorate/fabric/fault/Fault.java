@@ -4,6 +4,7 @@ import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * One thing that goes wrong. Names are the fabric's; link names are {@code Link.name()}.
@@ -241,6 +242,34 @@ public sealed interface Fault {
     static Fault read(FaultNames names, Entry entry) {
       Fields fields = entry.fields("corruption", List.of("link", "probability"));
       return new Corruption(names.link(fields), FaultNames.probability(fields));
+    }
+  }
+
+  /**
+   * Particular frames on the link are harmed, and no others.
+   *
+   * @param delayNs 0 unless they are delayed or held back
+   */
+  record Frames(String link, FrameHarm harm, List<NthFrame> frames, long delayNs)
+      implements OfLink {
+    public Frames {
+      frames = List.copyOf(frames);
+      if (frames.isEmpty() || (harm.takesTime() ? delayNs < 1 : delayNs != 0)) {
+        throw new IllegalArgumentException(
+            "cannot " + harm + " " + frames + " by " + delayNs + " ns");
+      }
+    }
+
+    @Override
+    public String settings() {
+      return "{link: %s, %s: %s%s}"
+          .formatted(link, harm, frames, delayNs == 0 ? "" : ", by: " + Units.time(delayNs));
+    }
+
+    @Override
+    public String target() {
+      String which = frames.stream().map(NthFrame::toString).collect(Collectors.joining(" "));
+      return link + " " + harm + " " + which + (delayNs == 0 ? "" : " by " + Units.time(delayNs));
     }
   }
 

@@ -4,8 +4,8 @@
  * (and the live bridge) carry a schedule out.
  *
  * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code
- * FaultFile}, {@code FaultSchedule}, {@code Moment}, {@code TimedFault} and {@code TimedMoment},
- * which are offered to programs.
+ * FaultFile}, {@code FaultSchedule}, {@code FrameHarm}, {@code Moment}, {@code NthFrame}, {@code
+ * TimedFault} and {@code TimedMoment}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.fault;

@@ -1,5 +1,7 @@
 package io.quorate.fabric.link;
 
+import io.quorate.fabric.fault.Fault;
+
 /**
  * What a fault does to one direction of a link while it lasts. Several may be imposed at once;
  * {@link Medium} says how they compose.
@@ -20,6 +22,9 @@ public sealed interface Impairment {
 
   /** Each frame takes this much longer. */
   record Delay(long extraNs) implements Impairment {}
+
+  /** The frames that the fault names are harmed. */
+  record Chosen(Fault.Frames fault) implements Impairment {}
 
   /** One bit of a frame is flipped with this probability. */
   record Corruption(double probability) implements Impairment {}

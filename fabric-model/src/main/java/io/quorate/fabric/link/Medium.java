@@ -1,6 +1,9 @@
 package io.quorate.fabric.link;
 
 import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FrameHarm;
+import io.quorate.fabric.fault.NthFrame;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +48,7 @@ public final class Medium {
   private final TransmitQueue queue;
   private final SeededRandom lossRandom;
   private final SeededRandom faultRandom;
+  private final ChosenFrames chosen;
 
   private final List<Impairment> impairments = new ArrayList<>();
   private boolean blocked;
@@ -72,11 +76,38 @@ public final class Medium {
     this.name = name;
     this.linkLoss = link.loss();
     // Separate generators, so that a fault does not change the latencies of the frames it spares.
-    String component = "link/" + link.name() + "/" + name;
+    String component = component(link, name);
     this.latency = LatencyDraw.of(link.latency(), random.split(component + "/latency"));
     this.lossRandom = random.split(component + "/loss");
     this.faultRandom = random.split(component + "/fault");
     this.queue = new TransmitQueue(link.bitsPerSecond(), link.queueFrames());
+    this.chosen = new ChosenFrames(name.startsWith(link.a() + "->") ? link.a() : link.b());
+  }
+
+  private static String component(Link link, String name) {
+    return "link/" + link.name() + "/" + name;
+  }
+
+  /**
+   * Predicts which of the first {@code count} frames from one end a random fault strikes. That is
+   * exact if no other random fault has acted on the link.
+   *
+   * @param random the run's generator
+   */
+  public static List<NthFrame> struck(
+      SeededRandom random, Link link, String sender, Fault.OfFrames fault, int count) {
+    String name = sender + "->" + (sender.equals(link.a()) ? link.b() : link.a());
+    SeededRandom draws = random.split(component(link, name) + "/fault");
+    List<NthFrame> struck = new ArrayList<>();
+    for (int number = 1; number <= count; number++) {
+      if (draws.chance(fault.probability())) {
+        struck.add(new NthFrame(sender, number));
+        if (fault instanceof Fault.Reordering reordering) {
+          var _ = draws.nextLong(reordering.holdNs());
+        }
+      }
+    }
+    return struck;
   }
 
   /** Frames that wait for the transmitter at that time. */
@@ -103,15 +134,16 @@ public final class Medium {
       return DropReason.BLOCKED;
     } else if (lossRandom.chance(linkLoss)) {
       return DropReason.LINK_LOSS;
-    } else if (faultRandom.chance(faultLoss)) {
-      return DropReason.FAULT_LOSS;
     }
-    return null;
+    chosen.countFrame();
+    return faultRandom.chance(faultLoss) || chosen.suffers(FrameHarm.DROP)
+        ? DropReason.FAULT_LOSS
+        : null;
   }
 
   /** Schedules the arrival of the frame that was just admitted. */
   public void carry(byte[] frame, Arrivals arrivals) {
-    if (faultRandom.chance(duplication)) {
+    if (faultRandom.chance(duplication) || chosen.suffers(FrameHarm.DUPLICATE)) {
       duplicated++;
       launch(frame, 0, arrivals);
       launch(frame, DUPLICATE, arrivals);
@@ -128,11 +160,16 @@ public final class Medium {
       alterations |= CORRUPTED;
       frame = withOneBitFlipped(sent);
     }
-    long arrivalNs = Math.max(lastArrivalNs, departureNs + latency.nextNs() + extraNs);
-    if (faultRandom.chance(reordering)) {
+    long delayNs = latency.nextNs() + extraNs + chosen.delayNs(FrameHarm.DELAY);
+    long arrivalNs = Math.max(lastArrivalNs, departureNs + delayNs);
+    long heldNs =
+        faultRandom.chance(reordering)
+            ? 1 + faultRandom.nextLong(holdNs)
+            : chosen.delayNs(FrameHarm.HOLD);
+    if (heldNs > 0) {
       reordered++;
       alterations |= HELD;
-      arrivalNs += 1 + faultRandom.nextLong(holdNs);
+      arrivalNs += heldNs;
     } else {
       lastArrivalNs = arrivalNs;
     }
@@ -155,6 +192,9 @@ public final class Medium {
   /** Adds an impairment to the active ones. */
   public void impose(Impairment impairment) {
     impairments.add(impairment);
+    if (impairment instanceof Impairment.Chosen(Fault.Frames fault)) {
+      chosen.begin(fault);
+    }
     compose();
   }
 
@@ -166,6 +206,9 @@ public final class Medium {
   public void lift(Impairment impairment) {
     if (!impairments.remove(impairment)) {
       throw new IllegalArgumentException(impairment + " was not imposed on " + name);
+    }
+    if (impairment instanceof Impairment.Chosen(Fault.Frames fault)) {
+      chosen.end(fault);
     }
     compose();
   }
@@ -193,6 +236,7 @@ public final class Medium {
         }
         case Impairment.Delay(long extra) -> extraNs += extra;
         case Impairment.Corruption(double p) -> corruption = either(corruption, p);
+        case Impairment.Chosen _ -> {}
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
@@ -246,8 +245,8 @@ final class ShrinkSearch {
     RunResult outcome = null;
     try {
       outcome = run.apply(scenario);
-    } catch (BadFile | IllegalArgumentException unfit) {
-      // An invalid fabric or workload counts as a scenario that does not fail.
+    } catch (RuntimeException | AssertionError unfit) {
+      // An invalid candidate, or one on which a user's model throws, must not hide the failure.
     }
     boolean failed = outcome != null && failure.isIn(outcome);
     tried.put(scenario, failed);

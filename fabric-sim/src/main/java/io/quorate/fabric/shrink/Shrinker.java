@@ -110,6 +110,7 @@ public final class Shrinker {
     search.returnToSmallest();
     makeReliable();
     search.returnToSmallest();
+    FewerFrames.name(search);
     finish();
     search.returnToSmallest();
   }

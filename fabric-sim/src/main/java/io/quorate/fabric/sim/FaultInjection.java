@@ -235,6 +235,7 @@ public final class FaultInjection implements EventTarget {
           impair(link, new Impairment.Reordering(p, holdNs), on);
       case Fault.Delay(String link, long extraNs) ->
           impair(link, new Impairment.Delay(extraNs), on);
+      case Fault.Frames frames -> impair(frames.link(), new Impairment.Chosen(frames), on);
       case Fault.Corruption(String link, double p) ->
           impair(link, new Impairment.Corruption(p), on);
       case Fault.ClockRate(String node, double rate) -> condition(node).drift(rate, on);

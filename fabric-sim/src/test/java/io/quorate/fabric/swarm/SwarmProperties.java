@@ -97,7 +97,13 @@ class SwarmProperties {
 
   /** Kinds that are never drawn, so that seeds go on drawing what they always drew. */
   private static final List<String> WRITTEN_ONLY =
-      List.of("log-torn", "log-lost", "data-plane-down", "controller-cut", "controller-delay");
+      List.of(
+          "log-torn",
+          "log-lost",
+          "data-plane-down",
+          "controller-cut",
+          "controller-delay",
+          "frames");
 
   /** Pinned: if this changes, every seed that was ever reported draws something else. */
   @Test
@@ -331,6 +337,7 @@ class SwarmProperties {
       case Fault.Reordering(String link, double _, long _) -> List.of(link);
       case Fault.Delay(String link, long _) -> List.of(link);
       case Fault.Corruption(String link, double _) -> List.of(link);
+      case Fault.Frames frames -> List.of(frames.link());
       case Fault.Partition(List<String> from, List<String> to, boolean _) -> {
         List<String> both = new ArrayList<>(from);
         both.addAll(to);
