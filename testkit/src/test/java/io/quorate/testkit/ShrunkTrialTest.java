@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
+import io.quorate.testkit.example.Stock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -34,6 +35,31 @@ final class ShrunkTrialTest {
       return holder.isEmpty() ? new Step<>(who, "granted") : new Step<>(holder, "busy");
     }
     return holder.equals(who) ? new Step<>("", "released") : new Step<>(holder, "not yours");
+  }
+
+  @Test
+  void aSnapshotThatLosesStateTakesOneCommand() {
+    class Forgetful extends Stock {
+      @Override
+      public byte[] snapshot() {
+        return new byte[Long.BYTES];
+      }
+    }
+    NodeTrial trial =
+        NodeTrial.of(Forgetful::new)
+            .named("stock")
+            .commands(random -> Integer.toString(1 + random.nextInt(9)))
+            .runs(1)
+            .longestRun(Duration.ofMillis(200))
+            .keptIn(runs)
+            .shrinking(Duration.ofHours(1));
+
+    assertThatThrownBy(trial::check)
+        .hasMessageContaining("Shrunk to no fault, 1 request by 1 client");
+    assertThat(runs.resolve("stock-1-shrunk/scenario.yaml"))
+        .content()
+        .contains("propose ", "node: ", "deadline: ");
+    assertThatThrownBy(trial::check).hasMessageContainingAll("still fails", "stock-1-shrunk");
   }
 
   @Test

@@ -11,8 +11,8 @@ record Size(int faults, long requests, long durationNs) {
   private static final int FAULT_WEIGHT = 5;
 
   static Size of(Scenario scenario, RunResult result) {
-    return new Size(
-        scenario.faults().faults().size(), result.count(Figure.OPERATIONS), scenario.durationNs());
+    long requests = Math.max(result.count(Figure.OPERATIONS), FewerRequests.of(scenario).size());
+    return new Size(scenario.faults().faults().size(), requests, scenario.durationNs());
   }
 
   boolean isWithin(Size other) {
