@@ -81,7 +81,7 @@ final class Mutant extends ClassLoader {
 
   private static String source(String file) {
     Path source =
-        Stream.of("paxos-core", "fabric-model", "fabric-sim")
+        Stream.of("base", "paxos-core", "fabric-model", "fabric-sim")
             .map(TestFabrics.root()::resolve)
             .map(module -> module.resolve("src/main/java/io/quorate").resolve(file + ".java"))
             .filter(Files::exists)
