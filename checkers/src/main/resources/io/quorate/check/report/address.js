@@ -1,5 +1,5 @@
 // Keeps the view in the fragment of the page's address, so that it can be linked to.
-import { axis, moveCursor, show } from 'report/axis.js';
+import { axis, fit, fitLegibly, show } from 'report/axis.js';
 import { select } from 'report/side.js';
 import { onPaint, resolve, state, update } from 'report/state.js';
 
@@ -23,10 +23,10 @@ function restore() {
   if (!Number.isFinite(at) && !resolve(selected)) return;
   update({ steps: axis.timed && fields.get('axis') === 'steps', focus: resolve(focus) ? focus : '', selected: '' });
   select(selected);
-  const hasRange = Number.isFinite(to - from) && from < to;
-  if (hasRange) show(from, to);
+  if (Number.isFinite(to - from) && from < to) show(from, to);
+  else if (state.focus) fitLegibly();
+  else fit();
   if (Number.isFinite(at)) update({ cursor: Math.max(axis.start, Math.min(axis.end, at)) });
-  if (!hasRange) moveCursor(state.cursor);
 }
 
 export function followAddress() {

@@ -20,11 +20,17 @@ export const axis = {
 /** The space on both sides of the range, in pixels. */
 export const MARGIN = 10;
 const FOCUS_MARGIN = 0.05;
+const LEGIBLE_PIXELS = 10;
 
-/** The shown times, ascending and distinct. Steps of a nanosecond on both sides make a margin. */
-export const knots = cached(filterKey, () => {
+/** Ascending and distinct. */
+const shownTimes = cached(filterKey, () => {
   const sorted = Float64Array.from(/** @type {number[]} */ ([]).concat(...axis.sources.map((source) => source()))).sort();
-  const own = sorted.filter((time, i) => i === 0 || time > sorted[i - 1]);
+  return sorted.filter((time, i) => i === 0 || time > sorted[i - 1]);
+});
+
+/** The time of each step. Steps of a nanosecond on both sides make a margin. */
+export const knots = cached(filterKey, () => {
+  const own = shownTimes();
   const margin = Math.min(1000, Math.ceil(own.length * FOCUS_MARGIN) + 1);
   const all = new Float64Array(own.length + 2 * margin);
   all.set(own, margin);
@@ -90,6 +96,17 @@ export function fit() {
   const found = resolve(state.focus);
   const [from, to] = found ? found.subject.span(found.id) : [axis.start, axis.end];
   show(from, to, found ? FOCUS_MARGIN : 0);
+}
+
+/** As {@link fit}: by time, or by steps if half of the shown events would be too close to read. */
+export function fitLegibly() {
+  update({ steps: false });
+  fit();
+  const { x } = scale();
+  if (axis.timed && (d3.median(d3.pairs(shownTimes(), (a, b) => x(b) - x(a))) ?? Infinity) < LEGIBLE_PIXELS) {
+    update({ steps: true });
+    fit();
+  }
 }
 
 /** Scales the range around a time. @param {number} factor */

@@ -1,5 +1,5 @@
 // The page of `quorate check --html`: one history and its verdict.
-import { axis, fit } from 'report/axis.js';
+import { axis, fit, fitLegibly } from 'report/axis.js';
 import { addCycle } from 'report/cycle.js';
 import { counted, duration } from 'report/format.js';
 import { addHistorySubjects, neighbourOperation, reports, verdictTab } from 'report/history-details.js';
@@ -20,14 +20,13 @@ const firstAnomaly = firstCycle >= 0 ? firstCycle : anomalies.findIndex((each) =
 const canShowFailure = findings.verdict === 'invalid' && (firstAnomaly >= 0 || involved.length > 0);
 
 function showFailure() {
-  update({ steps: false });
   const guilty = firstAnomaly >= 0 ? anomalies[firstAnomaly].operations : involved.filter(({ blocked }) => blocked);
   if (firstAnomaly >= 0) {
     goTo(`anomaly:${firstAnomaly}`);
   } else {
     update({ focus: 'cause:0', selected: '', cursor: d3.min(guilty, ({ end }) => end) ?? 0 });
     showTab('Verdict');
-    fit();
+    fitLegibly();
   }
   if (timed && guilty.some(({ from, to }) => to - from < (state.to - state.from) * LEGIBLE_SHARE)) {
     update({ steps: true });

@@ -15,7 +15,7 @@ import { between } from 'report/surface.js';
 /** Narrower operations are drawn as a density, unless their row shows only a few. */
 const BAR_WIDTH_MIN = 3;
 const FEW = 30;
-const POINTS_MAX = 400;
+const POINTS_MAX = 120;
 /** Rows of this height have room for the model's states. */
 const ROOMY = 36;
 

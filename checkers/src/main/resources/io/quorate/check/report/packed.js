@@ -1,12 +1,18 @@
 // Decodes the data that Page.java embeds.
 
+/** Browsers that have `Uint8Array.fromBase64` decode much faster with it. @param {string} text @returns {Uint8Array<ArrayBuffer>} */
+function fromBase64(text) {
+  if ('fromBase64' in Uint8Array && typeof Uint8Array.fromBase64 === 'function') return Uint8Array.fromBase64(text);
+  return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+}
+
 /** @param {string} name */
 async function bytes(name) {
-  const encoded = atob(document.getElementById(`data-${name}`)?.textContent ?? '');
-  const packed = new Uint8Array(encoded.length);
-  for (let i = 0; i < encoded.length; i++) packed[i] = encoded.charCodeAt(i);
-  const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Uint8Array(await new Response(stream).arrayBuffer());
+  const { readable, writable } = new DecompressionStream('gzip');
+  const writer = writable.getWriter();
+  const packed = fromBase64(document.getElementById(`data-${name}`)?.textContent ?? '');
+  const [unpacked] = await Promise.all([new Response(readable).arrayBuffer(), writer.write(packed), writer.close()]);
+  return new Uint8Array(unpacked);
 }
 
 /** @param {string} name */
@@ -14,9 +20,8 @@ export async function json(name) {
   return JSON.parse(new TextDecoder().decode(await bytes(name)));
 }
 
-/** Reads a column of zigzag varints. @param {string} name */
-export async function numbers(name) {
-  const source = await bytes(name);
+/** Decodes zigzag varints. @param {Uint8Array} source */
+function decode(source) {
   const column = new Float64Array(source.length);
   let count = 0;
   for (let i = 0; i < source.length; count++) {
@@ -25,7 +30,12 @@ export async function numbers(name) {
     for (let scale = 64; source[i++] & 0x80; scale *= 128) value += (source[i] & 0x7f) * scale;
     column[count] = negative ? -value - 1 : value;
   }
-  return column.slice(0, count);
+  return column.subarray(0, count);
+}
+
+/** @param {string} name */
+export async function numbers(name) {
+  return decode(await bytes(name));
 }
 
 /** Reads a column that was embedded by its differences. @param {string} name */

@@ -1,5 +1,5 @@
 // The side pane with its tabs, and the ways to select something.
-import { fit, moveCursor, show } from 'report/axis.js';
+import { fitLegibly, moveCursor, show } from 'report/axis.js';
 import { button, byId, element, table } from 'report/dom.js';
 import { counted } from 'report/format.js';
 import { cached, focused, highlighted, labelOf, onPaint, repaint, resolve, state, subjects, update } from 'report/state.js';
@@ -41,7 +41,7 @@ export function goTo(ref, tab = 'Details') {
   select(ref, tab);
   if (found.subject.isolates) {
     update({ focus: ref });
-    fit();
+    fitLegibly();
     return;
   }
   const wasHidden = isHidden();

@@ -4,15 +4,15 @@ import { element, facts, table } from 'report/dom.js';
 import { operations } from 'report/history.js';
 import { link } from 'report/side.js';
 import { cached, subjects } from 'report/state.js';
-import { count, eventText, eventsWhere, frameText, isDepartureRecorded, requestOf, sent, shapeOf, slot, spanOfEvents, time, timeline } from 'view/events.js';
+import { count, eventText, eventsLike, eventsWhere, frameText, isDepartureRecorded, requestOf, sent, shapeOf, slot, spanOfEvents, time, timeline } from 'view/events.js';
 
 const STEPS_MAX = 150;
 
 /** Builds an index at its first use. @template T @param {() => T} build */
 const lazy = (build) => cached(() => 0, build);
 
-const bySlot = lazy(() => d3.group(eventsWhere((_, event) => slot[event] >= 0), (event) => slot[event]));
-const requests = lazy(() => eventsWhere(({ kind }) => kind === 'request'));
+const bySlot = lazy(() => d3.group(eventsWhere((event) => slot[event] >= 0), (event) => slot[event]));
+const requests = lazy(() => eventsLike(({ kind }) => kind === 'request'));
 
 /** The lines of slots.txt. */
 const values = lazy(() =>
@@ -32,7 +32,7 @@ function requestEvent(event) {
 function journey(request) {
   const name = requestOf(request);
   const again = requests().find((each) => each > request && requestOf(each) === name) ?? count;
-  const own = eventsWhere((_, event) => event >= request && event < again && requestOf(event) === name);
+  const own = eventsWhere((event) => event >= request && event < again && requestOf(event) === name);
   const holding = values().filter(({ value }) => ` ${value} `.includes(` ${name} `));
   const slots = new Set([...own.map((event) => slot[event]).filter((each) => each >= 0), ...holding.map((each) => each.slot)]);
   const answered = own.findLast((event) => shapeOf(event).kind === 'reply') ?? count;
@@ -155,19 +155,12 @@ export function addRunSubjects() {
     span: (id) => [sent[id], time[id]],
     members: (id) => ({ events: [id] }),
     details: eventDetails,
-    *find(query) {
+    find(query) {
       const words = query.split(/\s+/);
-      /** @type {Map<import('view/events.js').Shape, boolean>} */
-      const known = new Map();
-      for (let event = 0; event < count; event++) {
-        const shape = shapeOf(event);
-        if (!known.has(shape)) {
-          const { kind, source, target, text, ballot, role, status } = shape;
-          const all = [kind === 'drop' ? 'drop lost' : kind, source, target, text, `b${ballot}`, role, status].join(' ').toLowerCase();
-          known.set(shape, kind !== 'request' && words.every((word) => all.includes(word)));
-        }
-        if (known.get(shape)) yield event;
-      }
+      return eventsLike(({ kind, source, target, text, ballot, role, status }) => {
+        const all = [kind === 'drop' ? 'drop lost' : kind, source, target, text, `b${ballot}`, role, status].join(' ').toLowerCase();
+        return kind !== 'request' && words.every((word) => all.includes(word));
+      });
     },
   });
 }

@@ -18,16 +18,16 @@ import { cached, filterKey, focused, state } from 'report/state.js';
  * @property {{text: string, events: number[]}[]} story
  */
 
+const [described, packed, position, time, flight, shapeColumn, slotColumn, requestColumn] = await Promise.all([
+  json('run'), json('timeline'), sums('position'), times('time'), numbers('flight'), numbers('shape'), numbers('slot'), numbers('request'),
+]);
+
 /**
  * @type {{outcome: string, live: boolean, plain: boolean, hasTimeline: boolean, endNs: number, summary: string,
  *   nodes: NodeOfRun[], links: Link[], members: {node: string, group: number, number: number}[],
  *   cause: Cause | null, causeHistory: number}}
  */
-export const run = await json('run');
-
-const [packed, position, time, flight, shapeColumn, slotColumn, requestColumn] = await Promise.all([
-  json('timeline'), sums('position'), times('time'), numbers('flight'), numbers('shape'), numbers('slot'), numbers('request'),
-]);
+export const run = described;
 
 /** @type {{shapes: string[][], requests: string[], slots: string[], total: number, leftOut: number, fullFromNs: number, fullToNs: number, lastNs: number}} */
 export const timeline = packed;
@@ -50,6 +50,13 @@ for (let i = 0, next = 0; i < count; i++) if (shapeColumn[i] < 0) shapeColumn[i]
 /** @param {number} event */
 export function shapeOf(event) {
   return shapes[shapeColumn[event]];
+}
+
+/** The distinct shapes of some events. @param {number[]} events */
+export function shapesOf(events) {
+  const used = new Uint8Array(shapes.length);
+  for (const event of events) used[shapeColumn[event]] = 1;
+  return shapes.filter((_, i) => used[i]);
 }
 
 /** Decodes a column in place; cells without a value become -1. @param {Float64Array} column */
@@ -83,7 +90,9 @@ const nodesByName = new Map(run.nodes.map((node) => [node.name, node]));
 const clients = new Set(shapes.filter(({ kind }) => kind === 'request').map(({ node }) => node));
 
 // Without a fabric file, the nodes and links are those that the events name.
-const named = new Set(shapes.flatMap(({ source, target }) => [source, target]));
+/** @type {Set<string>} */
+const named = new Set();
+for (const { source, target } of shapes) named.add(source).add(target);
 for (const name of [...named].sort((a, b) => +clients.has(b) - +clients.has(a) || a.localeCompare(b, 'en', { numeric: true }))) {
   if (name && !nodesByName.has(name)) nodesByName.set(name, { name, kind: clients.has(name) ? 'client' : 'switch' });
 }
@@ -109,10 +118,16 @@ export function isDepartureRecorded(event) {
 
 const longestFlight = time.reduce((longest, arrival, i) => Math.max(longest, arrival - sent[i]), 0);
 
-/** @param {(shape: Shape, event: number) => boolean} test */
+/** The events whose shape passes a test, which is made once for each shape. @param {(shape: Shape) => boolean} test */
+export function eventsLike(test) {
+  const passes = shapes.map(test);
+  return eventsWhere((event) => passes[shapeColumn[event]]);
+}
+
+/** @param {(event: number) => boolean} test */
 export function eventsWhere(test) {
   const found = [];
-  for (let event = 0; event < count; event++) if (test(shapeOf(event), event)) found.push(event);
+  for (let event = 0; event < count; event++) if (test(event)) found.push(event);
   return found;
 }
 
@@ -140,7 +155,7 @@ export function colourOf(type) {
 export const shown = cached(filterKey, () => {
   const only = focused()?.events;
   const passes = (/** @type {Shape} */ { type, kind }) => !state.hidden.length || !(state.hidden.includes(type) || state.hidden.includes(kind));
-  return only ? [...only].filter((event) => passes(shapeOf(event))).sort((a, b) => a - b) : eventsWhere(passes);
+  return only ? [...only].filter((event) => passes(shapeOf(event))).sort((a, b) => a - b) : eventsLike(passes);
 });
 
 const byTime = d3.bisector((/** @type {number} */ event) => time[event]);

@@ -5,7 +5,7 @@ import { counted, instant } from 'report/format.js';
 import { drawGutter, emptyPanel, track } from 'report/panel.js';
 import { cached, filterKey, highlighted, state } from 'report/state.js';
 import { between } from 'report/surface.js';
-import { colourOf, count, during, eventText, frameText, lastUntil, nodes, run, sent, shapeOf, shown, slot, spanOfEvents, time, timeline } from 'view/events.js';
+import { colourOf, count, during, eventText, frameText, lastUntil, nodes, run, sent, shapeOf, shapesOf, shown, slot, time, timeline } from 'view/events.js';
 import { addLegend } from 'view/legend.js';
 import { leads, memberAt, members, stops } from 'view/spans.js';
 import { sentenceOf } from 'view/story.js';
@@ -41,7 +41,7 @@ const MINOR = new Set(['disk', 'timer', 'state', 'send']);
 
 const lanes = cached(filterKey, () => {
   const used = new Set();
-  for (const event of shown()) used.add(shapeOf(event).source).add(shapeOf(event).target);
+  for (const { source, target } of shapesOf(shown())) used.add(source).add(target);
   return nodes.map(({ name }) => name).filter((name) => used.has(name));
 });
 
@@ -50,9 +50,16 @@ function viewKey() {
   return [filterKey(), state.from, state.to, state.steps, axis.width].join();
 }
 
+const shownLandmarks = cached(filterKey, () => shown().filter((event) => isLandmark(shapeOf(event))));
+
+/** @param {import('view/events.js').Shape} shape */
+function isLandmark({ isFrame, kind, node }) {
+  return !isFrame && node !== '' && LANDMARKS.has(kind);
+}
+
 const inView = cached(viewKey, () => {
   const events = during(shown(), state.from, state.to);
-  const landmarks = events.filter((event) => LANDMARKS.has(shapeOf(event).kind) && shapeOf(event).node);
+  const landmarks = events.length > ARROWS_MAX ? during(shownLandmarks(), state.from, state.to) : [];
   return { events, landmarks: landmarks.slice(0, ARROWS_MAX) };
 });
 
@@ -130,7 +137,7 @@ function drawLabel(frame, event, brief) {
   } else if (rowHeight >= 22 || !node) {
     const places = (node ? [y(node) - 13, y(node) + 14] : [7, surface.height - 7]).map((each) => ({ x: x(time[event]), y: each }));
     const colour = kind === 'fault' ? 'fault' : node ? 'ink' : 'bad';
-    const text = brief && !LANDMARKS.has(kind) ? number.trim() || eventText(event).replace(/^\S+\.\d+ \d+ /, '').split(',')[0] : eventText(event);
+    const text = brief && !LANDMARKS.has(kind) ? number.trim() || eventText(event).replace(/^\S+\.\d+ \d+ /, '').split(',')[0] : eventText(event).replace(/ \[slot .*/, number);
     surface.label(text, places.filter((place) => place.y > 5), { colour, width: 170 });
   }
 }
@@ -176,20 +183,33 @@ function drawLeftOut({ surface, x }) {
 /** @param {Frame} frame @param {number[]} events */
 function drawEvents(frame, events) {
   const { pen } = frame.surface;
-  const lit = highlighted()?.events ?? new Set();
+  const lit = (state.selected !== state.focus && highlighted()?.events) || new Set();
   const [chosen, others] = [events.filter((event) => lit.has(event)), events.filter((event) => !lit.has(event))];
   const [frames, marks] = [true, false].map((wanted) => others.filter((event) => shapeOf(event).isFrame === wanted));
   pen.globalAlpha = chosen.length > 1 ? 0.3 : events.length > LABELS_MAX ? 0.75 : 1;
-  for (const event of [...frames, ...marks]) drawEvent(frame, event, false);
+  const [minor, major] = [true, false].map((wanted) => marks.filter((event) => MINOR.has(shapeOf(event).kind) === wanted));
+  for (const event of [...frames, ...minor, ...major]) drawEvent(frame, event, false);
   pen.globalAlpha = 1;
-  for (const event of chosen) drawEvent(frame, event, chosen.length < events.length && chosen.length < 12);
+  for (const event of chosen) drawEvent(frame, event, chosen.length < 12);
   if (state.focus === 'cause:0') for (const event of [...chosen, ...others.toReversed()]) drawSentenceNumber(frame, event);
   const landmarks = marks.filter((event) => LANDMARKS.has(shapeOf(event).kind));
   const brief = events.length > LABELS_MAX / 3;
-  const [minor, major] = [true, false].map((wanted) => marks.filter((event) => MINOR.has(shapeOf(event).kind) === wanted && !LANDMARKS.has(shapeOf(event).kind)));
-  const rest = events.length <= LABELS_MAX ? [...major, ...frames, ...(brief ? [] : minor)] : [];
+  const rest = events.length <= LABELS_MAX ? [...major.filter((event) => !landmarks.includes(event)), ...frames, ...(brief ? [] : minor)] : [];
   for (const event of events.length <= LABELS_MAX ? marks : []) frame.surface.reserve(frame.x(time[event]) - 4, frame.y(shapeOf(event).node) - 4, 8, 8);
   for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event, brief);
+}
+
+/** A client's own packets are not in the timeline: dashes join it to its request's first and last frame. @param {Frame} frame */
+function drawClientHops(frame) {
+  const { surface, x, y } = frame;
+  const [request, reply] = ['request', 'reply'].map((kind) => shown().find((event) => shapeOf(event).kind === kind));
+  const frames = shown().filter((event) => shapeOf(event).kind === 'receive');
+  const [first] = frames;
+  const answers = frames.filter((event) => shapeOf(event).target === shapeOf(first).source && reply !== undefined && event < reply);
+  if (request === undefined || first === undefined || shapeOf(first).source === shapeOf(request).node) return;
+  const client = y(shapeOf(request).node);
+  surface.line({ x: x(time[request]), y: client }, arrowOf(frame, first)[0], 'faint', 1, true);
+  if (reply !== undefined && answers.length) surface.line(arrowOf(frame, answers[0])[1], { x: x(time[reply]), y: client }, 'faint', 1, true);
 }
 
 /** Beside each member's name, its role at the cursor. @param {Frame} frame */
@@ -206,8 +226,7 @@ function drawRoles({ surface, y }) {
 function showCloseUp() {
   const events = shown();
   const first = Math.max(0, d3.bisectLeft(events, lastUntil(events, state.cursor) ?? 0) - CLOSE_UP_EVENTS / 3);
-  const [from, to] = spanOfEvents(events.slice(first, first + CLOSE_UP_EVENTS));
-  show(from, to, 0.03);
+  show(time[events[first]], time[events[Math.min(events.length - 1, first + CLOSE_UP_EVENTS)]], 0.03);
 }
 
 export function addLanes() {
@@ -228,11 +247,12 @@ export function addLanes() {
     drawLeftOut(frame);
     if (dense) drawDensity(frame);
     const single = dense ? landmarks : events;
+    if (state.focus.startsWith('request:')) drawClientHops(frame);
     drawEvents(frame, single);
     drawGutter(surface, lanes(), rowHeight);
     drawRoles(frame);
     note.textContent = counted(events.length, 'event');
-    closeUp.hidden = events.length <= LABELS_MAX;
+    closeUp.hidden = events.length <= LABELS_MAX * 2;
     publish({ events: events.length, lanes: lanes().length, lost: single.filter((event) => shapeOf(event).kind === 'drop').length, dense });
   });
   addLegend(note);

@@ -7,7 +7,7 @@ import { drawCursor, panel } from 'report/panel.js';
 import { goTo } from 'report/side.js';
 import { cached, onPaint, state, update } from 'report/state.js';
 import { Surface } from 'report/surface.js';
-import { eventsWhere, run, time, timeline } from 'view/events.js';
+import { eventsLike, run, time, timeline } from 'view/events.js';
 import { answerTimes, findOutages, latencies, rates } from 'view/load.js';
 import { faultText, faults, leads, members } from 'view/spans.js';
 
@@ -153,7 +153,7 @@ export function addOverview() {
   const x = () => d3.scaleLinear([0, axis.end], [GUTTER + MARGIN, body.clientWidth - MARGIN]).clamp(true);
   const layout = cached(() => body.clientWidth, () => {
     const frame = { surface, x: x() };
-    const moments = operations.length ? answerTimes() : eventsWhere(({ isFrame }) => isFrame).map((event) => time[event]);
+    const moments = operations.length ? answerTimes() : eventsLike(({ isFrame }) => isFrame).map((event) => time[event]);
     const bins = Math.max(10, Math.floor(Math.min((body.clientWidth - GUTTER) / PIXELS_PER_BIN, Math.max(60, moments.length / 8))));
     return { frame, bins, leaderRows: pack(frame, leaders, false), faultRows: pack(frame, faultSpans, true), rate: rates(moments, axis.end, bins), latency: latencies(axis.end, bins) };
   });

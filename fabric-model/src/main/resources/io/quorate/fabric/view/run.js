@@ -1,5 +1,5 @@
 // The page of `quorate view`: a whole run.
-import { axis, fit, scale } from 'report/axis.js';
+import { axis, fit, fitLegibly } from 'report/axis.js';
 import { element, facts } from 'report/dom.js';
 import { counted, duration, instant } from 'report/format.js';
 import { addHistorySubjects, neighbourOperation, reports, verdictTab } from 'report/history-details.js';
@@ -14,28 +14,22 @@ import { addRunSubjects, requestLink } from 'view/details.js';
 import { lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
 import { addLanes } from 'view/lanes.js';
 import { addOverview } from 'view/overview.js';
-import { addCauseSubjects, causeEvents, causeTab, hasCause } from 'view/story.js';
+import { addCauseSubjects, causeTab, hasCause } from 'view/story.js';
 import { addTopology } from 'view/topology.js';
 
-/** If half of the cause's events are closer together, it opens on the axis of steps. */
-const LEGIBLE_PIXELS = 8;
+const CURSOR_SEARCH_EVENTS = 2000;
 
 function showFailure() {
-  update({ focus: 'cause:0', selected: '', steps: false, hidden: [], cursor: (run.cause?.timeNs ?? 0) + 0.9 });
+  update({ focus: 'cause:0', selected: '', hidden: [], cursor: (run.cause?.timeNs ?? 0) + 0.9 });
   showTab('Cause');
-  fit();
-  const { x } = scale();
-  const gaps = d3.pairs(d3.sort(causeEvents), (a, b) => x(time[b]) - x(time[a]));
-  if ((d3.median(gaps) ?? Infinity) < LEGIBLE_PIXELS) {
-    update({ steps: true });
-    fit();
-  }
+  fitLegibly();
 }
 
 /** Shows the whole run, with the cursor where a frame is in flight, some way into it. */
 function showWhole() {
   fit();
-  const middle = shown().slice(shown().length >> 3);
+  const first = shown().length >> 3;
+  const middle = shown().slice(first, first + CURSOR_SEARCH_EVENTS);
   const chosen = Math.max(0, middle.findIndex((event) => shapeOf(event).kind === 'chosen'));
   const frame = middle.find((event, i) => i >= chosen && shapeOf(event).kind === 'receive');
   if (frame !== undefined) update({ cursor: (sent[frame] + time[frame]) / 2 });

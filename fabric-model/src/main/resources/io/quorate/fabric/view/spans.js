@@ -1,6 +1,6 @@
 // Turns events into spans of time: faults, and the roles of members.
 import { notes } from 'report/history.js';
-import { eventsWhere, lastUntil, run, shapeOf, slot, time } from 'view/events.js';
+import { eventsLike, lastUntil, run, shapeOf, slot, time, timeline } from 'view/events.js';
 
 /** @typedef {{from: number, to: number, text: string, node: string, event: number}} Fault */
 /** @typedef {{from: number, to: number, role: string, ballot: string, event: number}} Term */
@@ -15,7 +15,7 @@ const LASTING = /^(crash|pause|disk.full|link-down|partition|loss|duplication|re
 function findFaults() {
   /** @type {Fault[]} */
   const found = [];
-  for (const event of eventsWhere(({ kind }) => kind === 'fault')) {
+  for (const event of eventsLike(({ kind }) => kind === 'fault')) {
     const { node, text: line } = shapeOf(event);
     const text = line.replace(/^begins: /, '');
     const ended = RECOVERIES.get(text) ?? /^(?:over|ends): (.*)/s.exec(text)?.[1];
@@ -77,11 +77,12 @@ function termsOf(node, events, number) {
   const crashes = stops.filter((stop) => stop.node === node && stop.condition === 'down');
   /** @type {Term[]} */
   const terms = [];
+  let ballot = '';
   for (const event of events) {
     const role = recorded ? shapeOf(event).role : impliedRole(event, number);
-    const { ballot } = shapeOf(event);
+    ballot = shapeOf(event).ballot || ballot;
     const [last, from] = [terms.at(-1), time[event]];
-    if (!role || (last && last.to > from && last.role === role && (!ballot || last.ballot === ballot))) continue;
+    if (!role || (last && last.to > from && last.role === role && (recorded || last.ballot === ballot))) continue;
     if (last) last.to = Math.min(last.to, from);
     terms.push({ from, to: crashes.find((crash) => crash.from > from)?.from ?? Infinity, role, ballot, event });
   }
@@ -90,7 +91,7 @@ function termsOf(node, events, number) {
 
 function findMembers() {
   const severalGroups = new Set(run.members.map(({ group }) => group)).size > 1;
-  const telling = eventsWhere(({ kind, node, role, status }) => !!node && (!!role || !!status || /^(election|delivered|note)$/.test(kind)));
+  const telling = eventsLike(({ kind, node, role, status }) => !!node && (!!role || !!status || /^(election|delivered|note)$/.test(kind)));
   const byNode = d3.group(telling, (event) => shapeOf(event).node);
   const unlisted = run.plain ? [] : [...byNode.keys()].sort().map((node) => ({ node, group: 0, number: undefined }));
   return (run.members.length ? run.members : unlisted).map(({ node, group, number }) => {
@@ -113,14 +114,15 @@ export function leads({ role }) {
   return /^lead/i.test(role);
 }
 
-/** What a member is at a time. @param {Member} member @param {number} at */
+/** What a member is at a time; where events were left out, only its role is known. @param {Member} member @param {number} at */
 export function memberAt({ node, terms, statuses, deliveries }, at) {
   const term = terms.findLast(({ from, to }) => from <= at && at < to);
   const [status, delivery] = [lastUntil(statuses, at), lastUntil(deliveries, at)];
+  const known = !timeline.leftOut || (at >= timeline.fullFromNs && at <= timeline.fullToNs + 1);
   return {
     role: conditionOf(node, at) || (term?.role ?? ''),
     ballot: term?.ballot ?? '',
-    status: status === undefined ? '' : shapeOf(status).status,
-    delivered: delivery === undefined ? -1 : slot[delivery],
+    status: status === undefined || !known || conditionOf(node, at) === 'down' ? '' : shapeOf(status).status,
+    delivered: delivery === undefined || !known ? -1 : slot[delivery],
   };
 }

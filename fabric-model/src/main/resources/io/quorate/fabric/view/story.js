@@ -5,13 +5,13 @@ import { deadEnds } from 'report/history-details.js';
 import { firstIds, operations, spanOf } from 'report/history.js';
 import { link } from 'report/side.js';
 import { subjects } from 'report/state.js';
-import { eventsAt, eventsWhere, run, spanOfEvents, time } from 'view/events.js';
+import { eventsAt, eventsLike, run, spanOfEvents, time } from 'view/events.js';
 
 const { cause } = run;
 const story = (cause?.story ?? []).map(({ text, events }) => ({ text, events: eventsAt(events) }));
-const violations = eventsWhere(({ kind, node, text }) => kind === 'note' && !node && text.startsWith('VIOLATION')).slice(0, 1);
+const violations = eventsLike(({ kind, node, text }) => kind === 'note' && !node && text.startsWith('VIOLATION')).slice(0, 1);
 
-export const causeEvents = [...new Set([...eventsAt(cause?.events ?? []), ...story.flatMap(({ events }) => events), ...violations])];
+const causeEvents = [...new Set([...eventsAt(cause?.events ?? []), ...story.flatMap(({ events }) => events), ...violations])];
 const causeOperations = (cause?.operations ?? []).flatMap((id) => operations[firstIds[run.causeHistory] + id] ?? []);
 
 /** Whether the cause names anything that can be drawn. */

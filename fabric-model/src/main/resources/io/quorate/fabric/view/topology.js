@@ -62,7 +62,7 @@ function drawFrames({ surface, at }) {
     const { source, target, type, kind } = shapeOf(event);
     const [a, b] = [at(source), at(target)];
     const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-    const inset = Math.min(0.4, 22 / length);
+    const inset = Math.min(0.4, 28 / length);
     const done = kind === 'drop' ? 0.3 : (state.cursor - sent[event]) / (time[event] - sent[event] || 1);
     const aside = { x: ((a.y - b.y) / length) * 5, y: ((b.x - a.x) / length) * 5 };
     const [tail, tip] = [a, between(a, b, inset + done * (1 - 2 * inset))].map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y }));
@@ -102,14 +102,14 @@ function playControls() {
 function addMembers() {
   if (!members.length || !run.hasTimeline) return;
   const { body, note } = panel('beside', 'Members');
-  const withStatus = members.some(({ statuses }) => statuses.length);
   onPaint(
     cached(() => state.cursor, () => {
       const rows = members.map((member) => {
         const { role, ballot, delivered, status } = memberAt(member, state.cursor);
-        return [member.name, role || '–', ...(withStatus ? [status || '–'] : [ballot || '–', delivered < 0 ? '–' : `slot ${delivered}`])];
+        const parts = [delivered >= 0 && `delivered #${delivered}`, status || (ballot && `ballot ${ballot}`)];
+        return [member.name, role || '–', parts.filter(Boolean).join(', ') || '–'];
       });
-      body.replaceChildren(table(['Member', 'Role', ...(withStatus ? ['State'] : ['Ballot', 'Last delivered'])], rows));
+      body.replaceChildren(table([], rows));
       note.textContent = `at ${timeText(state.cursor)}`;
     }),
   );
