@@ -102,7 +102,7 @@ final class GroupContext {
               try {
                 T result = task.run();
                 later(() -> done.accept(result));
-              } catch (IOException | RuntimeException | Error e) {
+              } catch (Throwable e) {
                 later(() -> failed.accept(e));
               } finally {
                 backgroundTasks.decrementAndGet();

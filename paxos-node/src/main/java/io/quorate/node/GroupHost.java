@@ -253,7 +253,7 @@ final class GroupHost {
       if (stop == null) {
         task.run();
       }
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) { // Other JVM languages throw checked exceptions undeclared.
       LOG.error("{} has stopped", group, e);
       stop(
           Reason.FAILED,

@@ -112,7 +112,7 @@ final class LocalQueries {
     try {
       byte[] answer = group.machine().query(((GroupOperation.Read) request.operation()).question());
       request.answer(Objects.requireNonNull(answer, "StateMachine.query returned null"));
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       request.refuse(Reason.FAILED, "the query threw " + e, e);
     }
   }

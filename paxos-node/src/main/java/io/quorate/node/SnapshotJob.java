@@ -24,7 +24,7 @@ final class SnapshotJob {
   void start(SnapshotFile.Header header) {
     try {
       writeNext(header.encode(), MachineSnapshots.freeze(group.machine()));
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       fail(e);
     }
   }
@@ -36,29 +36,30 @@ final class SnapshotJob {
           output.write(prefix);
           return output.append(part);
         },
-        _ -> {
-          part.release();
-          proceed(parts);
-        },
-        cause -> {
-          part.release();
-          fail(cause);
-        });
+        _ -> proceed(part, parts), cause -> abandon(part, cause));
   }
 
-  private void proceed(Iterator<View> parts) {
-    try {
+  private void proceed(View written, Iterator<View> parts) {
+ try {
+ written.release();
       if (parts.hasNext()) {
         writeNext(new byte[0], parts);
       } else {
         group.inBackground(output::sealAndCommit, onWritten, this::fail);
       }
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       fail(e);
     }
   }
 
-  private void fail(Throwable cause) {
+  private void abandon(View part, Throwable cause) {
+ try { part.release(); } catch (Throwable _) {
+ // The first failure is the one to report.
+ }
+ fail(cause);
+}
+
+private void fail(Throwable cause) {
     output.discard();
     onFailed.accept(cause);
   }

@@ -65,7 +65,7 @@ final class StatusPublisher {
             () -> {
               try {
                 listener.accept(status);
-              } catch (RuntimeException e) {
+              } catch (Throwable e) {
                 LOG.warn("{}: a listener threw an exception", group, e);
               }
             });

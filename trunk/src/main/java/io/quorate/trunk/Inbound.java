@@ -72,7 +72,7 @@ final class Inbound {
       count++;
       try {
         trunk.endpoints().deliver(message, options.autobind());
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
         trunk.refusals().callbackFailed(e);
       }
     }

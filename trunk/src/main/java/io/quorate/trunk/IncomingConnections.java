@@ -60,7 +60,7 @@ final class IncomingConnections implements Connection.Owner {
   private boolean admits(Applicant applicant) {
     try {
       return admission.admit(applicant);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       refusals.callbackFailed(e);
       return false;
     }

@@ -26,7 +26,7 @@ final class RefusalLog {
     Objects.requireNonNull(logs.get(kind)).add(detail);
   }
 
-  void callbackFailed(RuntimeException failure) {
+  void callbackFailed(Throwable failure) {
     add(
         Refusal.CALLBACK_FAILED,
         failure + " at " + Stream.of(failure.getStackTrace()).limit(STACK_FRAMES_SHOWN).toList());

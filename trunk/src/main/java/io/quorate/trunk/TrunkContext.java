@@ -33,7 +33,7 @@ record TrunkContext(
   void notifyListener(Consumer<PeerListener> event) {
     try {
       event.accept(listener);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       refusals.callbackFailed(e);
     }
   }

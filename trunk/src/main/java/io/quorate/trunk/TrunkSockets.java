@@ -117,7 +117,7 @@ final class TrunkSockets {
       return List.copyOf(resolver.resolve(host));
     } catch (UnknownHostException e) {
       return List.of();
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       trunk.threads().execute(() -> trunk.refusals().callbackFailed(e));
       return List.of();
     }

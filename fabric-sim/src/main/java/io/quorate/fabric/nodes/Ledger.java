@@ -52,7 +52,7 @@ final class Ledger {
   <T> T call(Supplier<String> what, Supplier<T> code) {
     try {
       return code.get();
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       context.machine().onThrown().accept(e);
       context.violated(NodeInvariant.MACHINE_RETURNS, what.get() + " threw " + e);
       throw e;
