@@ -59,7 +59,7 @@ public final class Node implements AutoCloseable, MeterBinder {
       Node node = new Node(config, environment);
       node.engine.start();
       return node;
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       environment.close();
       environment.disk().close();
       throw e;

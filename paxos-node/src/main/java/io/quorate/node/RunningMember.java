@@ -233,6 +233,10 @@ final class RunningMember implements ReplicaDriver.Listener {
   private void maintain() {
     statusChanged = true;
     addresses.askIfIncomplete(); // Even a removed node, which a new leader may add again.
+    if (!snapshots.isBusy()
+        && group.node().environment().disk().snapshots().isLost(group.name().fileName())) {
+      catchUpServer.onDamaged(snapshots.slot(), "its file was deleted");
+    }
     if (snapshots.freeMemoryIfIdle()) {
       dropEndedRequests();
     }

@@ -36,12 +36,13 @@ final class SnapshotJob {
           output.write(prefix);
           return output.append(part);
         },
-        _ -> proceed(part, parts), cause -> abandon(part, cause));
+        _ -> proceed(part, parts),
+        cause -> abandon(part, cause));
   }
 
   private void proceed(View written, Iterator<View> parts) {
- try {
- written.release();
+    try {
+      written.release();
       if (parts.hasNext()) {
         writeNext(new byte[0], parts);
       } else {
@@ -53,13 +54,15 @@ final class SnapshotJob {
   }
 
   private void abandon(View part, Throwable cause) {
- try { part.release(); } catch (Throwable _) {
- // The first failure is the one to report.
- }
- fail(cause);
-}
+    try {
+      part.release();
+    } catch (Throwable _) {
+      // The first failure is the one to report.
+    }
+    fail(cause);
+  }
 
-private void fail(Throwable cause) {
+  private void fail(Throwable cause) {
     output.discard();
     onFailed.accept(cause);
   }

@@ -43,7 +43,7 @@ final class SystemEnvironment implements Environment {
     TrunkTransport transport = new TrunkTransport(config);
     try {
       return new SystemEnvironment(config.id(), transport, disks.apply(transport));
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       transport.close();
       throw e;
     }

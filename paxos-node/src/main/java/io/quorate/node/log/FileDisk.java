@@ -82,7 +82,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public boolean append(byte[] bytes, int length) {
-    return log.append(bytes, length);
+    return log.appendAhead(bytes, length);
   }
 
   @Override

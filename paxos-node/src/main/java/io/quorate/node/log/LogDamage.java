@@ -140,8 +140,7 @@ public final class LogDamage {
         LogMark mark = taken.mark();
         Segments segments = taken.segments(mark.start());
         action.on(taken, mark, segments);
-        segments.close();
-        mark.close();
+
       } finally {
         taken.release();
       }

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,16 +24,15 @@ import org.jspecify.annotations.Nullable;
  * The folder of one log, held by one process at a time.
  *
  * <pre>
- *   lock                       locked by the process that has the log open; holds its process id
+ *   lock                       see FolderLock
  *   identity                   whose log it is, its own random number, the size of its segments
  *   mark                       see LogMark; created last, so without it nothing was ever stored here
  *   00000000000000000000.seg   a segment, named by the offset of its first byte
- *   *.new                      unfinished; deleted when the log is opened
+ *   *.new                      unfinished; the log deletes its own when it is opened
  * </pre>
  */
 final class LogFolder {
 
-  private static final String LOCK = "lock";
   private static final String IDENTITY = "identity";
   static final String NEW = ".new";
   private static final Pattern IDENTITY_LINES =
@@ -41,40 +40,35 @@ final class LogFolder {
   private static final Pattern SEGMENT_NAME = Pattern.compile("([0-9]{20})\\.seg");
   private static final int IDENTITY_BYTES_MAX = 4096;
 
-  /** Held by this process. Closing any other channel of a lock's file would release the lock. */
-  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+  private static final Pattern UNFINISHED =
+      Pattern.compile("(identity|mark|[0-9]{20}\\.seg|[0-9]+\\.snapshot)\\.new");
 
   private final Path folder;
   private final Opening opening;
 
   /** Null if opened read-only. */
-  private final @Nullable FileChannel lockChannel;
+  private final @Nullable FolderLock lock;
+
+  private final FolderWatch watch;
+
+  /** The files that may be open. Releasing the folder closes them, however far a start has come. */
+  private final Queue<FileChannel> channels = new ConcurrentLinkedQueue<>();
 
   private long logNumber;
   private int segmentBytes;
 
-  private LogFolder(Path folder, Opening opening, @Nullable FileChannel lockChannel) {
+  private LogFolder(Path folder, Opening opening, boolean locks) throws IOException {
     this.folder = folder;
     this.opening = opening;
-    this.lockChannel = lockChannel;
+    this.watch = new FolderWatch(folder);
+    this.lock = locks ? FolderLock.take(folder, Files.exists(folder.resolve(IDENTITY))) : null;
   }
 
   /** Locks or creates a folder; throws {@link BadFile} if it is in use or another member's. */
   static LogFolder take(Path folder, String identity, int segmentBytes, Opening opening)
       throws IOException {
-    Path real = createDurably(folder.toAbsolutePath()).toRealPath();
-    return take(real, opening, taken -> taken.identify(identity, segmentBytes));
-  }
-
-  /** By fsync(2), a new directory entry is durable only after a sync of its parent. */
-  private static Path createDurably(Path folder) throws IOException {
-    Path parent = folder.getParent();
-    if (parent != null && !Files.isDirectory(folder)) {
-      createDurably(parent);
-      Files.createDirectories(folder);
-      FileTrees.sync(parent);
-    }
-    return folder;
+    PrivateFiles.createFolder(folder.toAbsolutePath());
+    return take(folder.toRealPath(), opening, taken -> taken.identify(identity, segmentBytes));
   }
 
   /** Locks an existing log, whichever member it belongs to. */
@@ -84,7 +78,7 @@ final class LogFolder {
 
   /** Opens a member's log read-only, without locking it. */
   static LogFolder look(Path folder, LogIdentity identity) throws IOException {
-    LogFolder seen = new LogFolder(folder.toRealPath(), FileChannel::open, null);
+    LogFolder seen = new LogFolder(folder.toRealPath(), FileChannel::open, false);
     LogIdentity.check(folder.toString(), identity.text(), seen.identify());
     return seen;
   }
@@ -96,52 +90,16 @@ final class LogFolder {
   }
 
   private static LogFolder take(Path real, Opening opening, Look first) throws IOException {
-    LogFolder taken = new LogFolder(real, opening, lock(real));
+    LogFolder taken = new LogFolder(real, opening, true);
     try {
       first.at(taken);
+      taken.watch.add(real.resolve(FolderLock.NAME));
+      taken.watch.add(real.resolve(IDENTITY));
       return taken;
-    } catch (IOException | RuntimeException e) {
+    } catch (Throwable e) {
       taken.release();
       throw e;
     }
-  }
-
-  private static FileChannel lock(Path folder) throws IOException {
-    if (!HELD.add(folder)) {
-      throw heldBy(folder, "this process");
-    }
-    FileChannel channel = null;
-    try {
-      channel =
-          FileChannel.open(
-              folder.resolve(LOCK),
-              StandardOpenOption.CREATE,
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE);
-      if (channel.tryLock() == null) {
-        ByteBuffer pid = ByteBuffer.allocate(20);
-        channel.read(pid, 0);
-        String holder = StandardCharsets.US_ASCII.decode(pid.flip()).toString().strip();
-        throw heldBy(folder, "process " + holder);
-      }
-      channel.truncate(0);
-      byte[] own = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
-      channel.write(ByteBuffer.wrap(own), 0);
-      return channel;
-    } catch (IOException | RuntimeException e) {
-      HELD.remove(folder);
-      if (channel != null) {
-        channel.close();
-      }
-      throw e;
-    }
-  }
-
-  private static BadFile heldBy(Path folder, String holder) {
-    return BadFile.whole(
-        folder.toString(),
-        "the log is open in " + holder,
-        "stop that process, or give this member another folder");
   }
 
   private void identify(String identity, int segmentBytesWanted) throws IOException {
@@ -212,7 +170,8 @@ final class LogFolder {
       first.close();
       make(file, LogMark.fresh(logNumber));
     }
-    FileChannel channel = opening.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    watch.add(file);
+    FileChannel channel = channel(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
     return LogMark.of(file, channel, logNumber);
   }
 
@@ -234,13 +193,18 @@ final class LogFolder {
    */
   Segments segments(long start) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path half : files.filter(each -> each.toString().endsWith(NEW)).toList()) {
-        Files.delete(half);
+      for (Path file : files.toList()) {
+        if (UNFINISHED.matcher(file.getFileName().toString()).matches()) {
+          Files.delete(file);
+        }
       }
     }
     for (Path file : segmentFiles()) {
       if (base(file) < firstBase(start)) {
         Files.delete(file);
+      } else {
+        PrivateFiles.restrict(file);
+        watch.add(file);
       }
     }
     Segments segments = found(start, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -276,7 +240,14 @@ final class LogFolder {
   }
 
   private Segment open(Path file, long base, OpenOption... how) throws IOException {
-    return Segment.of(file, opening.open(file, how), logNumber, base, segmentBytes);
+    return Segment.of(file, channel(file, how), logNumber, base, segmentBytes);
+  }
+
+  private FileChannel channel(Path file, OpenOption... how) throws IOException {
+    channels.removeIf(each -> !each.isOpen());
+    FileChannel channel = opening.open(file, how);
+    channels.add(channel);
+    return channel;
   }
 
   private List<Path> segmentFiles() throws IOException {
@@ -301,9 +272,11 @@ final class LogFolder {
     try {
       Segment.fill(channel, logNumber, base, segmentBytes);
       AtomicFile.renameDurably(half, file);
+      watch.add(file);
       return new Segment(file, channel, base, segmentBytes);
     } catch (IOException e) {
       channel.close();
+      watch.checkFolder();
       Files.deleteIfExists(half);
       Files.deleteIfExists(file);
       throw e;
@@ -311,12 +284,10 @@ final class LogFolder {
   }
 
   FileChannel create(Path file) throws IOException {
-    return opening.open(
-        file,
-        StandardOpenOption.CREATE,
-        StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.READ,
-        StandardOpenOption.WRITE);
+    watch.checkFolder();
+    Files.deleteIfExists(file);
+    PrivateFiles.createFile(file);
+    return channel(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 
   private void make(Path file, ByteBuffer bytes) throws IOException {
@@ -331,8 +302,10 @@ final class LogFolder {
   }
 
   void delete(List<Segment> segments) throws IOException {
+    watch.checkFolder();
     for (Segment segment : segments) {
       segment.close();
+      watch.remove(segment.file());
       Files.delete(segment.file());
     }
     syncFolder();
@@ -353,10 +326,28 @@ final class LogFolder {
     return folder.toString();
   }
 
+  FolderWatch watch() {
+    return watch;
+  }
+
+  /** Throws if the files or the lock are no longer this log's. */
+  void check() throws IOException {
+    watch.check();
+    if (lock != null && !lock.renew()) {
+      throw new IOException("another process has taken its lock");
+    }
+  }
+
+  /** Closes all files, and then unlocks the folder. */
   void release() throws IOException {
-    if (lockChannel != null) {
-      lockChannel.close();
-      HELD.remove(folder);
+    try {
+      for (FileChannel channel : channels) {
+        channel.close();
+      }
+    } finally {
+      if (lock != null) {
+        lock.release();
+      }
     }
   }
 }

@@ -39,14 +39,14 @@ public final class LogImage implements LogDisk {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       LogFolder seen = LogFolder.look(folder, identity);
       LogMark mark = LogMark.of(file, channel, seen.logNumber());
-      Segments segments = seen.found(mark.start(), StandardOpenOption.READ);
       try {
+        Segments segments = seen.found(mark.start(), StandardOpenOption.READ);
         Segments.End end = segments.findEnd(mark.start());
         mark.check(seen, end);
         byte[] bytes = segments.read(mark.start(), end.offset());
         return new LogImage(seen.logNumber(), mark.start(), mark.durable(), bytes);
       } finally {
-        segments.close();
+        seen.release();
       }
     } catch (IOException e) {
       throw BadFile.whole(

@@ -179,8 +179,4 @@ final class LogMark {
     }
     channel.force(false);
   }
-
-  void close() throws IOException {
-    channel.close();
-  }
 }

@@ -8,15 +8,18 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.HdrHistogram.SynchronizedHistogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two I/O threads of a log: one writes and syncs, the other creates and deletes files. The
- * first failed write or sync is final, because a second sync could report success for lost pages
- * (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
+ * The two I/O threads of a log: one writes and syncs, the other creates, deletes and checks files.
+ * The first failed write or sync is final, because a second sync could report success for lost
+ * pages (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
  */
 final class LogWriter {
 
@@ -24,13 +27,15 @@ final class LogWriter {
   private static final long SYNC_NS_MAX = 3_600_000_000_000L;
 
   private static final int STAGING_BYTES = 1 << 20;
+  private static final long CHECK_INTERVAL_MS = 250;
 
   private final LogFolder folder;
   private final LogMark mark;
   private final Segments segments;
   private final Consumer<String> failed;
-  private final ExecutorService syncs = thread("log sync");
-  private final ExecutorService files = thread("log files");
+  private final ExecutorService syncs = Executors.newSingleThreadExecutor(thread("log sync"));
+  private final ScheduledExecutorService files =
+      Executors.newSingleThreadScheduledExecutor(thread("log files"));
   private final SynchronizedHistogram syncNs = new SynchronizedHistogram(SYNC_NS_MAX, 3);
   private final AtomicBoolean hasFailed = new AtomicBoolean();
   private final ByteBuffer staging = ByteBuffer.allocateDirect(STAGING_BYTES);
@@ -43,11 +48,21 @@ final class LogWriter {
     this.mark = mark;
     this.segments = segments;
     this.failed = failed;
+    var _ =
+        files.scheduleWithFixedDelay(
+            this::checkFolder, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
   }
 
-  private static ExecutorService thread(String name) {
-    return Executors.newSingleThreadExecutor(
-        task -> Thread.ofPlatform().daemon().name(name).unstarted(task));
+  private void checkFolder() {
+    try {
+      folder.check();
+    } catch (IOException | RuntimeException e) {
+      fail(e, new CompletableFuture<>());
+    }
+  }
+
+  private static ThreadFactory thread(String name) {
+    return Thread.ofPlatform().daemon().name(name).factory();
   }
 
   /** Why the log has failed; null if it has not. */
@@ -69,10 +84,11 @@ final class LogWriter {
     slowness.set(times);
   }
 
-  /** Writes and syncs; {@code done} runs on the I/O thread, and only on success. */
-  void sync(LogBuffer.Group group, Runnable done) {
+  /** Makes room, writes and syncs; {@code done} runs on the I/O thread, and only on success. */
+  void sync(Work makeRoom, LogBuffer.Group group, Runnable done) {
     onSyncThread(
         () -> {
+          makeRoom.run();
           long from = System.nanoTime();
           write(group);
           segments.force();
@@ -85,8 +101,12 @@ final class LogWriter {
   }
 
   /** Writes without syncing. Blocks. */
-  void writeNow(LogBuffer.Group group) {
-    await(() -> write(group));
+  void writeNow(Work makeRoom, LogBuffer.Group group) {
+    await(
+        () -> {
+          makeRoom.run();
+          write(group);
+        });
   }
 
   /** Runs a task on the writing thread, after all earlier ones. Blocks. */

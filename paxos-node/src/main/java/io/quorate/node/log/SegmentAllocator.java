@@ -1,11 +1,12 @@
 package io.quorate.node.log;
 
+import io.quorate.base.disk.FileErrors;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Creates segments in the background, one in advance. Owner's thread only. */
+/** Creates segments in the background, one in advance. For one thread at a time. */
 final class SegmentAllocator {
 
   /** Left to others on the file system. */
@@ -21,8 +22,8 @@ final class SegmentAllocator {
   /** The segment that is being created, if any. */
   private @Nullable CompletableFuture<Segment> coming;
 
-  /** The last preallocation failed. */
-  private boolean scarce;
+  /** Why the last segment could not be created; null if it could. */
+  private @Nullable Throwable failure;
 
   /** A disk-full fault is active. */
   private boolean barred;
@@ -54,10 +55,22 @@ final class SegmentAllocator {
         return false;
       }
     }
-    if (!scarce && segments.end() - need < payloadBytes / 2) {
+    if (failure == null && segments.end() - need < payloadBytes / 2) {
       makeNext();
     }
     return true;
+  }
+
+  /** As {@link #isMadeUpTo}, but a failure is thrown with its cause. */
+  void makeUpTo(long offset) throws IOException {
+    if (!isMadeUpTo(offset)) {
+      String cause =
+          failure instanceof IOException e
+              ? FileErrors.of(folder.path(), e)
+              : String.valueOf(failure);
+      throw new IOException(
+          "cannot create a segment: " + cause + "; fix that and restart the node", failure);
+    }
   }
 
   /** True if a segment is on its way. */
@@ -78,10 +91,10 @@ final class SegmentAllocator {
     try {
       segments.add(next.join());
       counts.segmentMade();
-      scarce = false;
+      failure = null;
       return true;
-    } catch (CompletionException noRoom) {
-      scarce = true;
+    } catch (CompletionException e) {
+      failure = e.getCause();
       return false;
     }
   }

@@ -105,12 +105,6 @@ final class Segments {
     }
   }
 
-  void close() throws IOException {
-    for (Segment segment : byBase.values()) {
-      segment.close();
-    }
-  }
-
   // ---------------------------------------------------------------- where it ends
 
   ByteBuffer trailer(long end) {

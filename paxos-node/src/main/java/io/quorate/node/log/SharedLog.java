@@ -67,7 +67,7 @@ public final class SharedLog implements AutoCloseable {
       LogScan found = LogScan.of(disk);
       disk.cut(found.end());
       return new SharedLog(disk, failed, slackBytes, found);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       disk.close();
       throw e;
     }

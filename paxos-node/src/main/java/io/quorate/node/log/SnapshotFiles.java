@@ -24,6 +24,11 @@ public interface SnapshotFiles {
   /** Deletes a file if it exists. Streams that are open can still be read to their end. */
   void delete(String name) throws IOException;
 
+  /** True if somebody else is known to have deleted the file. It does not block. */
+  default boolean isLost(String name) {
+    return false;
+  }
+
   /** A file that is being written. Closing it without a commit discards it. For one thread. */
   abstract class Writer extends OutputStream {
     private final CRC32C checksum = new CRC32C();

@@ -46,6 +46,8 @@ final class SnapshotFolder implements SnapshotFiles {
   @Override
   public InputStream open(String name, long offset) throws IOException {
     FileChannel channel = FileChannel.open(file(name), StandardOpenOption.READ);
+    PrivateFiles.restrict(file(name));
+    folder.watch().addSnapshot(file(name));
     return new BufferedInputStream(Channels.newInputStream(channel.position(offset)), 1 << 16);
   }
 
@@ -63,7 +65,13 @@ final class SnapshotFolder implements SnapshotFiles {
 
   @Override
   public void delete(String name) throws IOException {
+    folder.watch().remove(file(name));
     Files.deleteIfExists(file(name));
+  }
+
+  @Override
+  public boolean isLost(String name) {
+    return folder.watch().isLost(file(name));
   }
 
   private final class FileWriter extends Writer {
@@ -105,7 +113,9 @@ final class SnapshotFolder implements SnapshotFiles {
     public void commit() throws IOException {
       writeAndSync();
       channel.close();
+      folder.watch().checkFolder();
       AtomicFile.renameDurably(temporary, target);
+      folder.watch().addSnapshot(target);
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Failure.</b> A write or sync that fails is never retried: nothing is acknowledged from then
  * on, {@code append} returns false, {@code hasRoom} is false, and the executor runs {@code failed}
- * with one line. The member has to stop.
+ * with one line. The member has to stop. The same holds if its files are deleted or replaced.
  *
  * <p><b>After a crash.</b> {@code read} returns all that may have reached the disk, and {@code
  * LogReader} decides which part is torn or damaged. {@link #start} may then be an earlier {@code
@@ -56,6 +56,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
   /** The size of the last append that was refused for lack of space. */
   private long refusedBytes;
 
+  private boolean writerAllocates;
   private boolean closed;
 
   private WriteAheadLog(
@@ -196,7 +197,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
       writer.await(() -> {});
     } else {
       LogBuffer.Group group = buffer.take();
-      writer.writeNow(group);
+      writer.writeNow(roomFor(group), group);
       buffer.giveBack(group);
     }
   }
@@ -256,29 +257,48 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
    */
   @Override
   public boolean append(byte[] more) {
-    return append(more, more.length);
-  }
-
-  boolean append(byte[] more, int length) {
-    if (!sound) {
-      throw new IllegalStateException("a torn log must be read and cut before it is appended to");
-    }
-    if (closed || writer.failure() != null || !allocator.isMadeUpTo(end() + length)) {
+    requireSound();
+    if (closed || writer.failure() != null || !allocator.isMadeUpTo(end() + more.length)) {
       counts.refused();
-      refusedBytes = length;
+      refusedBytes = more.length;
       return false;
     }
     refusedBytes = 0;
-    buffer.add(more, length);
-    counts.appended(length);
+    buffer.add(more, more.length);
+    counts.appended(more.length);
     return true;
+  }
+
+  /**
+   * Appends without waiting for a segment, which a hung disk would never deliver. The writing
+   * thread waits instead, and a lack of room fails the log. A log uses either this or {@link
+   * #append}.
+   */
+  boolean appendAhead(byte[] more, int length) {
+    requireSound();
+    if (!closed) {
+      writerAllocates = true;
+      buffer.add(more, length);
+      counts.appended(length);
+    }
+    return !closed;
+  }
+
+  private void requireSound() {
+    if (!sound) {
+      throw new IllegalStateException("a torn log must be read and cut before it is appended to");
+    }
+  }
+
+  private LogWriter.Work roomFor(LogBuffer.Group group) {
+    return writerAllocates ? () -> allocator.makeUpTo(group.offset() + group.count()) : () -> {};
   }
 
   @Override
   public void sync(Runnable done) {
     if (!closed) {
       LogBuffer.Group group = buffer.take();
-      writer.sync(group, () -> owner.execute(() -> synced(group, done)));
+      writer.sync(roomFor(group), group, () -> owner.execute(() -> synced(group, done)));
     }
   }
 
@@ -356,8 +376,7 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
     writer.close();
     allocator.take(false);
     try {
-      segments.close();
-      mark.close();
+
       folder.release();
     } catch (IOException e) {
       // Everything has been written.

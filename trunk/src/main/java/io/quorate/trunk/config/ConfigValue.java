@@ -8,6 +8,8 @@ import io.quorate.fabric.file.ConfigFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.TextFile;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -16,12 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A value in a YAML file, with its position. Every method throws a {@link ConfigException} that
  * names the line if the value is not what the caller expects.
  */
 public final class ConfigValue {
+
+  private static final char UNDECODABLE = '\ufffd';
+  private static final String NOT_UNICODE = "the value is not valid UTF-8; save the file as UTF-8";
+
+  /** A home directory or a variable, which only a shell would expand. */
+  private static final Pattern SHELL_SYNTAX = Pattern.compile("^(~|\\$\\w|%\\w+%)|\\$\\{");
 
   private final Entry entry;
 
@@ -76,8 +85,16 @@ public final class ConfigValue {
         : translated(() -> entry.list("a list")).stream().map(ConfigValue::new).toList();
   }
 
-  /** Text that is not empty. */
+  /** Text that is not empty, and is valid in the file's encoding. */
   public String text() {
+    String text = textAsRead();
+    if (text.indexOf(UNDECODABLE) >= 0) {
+      throw error(NOT_UNICODE);
+    }
+    return text;
+  }
+
+  private String textAsRead() {
     return translated(() -> entry.text("a single value"));
   }
 
@@ -116,9 +133,34 @@ public final class ConfigValue {
     return check(() -> Address.parse(text()));
   }
 
-  /** A path; a relative one starts at the file's directory. */
+  /**
+   * A path; a relative one starts at the file's directory. One that was probably meant otherwise,
+   * such as {@code ~/data}, is refused unless it exists as written.
+   */
   public Path path() {
-    return check(() -> Path.of(entry.file()).resolveSibling(text()));
+    String text = textAsRead();
+    if (text.indexOf(UNDECODABLE) >= 0 && !exists(text)) {
+      throw error(NOT_UNICODE);
+    }
+    if (SHELL_SYNTAX.matcher(text).find() && !exists(text)) {
+      throw error(
+          "\"~\" and variables are not expanded in "
+              + Printable.quoted(text)
+              + "; write the full path");
+    }
+    return check(() -> resolve(text));
+  }
+
+  private Path resolve(String path) {
+    return Path.of(entry.file()).resolveSibling(path);
+  }
+
+  private boolean exists(String path) {
+    try {
+      return Files.exists(resolve(path));
+    } catch (InvalidPathException _) {
+      return false;
+    }
   }
 
   /** An exception that reports a problem at this value's position. */

@@ -95,11 +95,27 @@ final class ConfigValueTest {
   }
 
   @Test
-  void invalidBytesAndInnerByteOrderMarksDoNoHarm(@TempDir Path folder) throws IOException {
-    String bytes = "# \u0081\n\u00ef\u00bb\u00bfkey: caf\u00e9\n";
+  void invalidBytesAreRefusedOnlyInValues(@TempDir Path folder) throws IOException {
+    String bytes = "# \u0081\n\u00ef\u00bb\u00bfkey: tea\nother: caf\u00e9\n";
     Path file = Files.writeString(folder.resolve("a.yaml"), bytes, StandardCharsets.ISO_8859_1);
+    ConfigValue root = ConfigValue.read(file);
 
-    assertThat(ConfigValue.read(file).get("key").text()).isEqualTo("caf\ufffd");
+    assertThat(root.get("key").text()).isEqualTo("tea");
+    assertThatThrownBy(root.get("other")::text)
+        .hasMessageContaining(":3:8: the value is not valid UTF-8");
+    assertThatThrownBy(root.get("other")::path).hasMessageContaining("save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"~/q", "~ann/q", "$HOME/q", "data/${ID}", "%APPDATA%/q"})
+  void aPathForAShellIsRefusedUnlessItExistsAsWritten(String path, @TempDir Path folder)
+      throws IOException {
+    ConfigValue value =
+        ConfigValue.parse(folder.resolve("a.yaml").toString(), "data: '" + path + "'").get("data");
+
+    assertThatThrownBy(value::path).hasMessageContaining("are not expanded");
+    Path existing = Files.createDirectories(folder.resolve(path));
+    assertThat(value.path()).isEqualTo(existing);
   }
 
   @Test
