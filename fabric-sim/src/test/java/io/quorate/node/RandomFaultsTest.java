@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Outcomes stay true under a random mix of power cuts, partitions, lost disks and changes. For a
- * campaign, set the system properties {@code seeds} and {@code firstSeed}.
+ * Outcomes stay true under a random mix of power cuts, partitions, hung or lost disks and changes.
+ * For a campaign, set the system properties {@code seeds} and {@code firstSeed}.
  */
 final class RandomFaultsTest {
 
@@ -54,6 +54,7 @@ final class RandomFaultsTest {
         cluster.run(Duration.ofNanos(1L << (16 + draw(16))));
       }
       cluster.loss = (_, _, _) -> false;
+      cluster.resumeDisks();
       finishChange(changed);
     }
     cluster.run(Duration.ofSeconds(11));
@@ -122,6 +123,8 @@ final class RandomFaultsTest {
       case 6, 7 -> cluster.loss = (_, _, _) -> false;
       case 8 -> cluster.group(id).transferLeadership(anyMember());
       case 9 -> commands.replaceAll(this::retryIfUnknown);
+      case 10 -> cluster.hangDisk(id);
+      case 11, 12 -> cluster.resumeDisks();
       default -> {}
     }
   }

@@ -14,6 +14,7 @@ import io.quorate.node.log.MemoryDisk;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.trunk.config.Address;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,9 @@ final class VirtualCluster {
    * Frames, syncs and background tasks take up to this much longer, so frames overtake each other.
    */
   long jitterNs;
+
+  /** For each hung disk, the syncs that wait. */
+  private final Map<Integer, List<Runnable>> hung = new TreeMap<>();
 
   private final Simulator simulator = new Simulator();
   private final NodeNetwork network = new NodeNetwork(simulator, new SeededRandom(1), FABRIC);
@@ -145,8 +149,26 @@ final class VirtualCluster {
             new MemoryDisk(
                 done -> {
                   syncs++;
-                  simulator.after(SYNC_NS + jitter(), done);
+                  simulator.after(SYNC_NS + jitter(), () -> finishSync(id, done));
                 }));
+  }
+
+  private void finishSync(int id, Runnable done) {
+    List<Runnable> waiting = hung.get(id);
+    if (waiting == null) {
+      done.run();
+    } else {
+      waiting.add(done);
+    }
+  }
+
+  void hangDisk(int id) {
+    hung.putIfAbsent(id, new ArrayList<>());
+  }
+
+  void resumeDisks() {
+    hung.values().forEach(waiting -> waiting.forEach(done -> simulator.after(SYNC_NS, done)));
+    hung.clear();
   }
 
   /** The addresses at which a node looks for its peers. */

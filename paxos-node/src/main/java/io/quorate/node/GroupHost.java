@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -176,7 +177,7 @@ final class GroupHost {
       member.tick();
       lagSlots = member.lagSlots();
     } else if (discovery != null && discovery.isOverdue()) {
-      status.publish(GroupStatus.inactive(group.self(), discovery.obstacle()));
+      status.publish(GroupStatus.inactive(group.self(), obstacle()));
     }
     List<Request> overdue = requests.overdue();
     if (!overdue.isEmpty()) {
@@ -190,6 +191,10 @@ final class GroupHost {
   }
 
   private String obstacle() {
+    return group.node().health().explain(Optional.of(ownObstacle())).orElseThrow();
+  }
+
+  private String ownObstacle() {
     if (member != null) {
       return member.obstacle();
     }
@@ -241,6 +246,12 @@ final class GroupHost {
     status.publishLast(reason == Reason.CLOSED ? null : message);
     requests.failAll(reason, message);
     refuseJoin(message, cause);
+  }
+
+  /** Ends what callers wait for, from another thread, because the loop is blocked. */
+  void abandon(String message) {
+    requests.abandon(message);
+    refuseJoin(message, null);
   }
 
   private void run(Runnable task) {

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.quorate.node.spi.Environment;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.trunk.config.Address;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ public final class Node implements AutoCloseable, MeterBinder {
 
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final long SHUTDOWN_WAIT_MS = 2_000;
+  private static final long CLOSE_NS = 4_500_000_000L;
 
   private final NodeConfig config;
   private final Environment environment;
@@ -142,12 +144,15 @@ public final class Node implements AutoCloseable, MeterBinder {
   }
 
   /**
-   * Shuts down, and frees threads, port and data directory, within 5 s. Every open request ends.
+   * Shuts down, and frees threads, port and data directory, within 5 s. Every open request ends. A
+   * thread that ignores its interrupt is left behind, and a hung disk keeps the directory locked
+   * until it responds.
    *
    * @throws IllegalStateException if called on the node's event loop
    */
   @Override
   public void close() {
+    long deadlineNs = System.nanoTime() + CLOSE_NS;
     CompletableFuture<Void> stopped = shutdown();
     boolean interrupted = Thread.interrupted();
     try {
@@ -159,24 +164,53 @@ public final class Node implements AutoCloseable, MeterBinder {
           "node {} is closing without transferring leadership: its event loop is blocked", id());
       environment.loop().interrupt();
     }
-    release();
+    release(deadlineNs);
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private synchronized void release() {
-    if (!closed) {
-      closed = true;
-      engine.abort();
-      meters.close();
-      environment.close();
-      engine.context().openSnapshots.forEach(SnapshotOutput::closeFile);
-      if (shutdown().isDone()) {
-        engine.context().log().close();
-      } else {
-        environment.disk().close(); // The blocked loop still owns the log.
-      }
+  private synchronized void release(long deadlineNs) {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    engine.abort();
+    meters.close();
+    environment.close();
+    boolean stopped = shutdown().isDone();
+    // The disk may hang, and so may the callbacks of futures.
+    Thread files = inNewThread(() -> closeFiles(stopped));
+    if (!stopped) {
+      endsBy(inNewThread(engine::abandon), deadlineNs);
+    }
+    if (!endsBy(files, deadlineNs)) {
+      LOG.warn(
+          "node {} is closed, but {} stays locked until the disk responds", id(), config.data());
+    }
+  }
+
+  private void closeFiles(boolean loopHasStopped) {
+    engine.context().openSnapshots.forEach(SnapshotOutput::closeFile);
+    if (loopHasStopped) {
+      engine.context().log().close();
+    } else {
+      environment.disk().close(); // The blocked loop still owns the log.
+    }
+  }
+
+  private Thread inNewThread(Runnable task) {
+    return Thread.ofPlatform().name("quorate-node-" + id() + "-close").daemon().start(task);
+  }
+
+  /** An interrupt does not shorten the wait, and stays set. */
+  private static boolean endsBy(Thread thread, long deadlineNs) {
+    try {
+      return thread.join(Duration.ofNanos(deadlineNs - System.nanoTime()));
+    } catch (InterruptedException _) {
+      boolean ended = endsBy(thread, deadlineNs);
+      Thread.currentThread().interrupt();
+      return ended;
     }
   }
 }

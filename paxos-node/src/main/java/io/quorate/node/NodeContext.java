@@ -12,6 +12,7 @@ final class NodeContext {
   private final Environment environment;
   private final SharedLog log;
   private final Peers peers;
+  private final NodeHealth health;
   private final NodeCounters counters = new NodeCounters();
 
   /** The snapshot files that are being written; closing the node discards them. */
@@ -34,6 +35,7 @@ final class NodeContext {
     this.environment = environment;
     this.log = log;
     this.peers = new Peers(config, environment.transport());
+    this.health = new NodeHealth(config, environment, log);
   }
 
   NodeConfig config() {
@@ -50,6 +52,10 @@ final class NodeContext {
 
   Peers peers() {
     return peers;
+  }
+
+  NodeHealth health() {
+    return health;
   }
 
   NodeCounters counters() {

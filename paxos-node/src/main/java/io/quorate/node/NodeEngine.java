@@ -56,6 +56,11 @@ final class NodeEngine implements Transport.Listener {
   private final List<GroupDeletion> deletions = new ArrayList<>();
   private final Deque<GroupHost> active = new ArrayDeque<>();
   private final Queue<Submission> inbox = new ConcurrentLinkedQueue<>();
+
+  /** What {@link #abandon} must end, including what has not reached the loop. */
+  private final Queue<GroupHost> allHosts = new ConcurrentLinkedQueue<>();
+
+  private final Queue<GroupDeletion> allDeletions = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean turnScheduled = new AtomicBoolean();
   private final CompletableFuture<Void> terminated;
   private volatile boolean closing;
@@ -91,6 +96,14 @@ final class NodeEngine implements Transport.Listener {
     if (closing) {
       host.refuseJoin(CLOSED, null);
     } else {
+      allHosts.add(host);
+      var _ =
+          host.joined()
+              .exceptionally(
+                  _ -> {
+                    allHosts.remove(host);
+                    return null;
+                  });
       loop.execute(() -> open(host));
     }
     return host.joined();
@@ -101,6 +114,8 @@ final class NodeEngine implements Transport.Listener {
     if (closing) {
       deletion.fail(CLOSED);
     } else {
+      allDeletions.removeIf(GroupDeletion::isOver);
+      allDeletions.add(deletion);
       loop.execute(() -> startDeletion(deletion));
     }
     return deletion.result();
@@ -132,6 +147,16 @@ final class NodeEngine implements Transport.Listener {
   void abort() {
     refuseInbox();
     loop.execute(this::stop);
+  }
+
+  /** Ends every future in place of a loop that is blocked. */
+  void abandon() {
+    String message = "the node was closed while its event loop was blocked";
+    stopped = true;
+    refuseInbox();
+    allHosts.forEach(host -> host.abandon(message));
+    allDeletions.forEach(deletion -> deletion.fail(message));
+    terminated.complete(null);
   }
 
   private void refuseInbox() {
@@ -171,7 +196,9 @@ final class NodeEngine implements Transport.Listener {
     } else {
       deletions.add(deletion);
       unjoined.deleted(deletion.name());
-      deletion.start(groups.remove(deletion.name().key()));
+      GroupHost host = groups.remove(deletion.name().key());
+      deletion.start(host);
+      allHosts.remove(host);
       node.groups = groups.size();
     }
   }
@@ -245,6 +272,7 @@ final class NodeEngine implements Transport.Listener {
     }
     loop.schedule(this::tick, tickNs);
     long now = ++node.ticks;
+    node.health().tick();
     for (GroupHost host : groups.values()) {
       host.tickIfDue(now);
     }

@@ -61,7 +61,7 @@ final class OpenRequests {
   }
 
   /** Starts watching the deadline of a request that has reached the event loop. */
-  void track(Request request) {
+  synchronized void track(Request request) {
     if (newest == null || request.deadlineNs() - earliestNs < 0) {
       earliestNs = request.deadlineNs();
     }
@@ -88,7 +88,7 @@ final class OpenRequests {
     }
   }
 
-  private void unlink(Request request) {
+  private synchronized void unlink(Request request) {
     if (request.older == null) {
       oldest = request.newer;
     } else {
@@ -130,5 +130,18 @@ final class OpenRequests {
     while (oldest != null) {
       oldest.fail(reason, message);
     }
+  }
+
+  /**
+   * As {@link #failAll}, for another thread than the loop. Changes of the list are locked for it.
+   */
+  void abandon(String message) {
+    List<Request> open = new ArrayList<>();
+    synchronized (this) {
+      for (Request each = oldest; each != null; each = each.newer) {
+        open.add(each);
+      }
+    }
+    open.forEach(request -> request.abandon(message));
   }
 }

@@ -128,7 +128,8 @@ final class Reconfigurer {
     return report != null && report.diskLost();
   }
 
-  private boolean isFollowing(int node) {
+  /** At the leader: true if the node has answered within an election timeout. */
+  boolean isFollowing(int node) {
     return node == group.self() || (reports.containsKey(node) && !hasLostDisk(node));
   }
 

@@ -106,6 +106,14 @@ final class Request {
     fail(Reason.TIMED_OUT, "the command will not run again, but its outcome is no longer kept");
   }
 
+  /** Ends only the future, from any thread. The loop may resume, and then still send a command. */
+  void abandon(String message) {
+    future.completeExceptionally(
+        operation instanceof GroupOperation.Read
+            ? new RefusedException(Reason.CLOSED, owner.describe(message))
+            : new UnknownOutcomeException(owner.describe(message), id));
+  }
+
   private boolean finish(NodeCounters.Outcome outcome) {
     if (done) {
       return false;

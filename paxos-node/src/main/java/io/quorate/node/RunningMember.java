@@ -13,8 +13,6 @@ import io.quorate.paxos.message.Message;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A running member of a group. It routes requests, frames and the replica's effects to its parts.
@@ -26,8 +24,6 @@ final class RunningMember implements ReplicaDriver.Listener {
 
   /** With this much unsynced, a member ignores further values and fetches them later. */
   private static final long UNSYNCED_BYTES_MAX = 64 << 20;
-
-  private static final String NOT_A_MEMBER = "this node is not a member; a member can add it";
 
   private final GroupContext group;
   private final OpenRequests requests;
@@ -46,13 +42,13 @@ final class RunningMember implements ReplicaDriver.Listener {
   private final Compaction snapshots;
   private final CatchUpServer catchUpServer;
   private final CatchUpClient catchUpClient;
+  private final MemberHealth health;
   private Roster roster;
   private boolean statusChanged = true;
   private boolean removed;
   private boolean resigning;
   private long chosenBelow;
   private long nextMaintenance;
-  private long lastLedAt;
 
   RunningMember(
       GroupContext group, Loader.Loaded loaded, OpenRequests requests, StatusPublisher status) {
@@ -75,6 +71,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     snapshots = new Compaction(group, driver, loaded);
     catchUpServer = new CatchUpServer(group, replica, recent, snapshots);
     catchUpClient = new CatchUpClient(group, replica, snapshots, proposals::snapshotInstalled);
+    health = new MemberHealth(group, driver, reconfigurer, addresses, catchUpClient, snapshots);
   }
 
   void start(Loader.Loaded loaded) {
@@ -83,7 +80,6 @@ final class RunningMember implements ReplicaDriver.Listener {
     // A crash may have come between a snapshot's download and the replica's record of it.
     loaded.snapshot().ifPresent(snapshot -> driver.install(snapshot.header()));
     nextMaintenance = group.now() + Ticks.ELECTION;
-    lastLedAt = group.now();
     publishStatus();
   }
 
@@ -95,7 +91,8 @@ final class RunningMember implements ReplicaDriver.Listener {
       case GroupOperation.Read read when read.local() -> reads.add(request, true);
       case GroupOperation.Create _ -> request.answer();
       case GroupOperation.Snapshot _ -> snapshots.request(request);
-      case GroupOperation _ when removed -> request.fail(Reason.NOT_A_MEMBER, NOT_A_MEMBER);
+      case GroupOperation _ when removed ->
+          request.fail(Reason.NOT_A_MEMBER, MemberHealth.NOT_A_MEMBER);
       case Command.Add add -> {
         if (guard.admits(request, add.node(), state.roster())) {
           proposals.add(request);
@@ -212,9 +209,7 @@ final class RunningMember implements ReplicaDriver.Listener {
 
   void tick() {
     driver.tick();
-    if (driver.reachableLeader() != 0) {
-      lastLedAt = group.now();
-    }
+    health.tick();
     reconfigurer.tick();
     snapshots.tick();
     catchUpServer.tick();
@@ -352,38 +347,10 @@ final class RunningMember implements ReplicaDriver.Listener {
             now.acceptors(),
             learners,
             state.format(),
-            Optional.ofNullable(problem()).or(() -> Optional.ofNullable(guard.warning()))));
+            health.report(guard.warning())));
   }
 
-  private @Nullable String problem() {
-    if (replica.isRecovering() && replica.configuration().isAcceptor(group.self())) {
-      return "this node has lost its disk, and votes again once a majority of the others has restored it";
-    }
-    String trouble = replica.trouble();
-    if (trouble != null) {
-      return trouble;
-    }
-    String fetching = catchUpClient.problem();
-    if (fetching != null) {
-      return fetching;
-    }
-    boolean isCutOff = driver.reachableLeader() == 0 && group.now() - lastLedAt > Ticks.OVERDUE;
-    return isCutOff && replica.isNeeded(group.self()) ? connections() : snapshots.problem();
-  }
-
-  /** The most likely reason why requests are not answered. */
   String obstacle() {
-    String problem = problem();
-    if (problem != null) {
-      return problem;
-    }
-    return replica.isNeeded(group.self()) ? connections() : NOT_A_MEMBER;
-  }
-
-  private String connections() {
-    List<Integer> missing =
-        addresses.members().stream().filter(node -> !group.peers().isReachable(node)).toList();
-    return (replica.trusted() == 0 ? "there is no leader" : "node " + replica.trusted() + " leads")
-        + (missing.isEmpty() ? "" : ", and nodes " + missing + " are not connected");
+    return health.obstacle();
   }
 }

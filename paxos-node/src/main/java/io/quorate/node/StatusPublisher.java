@@ -16,6 +16,7 @@ final class StatusPublisher {
   private final GroupContext group;
   private final List<Consumer<GroupStatus>> listeners = new ArrayList<>();
   private volatile GroupStatus current;
+  private volatile boolean ended;
 
   StatusPublisher(GroupContext group) {
     this.group = group;
@@ -23,7 +24,8 @@ final class StatusPublisher {
   }
 
   GroupStatus current() {
-    return current;
+    Optional<String> blocked = ended ? Optional.empty() : group.node().health().loopProblem();
+    return blocked.isEmpty() ? current : with(current, current.leader(), blocked);
   }
 
   synchronized void addListener(Consumer<GroupStatus> listener) {
@@ -40,15 +42,13 @@ final class StatusPublisher {
 
   /** Publishes that the member has stopped; the caller logs why. */
   void publishLast(@Nullable String problem) {
-    GroupStatus last = current;
-    set(
-        new GroupStatus(
-            last.self(),
-            0,
-            last.voters(),
-            last.learners(),
-            last.format(),
-            Optional.ofNullable(problem)));
+    ended = true;
+    set(with(current, 0, Optional.ofNullable(problem)));
+  }
+
+  private static GroupStatus with(GroupStatus status, int leader, Optional<String> problem) {
+    return new GroupStatus(
+        status.self(), leader, status.voters(), status.learners(), status.format(), problem);
   }
 
   private synchronized void set(GroupStatus next) {

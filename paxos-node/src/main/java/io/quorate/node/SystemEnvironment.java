@@ -9,6 +9,7 @@ import io.quorate.trunk.TrunkStats;
 import java.io.InterruptedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -47,6 +48,10 @@ final class SystemEnvironment implements Environment {
       transport.close();
       throw e;
     }
+  }
+
+  Optional<String> certificateProblem() {
+    return transport.certificateProblem();
   }
 
   TrunkStats trunkStats() {

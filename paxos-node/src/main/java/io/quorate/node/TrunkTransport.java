@@ -11,6 +11,7 @@ import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.PeerOptions;
 import io.quorate.trunk.config.TrunkConfig;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -42,6 +43,10 @@ final class TrunkTransport implements Transport, EventLoop, PeerListener {
 
   private Listener listener() {
     return Objects.requireNonNull(listener, "received a frame before the transport was started");
+  }
+
+  Optional<String> certificateProblem() {
+    return trunk.certificateProblem();
   }
 
   TrunkStats stats() {

@@ -250,6 +250,22 @@ class NodeTrialTest {
   }
 
   @Test
+  void soIsACheckedExceptionThatIsNotDeclared() {
+    class Undeclared extends Stock {
+      @Override
+      public byte[] apply(byte[] command) {
+        return undeclared(new IOException());
+      }
+
+      @SuppressWarnings("unchecked")
+      private static <T extends Throwable> byte[] undeclared(Throwable thrown) throws T {
+        throw (T) thrown;
+      }
+    }
+    assertThat(failure(trial(Undeclared::new))).hasCauseInstanceOf(IOException.class);
+  }
+
+  @Test
   void aMachineThatContradictsItsModelIsNotLinearizable() {
     NodeTrial trial =
         trial(Stock::new)

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -35,12 +36,13 @@ import org.slf4j.LoggerFactory;
 public final class Trunk implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Trunk.class);
-  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  private static final Duration CLOSE_LIMIT = Duration.ofMillis(1_500);
 
   private final TrunkContext context;
   private final Address address;
   private final TrunkSockets sockets;
   private final PeerTable peers;
+  private final CertificateWatch certificates;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private Trunk(Builder builder) {
@@ -67,6 +69,10 @@ public final class Trunk implements AutoCloseable {
     builder.bindings.forEach(context.endpoints()::bind);
     config.peers().forEach(peers::put);
     sockets.register(new IncomingConnections(context, sockets, peers, builder.admission)::accept);
+    certificates = new CertificateWatch(context, builder.warnings);
+    if (tls != null) {
+      threads.startBlocking("certificates", () -> certificates.watch(tls));
+    }
   }
 
   /** Opens a trunk without callbacks; see {@link Builder#build} for the exceptions. */
@@ -195,6 +201,14 @@ public final class Trunk implements AutoCloseable {
     return context.threads().loop().inEventLoop();
   }
 
+  /**
+   * What is wrong with this trunk's certificates: one has expired or does so within 14 days, or
+   * changed files cannot be loaded. Usable files are loaded within a second, for later connections.
+   */
+  public Optional<String> certificateProblem() {
+    return certificates.problem();
+  }
+
   /** The current counters. */
   public TrunkStats stats() {
     return new TrunkStats(
@@ -208,7 +222,8 @@ public final class Trunk implements AutoCloseable {
 
   /**
    * Writes what is queued, for a second at most, and frees the port and the threads. Waits up to
-   * two seconds for that, unless it is called on the event loop.
+   * 1.5 s for that, unless it is called on the event loop. If a callback still blocks the loop
+   * then, the sockets are closed without it.
    */
   @Override
   public void close() {
@@ -298,13 +313,16 @@ public final class Trunk implements AutoCloseable {
       return this;
     }
 
-    /** Replaces the clock that stamps frames. Time-outs do not use it. */
+    /**
+     * Replaces the clock that stamps frames and tells when certificates expire. Time-outs do not
+     * use it.
+     */
     public Builder clock(InstantSource clock) {
       this.clock = clock;
       return this;
     }
 
-    /** Sends the lines about refusals here instead of to SLF4J. */
+    /** Sends the lines about refusals and certificates here instead of to SLF4J. */
     public Builder warnings(Consumer<String> warnings) {
       this.warnings = warnings;
       return this;

@@ -104,7 +104,8 @@ final class TrunkSockets {
     CompletableFuture<List<InetAddress>> result = new CompletableFuture<>();
     trunk
         .threads()
-        .startLookup(
+        .startBlocking(
+            "lookup",
             () -> {
               List<InetAddress> addresses = lookUp(host);
               trunk.threads().execute(() -> result.complete(addresses));

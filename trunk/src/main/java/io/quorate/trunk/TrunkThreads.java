@@ -13,13 +13,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The threads of a trunk: its event loop, and one for each name lookup in progress. */
+/** The threads of a trunk: its event loop, and one for each task that blocks. */
 final class TrunkThreads {
 
   /** Netty's default lets a stream of tasks keep the loop from its sockets for a whole second. */
   private static final long TASK_QUANTUM_MILLIS = 1;
 
-  private final Set<Thread> lookups = ConcurrentHashMap.newKeySet();
+  private final Set<Thread> blocking = ConcurrentHashMap.newKeySet();
+  private final LoopSelector selector = new LoopSelector();
   private final String name;
   private final EventLoop loop;
   private volatile @Nullable Thread loopThread;
@@ -32,7 +33,7 @@ final class TrunkThreads {
         new SingleThreadIoEventLoop(
             null,
             starter,
-            NioIoHandler.newFactory(),
+            NioIoHandler.newFactory(selector),
             Integer.MAX_VALUE,
             RejectedExecutionHandlers.reject(),
             TASK_QUANTUM_MILLIS);
@@ -57,24 +58,32 @@ final class TrunkThreads {
     }
   }
 
-  void startLookup(Runnable lookup) {
-    lookups.removeIf(thread -> !thread.isAlive());
-    lookups.add(Thread.ofPlatform().name(name + "-lookup").daemon().start(lookup));
+  /** Starts a thread that is interrupted when the trunk closes. */
+  void startBlocking(String purpose, Runnable task) {
+    blocking.removeIf(thread -> !thread.isAlive());
+    blocking.add(Thread.ofPlatform().name(name + "-" + purpose).daemon().start(task));
   }
 
   void shutDown() {
-    lookups.forEach(Thread::interrupt);
+    blocking.forEach(Thread::interrupt);
     var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
   }
 
-  /** Waits for the threads to end. An interrupt does not shorten the wait, and stays set. */
+  /**
+   * Waits for the threads to end, and closes the sockets of a loop that does not. An interrupt does
+   * not shorten the wait, and stays set.
+   */
   void join(Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     Thread thread = loopThread;
     if (thread != null) {
       joinUntil(thread, deadline);
+      if (thread.isAlive()) {
+        blocking.forEach(Thread::interrupt);
+        selector.closeWithSockets();
+      }
     }
-    lookups.forEach(lookup -> joinUntil(lookup, deadline));
+    blocking.forEach(each -> joinUntil(each, deadline));
   }
 
   private static void joinUntil(Thread thread, long deadline) {

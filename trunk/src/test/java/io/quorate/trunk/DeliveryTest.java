@@ -217,12 +217,19 @@ final class DeliveryTest {
           throw new IllegalStateException("broken");
         });
     a.trunk.send(2, 0, 9, new byte[1]);
+    b.trunk.bind(
+        10,
+        _ -> {
+          throw new StackOverflowError();
+        });
     a.trunk.send(2, 0, 8, new byte[1]);
+    a.trunk.send(2, 0, 10, new byte[1]);
     a.assertReaches(b);
 
     assertThat(b.warnings.get(0))
         .isEqualTo("unknown endpoint: peer 1 sent to endpoint 9, but it is not bound");
     assertThat(b.warnings.get(1)).contains("callback failed", "broken");
+    assertThat(b.refusals(Refusal.CALLBACK_FAILED)).isEqualTo(2);
   }
 
   @Test

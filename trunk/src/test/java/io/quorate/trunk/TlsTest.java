@@ -13,12 +13,17 @@ import io.netty.handler.ssl.SslProvider;
 import io.quorate.trunk.TestTrunks.End;
 import io.quorate.trunk.config.TlsConfig;
 import io.quorate.trunk.config.TrunkConfig;
+import io.quorate.trunk.tls.MutualTls;
 import io.quorate.trunk.wire.FrameType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,10 +41,16 @@ final class TlsTest {
   @BeforeAll
   static void makeCertificates() throws InterruptedException {
     String signed = " -CA ca.pem -CAkey ca.key -addext basicConstraints=CA:FALSE";
-    openssl("ca", "-newkey ed25519 -subj /CN=ca");
+    openssl("ca", "-newkey ed25519 -subj /CN=ca -days 365");
     openssl("1", "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=quorate-1" + signed);
     openssl(
         "2", "-newkey rsa:2048 -subj /CN=quorate-9 -addext subjectAltName=URI:quorate:2" + signed);
+    openssl("short-ca", "-newkey ed25519 -subj /CN=short-ca -days 20");
+    for (String id : List.of("1", "2")) {
+      openssl(
+          "next-" + id,
+          "-newkey ed25519 -days 90 -subj /CN=quorate-" + id + signed.replace("ca.", "short-ca."));
+    }
     openssl("3", "-newkey ed25519 -subj /CN=quorate-3");
   }
 
@@ -156,5 +167,70 @@ final class TlsTest {
 
     assertThatThrownBy(() -> TrunkConfig.read(file))
         .hasMessageContainingAll("a.yaml:" + line + ":", problem);
+  }
+
+  private static void install(String name, Path target) throws IOException {
+    Files.write(target, Files.readAllBytes(directory.resolve(name)));
+  }
+
+  /** Trunk 1 with files of its own, and a clock that gains ten seconds whenever it is read. */
+  private End renewable(TlsConfig own) throws IOException {
+    install("1.pem", own.certificate());
+    install("1.key", own.key());
+    install("ca.pem", own.trust());
+    AtomicLong gained = new AtomicLong();
+    return trunks.open(
+        Trunk.builder(config(1).withTls(own))
+            .clock(() -> Instant.now().plusSeconds(gained.addAndGet(10))));
+  }
+
+  private static TlsConfig named(Path folder, String name, String trust) {
+    return new TlsConfig(
+        folder.resolve(name + ".pem"),
+        folder.resolve(name + ".key"),
+        folder.resolve(trust + ".pem"));
+  }
+
+  private static void awaitProblem(End end, String text) {
+    waitUntil(() -> end.trunk.certificateProblem().orElse("").contains(text));
+  }
+
+  @Test
+  void aRenewalTakesEffectWhenAllItsFilesAgree(@TempDir Path folder) throws IOException {
+    TlsConfig own = named(folder, "own", "trust");
+    End a = renewable(own);
+
+    install("next-1.key", own.key());
+    awaitProblem(a, "own.key is not the key of the certificate");
+    install("next-1.pem", own.certificate());
+    awaitProblem(a, "own.pem is not signed by an authority in");
+    Files.writeString(own.trust(), "-----BEGIN CERTIFICATE-----");
+    awaitProblem(a, "trust.pem has no certificate");
+    End old = secure(2);
+    connect(old, a);
+    install("short-ca.pem", own.trust());
+    waitUntil(() -> a.trunk.certificateProblem().isEmpty());
+    old.assertReaches(a);
+
+    old.trunk.close();
+    End renewed = trunks.open(config(2).withTls(named(directory, "next-2", "short-ca")));
+    connect(renewed, a);
+    renewed.assertReaches(a);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, ca, 17, 1.pem expires at",
+    "1, ca, 31, 1.pem expired at",
+    "next-1, short-ca, 7, short-ca.pem expires at"
+  })
+  void aCertificateIsReportedFromTwoWeeksBeforeItsEnd(
+      String name, String trust, int days, String problem) {
+    TlsConfig files = named(directory, name, trust);
+    MutualTls tls = new MutualTls(1, files.certificate(), files.key(), files.trust());
+
+    assertThat(tls.refresh(Instant.now())).isEmpty();
+    assertThat(tls.refresh(Instant.now().plus(Duration.ofDays(days))).orElseThrow())
+        .contains(problem);
   }
 }

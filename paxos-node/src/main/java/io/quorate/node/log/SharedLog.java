@@ -34,6 +34,7 @@ public final class SharedLog implements AutoCloseable {
   private final List<GroupLog> unsynced = new ArrayList<>();
 
   private int lastNumber;
+  private long syncsStarted;
   private boolean syncRunning;
   private boolean syncRequested;
 
@@ -119,6 +120,7 @@ public final class SharedLog implements AutoCloseable {
     unsynced.clear();
     syncRequested = false;
     syncRunning = true;
+    syncsStarted++;
     disk.sync(() -> finishSync(covered, start));
   }
 
@@ -140,6 +142,11 @@ public final class SharedLog implements AutoCloseable {
       stopped = true;
       failed.accept(line);
     }
+  }
+
+  /** The number of the sync in progress, counted from 1; 0 if there is none. */
+  public long runningSync() {
+    return syncRunning ? syncsStarted : 0;
   }
 
   /** The bytes that are written and not yet durable. */

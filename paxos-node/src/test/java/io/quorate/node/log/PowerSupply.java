@@ -24,6 +24,11 @@ public final class PowerSupply {
     sectors.stall();
   }
 
+  /** Ends a stall: all syncs fail. */
+  public void failSyncs() {
+    sectors.fail();
+  }
+
   /** Stops the node, and loses sectors that it has not synced. */
   public void cut(FileDisk disk, Runnable stopNode, Random random) throws IOException {
     sectors.fail();
