@@ -27,7 +27,7 @@ public interface Observer {
   /** The replica of a node starts again and remembers nothing. */
   default void started(int node, int incarnation) {}
 
-  /** The replica of a node has won its memory back. */
+  /** The replica of a node has recovered its promises and votes. */
   default void recovered(int node, RecoveredState memory) {}
 
   /** A replica's disk has these records, in this order after those before, from now on. */

@@ -218,7 +218,7 @@ final class AttachTest {
     refused(options(SWITCHES, Durability.VOLATILE), "s2 has flows in table 241");
     mininet.run("ovs-ofctl", "del-flows", "s2", "table=241");
     mininet.run("ovs-vsctl", "set", "bridge", "s3", "protocols=OpenFlow10");
-    refused(options(SWITCHES, Durability.VOLATILE), "s3 speaks");
+    refused(options(SWITCHES, Durability.VOLATILE), "s3 allows only [OpenFlow10]");
     mininet.run("ovs-vsctl", "clear", "bridge", "s3", "protocols");
 
     assertThat(mininet.state(SWITCHES, HOSTS)).isEqualTo(before);

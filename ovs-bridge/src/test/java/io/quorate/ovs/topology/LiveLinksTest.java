@@ -119,7 +119,7 @@ final class LiveLinksTest {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       assertThat(ask(channel, "nonsense")).contains("\"ok\":false", "not JSON");
       assertThat(ask(channel, "[".repeat(5_000))).contains("\"ok\":false");
-      assertThat(ask(channel, "{\"do\":\"dance\"}")).contains("cannot \\\"dance\\\"");
+      assertThat(ask(channel, "{\"do\":\"dance\"}")).contains("unknown command \\\"dance\\\"");
       assertThat(ask(channel, "{\"do\":\"begin\",\"fault\":\"faults: [\"}"))
           .contains("\"ok\":false");
       assertThat(ask(channel, "{\"do\":\"end\",\"number\":\"x\"}"))
