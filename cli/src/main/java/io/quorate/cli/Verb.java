@@ -13,6 +13,7 @@ enum Verb {
   REPLAY("Replay a recorded run, bit for bit."),
   SHRINK("Minimize a failed run."),
   TRACE("Draw the timeline of a run: a line for each event, a column for each node."),
+  EXPLAIN("Tell why a run failed: the steps that led to it, and the rule that broke."),
   VIEW("Open a run as a page in the browser: overview, topology, messages, history."),
   CHECK("Check whether histories are linearizable."),
   FLOWS("Print the flow entries and groups that a fabric's switches have at boot."),
@@ -51,6 +52,7 @@ enum Verb {
           case REPLAY -> new CommandLine(new ReplayVerb(console));
           case SHRINK -> new CommandLine(new ShrinkVerb(console));
           case TRACE -> new CommandLine(new TraceVerb(console));
+          case EXPLAIN -> new CommandLine(new ExplainVerb(console));
           case VIEW -> new CommandLine(new ViewVerb(console));
           case CHECK -> new CommandLine(CheckVerb.command(console));
           case FLOWS -> new CommandLine(new FlowsVerb(console));

@@ -27,8 +27,11 @@ public record Cause(
     List<Integer> events,
     List<Sentence> story) {
 
-  /** A sentence of the story, and the events that it is about. */
-  public record Sentence(String text, List<Integer> events) {
+  /** With a heading and the rule, a story fits in 40 lines. */
+  static final int SENTENCES_MAX = 35;
+
+  /** A sentence of the story, its time, and the events that it is about. */
+  public record Sentence(long timeNs, String text, List<Integer> events) {
     public Sentence {
       events = List.copyOf(events);
     }
@@ -51,6 +54,13 @@ public record Cause(
 
   /** As {@link #of(Path)}, for a run that is already open. */
   public static @Nullable Cause of(SavedRun run) {
-    return RelatedEvents.cause(run);
+    if (!run.violations().isEmpty()) {
+      return ViolationCause.of(run, run.violations().getFirst());
+    }
+    return run.histories().stream()
+        .filter(each -> each.findings().isInvalid())
+        .findFirst()
+        .map(each -> HistoryCause.of(run, each))
+        .orElse(null);
   }
 }

@@ -9,7 +9,10 @@ public final class ValueText {
   private ValueText() {}
 
   public static String of(Value value) {
-    byte[] payload = value.isBatch() ? new byte[0] : HostAgreement.payload(value);
+    if (value.isBatch()) {
+      return "batch " + value.parts().stream().map(ValueText::of).toList();
+    }
+    byte[] payload = HostAgreement.payload(value);
     return payload.length == 0
         ? value.toString()
         : "'%s' (%x:%d)"

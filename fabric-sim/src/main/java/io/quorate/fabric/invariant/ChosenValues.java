@@ -4,6 +4,7 @@ import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.Report;
 import io.quorate.fabric.observe.SequenceTable;
+import io.quorate.fabric.observe.ValueText;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Incarnations;
@@ -131,13 +132,13 @@ public final class ChosenValues implements Observer {
           "slot "
               + accept.slot()
               + ": "
-              + already.value()
+              + ValueText.of(already.value())
               + " was chosen in "
               + already.ballot()
               + ", and "
               + accept.ballot()
               + " proposes "
-              + accept.value());
+              + ValueText.of(accept.value()));
     }
   }
 
@@ -260,11 +261,11 @@ public final class ChosenValues implements Observer {
           "slot "
               + delivery.slot()
               + ": "
-              + expected.value()
+              + ValueText.of(expected.value())
               + " was chosen, but node "
               + node
               + " delivered "
-              + delivery.value());
+              + ValueText.of(delivery.value()));
     }
   }
 }

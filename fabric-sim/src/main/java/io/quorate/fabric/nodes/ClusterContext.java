@@ -60,6 +60,27 @@ public record ClusterContext(
     }
   }
 
+  /** Records a member's role and state. */
+  void state(String node, String role, Supplier<String> state) {
+    if (watcher.timeline().isOn()) {
+      String text = state.get();
+      TraceEvent.Detail detail = new TraceEvent.Detail(-1, "", "", "", role, text);
+      long nowNs = simulator().nowNs();
+      watcher
+          .timeline()
+          .log(
+              new TraceEvent(
+                  nowNs,
+                  node,
+                  TraceEvent.Kind.STATE,
+                  "",
+                  TraceEvent.NO_SLOT,
+                  "",
+                  role + ", " + text,
+                  detail));
+    }
+  }
+
   void violated(NodeInvariant invariant, String what) {
     watcher.violated(invariant.text, what);
   }

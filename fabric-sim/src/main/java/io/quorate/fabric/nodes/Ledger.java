@@ -66,6 +66,12 @@ final class Ledger {
 
   /** A member has applied the command that follows those that it had. */
   void applied(WatchedMachine member, int operation, byte[] command, byte[] result) {
+    context.log(
+        member.toString(),
+        TraceEvent.Kind.DELIVERED,
+        () ->
+            "applies command %d, %s, with result %s"
+                .formatted(member.commands(), show(command), show(result)));
     int index = member.commands() - 1;
     if (index == entries.size()) {
       append(operation, command);

@@ -72,10 +72,15 @@ final class NodeProcess {
     leads = status.isLeader();
     TraceEvent.Kind kind = elected ? TraceEvent.Kind.ELECTION : TraceEvent.Kind.NOTE;
     context.log(machine.toString(), kind, () -> describe(status));
+    context.state(machine.toString(), role(status), () -> describe(status));
     if (elected) {
       context.watcher().led(machine.toString());
     }
     status.problem().filter(text -> text.startsWith("stopped by")).ifPresent(onStopped);
+  }
+
+  private static String role(GroupStatus status) {
+    return status.isLeader() ? "leader" : "follower";
   }
 
   static String describe(GroupStatus status) {

@@ -1,0 +1,38 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.cause.Explanation;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate explain}: why a run failed. */
+@Command(
+    name = "explain",
+    description = {
+      "Prints the steps that led to the failure, in at most 40 lines, and then the rule that broke."
+          + " Shrink the run first for the clearest story; see docs/explain.md."
+    },
+    footer = {"  ./quorate explain runs/wan-three-1"})
+final class ExplainVerb implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(index = "0", paramLabel = "RUN", description = "The run directory.")
+  private Path run = Path.of("");
+
+  @Option(names = "--json", description = "Print the outcome and the cause as JSON.")
+  private boolean json;
+
+  ExplainVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    Explanation explanation = Explanation.of(run);
+    String text = json ? explanation.json() : String.join("\n", explanation.lines());
+    console.out().print(text + "\n");
+    return ExitCode.FINE;
+  }
+}

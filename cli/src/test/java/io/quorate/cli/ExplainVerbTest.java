@@ -1,0 +1,46 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ExplainVerbTest {
+  @TempDir Path temp;
+
+  @Test
+  void printsTheStoryAsTextOrJson() throws IOException {
+    Files.writeString(
+        temp.resolve("summary.json"),
+        """
+        {"outcome": "violation", "violations": [{"invariant": "odd", "time-ns": 9, "what": "slot 3"}]}
+        """);
+    Files.writeString(
+        temp.resolve("timeline.jsonl"),
+        """
+        {"time": 9, "node": "S1", "kind": "delivered", "slot": 3, "text": "delivered: no-op"}
+        """);
+
+    Invocation text = Invocation.of("explain", temp);
+    JsonObject cause =
+        JsonText.object(Invocation.of("explain", temp, "--json").out()).object("cause");
+
+    assertThat(text.exitCode()).isEqualTo(ExitCode.FINE);
+    assertThat(text.out()).endsWith("S1 delivers slot 3 = no-op.\nBroken rule: odd: slot 3\n");
+    assertThat(cause.number("slot")).isEqualTo(3);
+    assertThat(cause.objects("story").getFirst().number("time-ns")).isEqualTo(9);
+  }
+
+  @Test
+  void refusesADirectoryThatIsNotARun() {
+    Invocation explain = Invocation.of("explain", temp);
+
+    assertThat(explain.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(explain.err()).contains("is not a run directory").hasLineCount(1);
+  }
+}

@@ -1,0 +1,124 @@
+package io.quorate.fabric.cause;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.trace.TraceEvent;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes, slots and requests that a failure is about. The sets grow as the timeline reveals
+ * more.
+ *
+ * @param timeNs when the failure showed
+ * @param group the group's id, or 0 if the failure names none
+ * @param members the group's members, in the order of their node ids
+ */
+record Suspects(
+    long timeNs,
+    int group,
+    List<String> members,
+    Set<String> nodes,
+    Set<Long> slots,
+    Set<String> requests) {
+  static final Pattern GROUP = Pattern.compile(" ?\\(group (\\d{1,9})\\)$");
+
+  private static final Pattern SLOT =
+      Pattern.compile("(before |below )?\\bslots?( below| was| is)?[ =](\\d{1,18})\\b");
+  private static final Pattern NODES =
+      Pattern.compile("\\bnodes? \\[?(\\d{1,9}(?:(?:, | and )\\d{1,9}){0,99})\\b");
+  private static final Pattern REQUEST =
+      Pattern.compile("([\\w-]{1,99}\\.\\d{1,9})(?::? request)? (\\d{1,9})\\b");
+  private static final int NAMED_MAX = 3;
+
+  /** Suspects nothing yet. */
+  static Suspects none(@Nullable Fabric fabric, int group, long timeNs) {
+    List<String> members =
+        fabric == null || !fabric.hasPaxos()
+            ? List.of()
+            : fabric.services().stream()
+                .map(service -> service.group())
+                .filter(each -> group == 0 || each.id() == group)
+                .findFirst()
+                .map(PaxosGroup::members)
+                .orElse(List.of());
+    return new Suspects(
+        timeNs,
+        group,
+        members,
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>());
+  }
+
+  /** Those that the violation's text names, which is all that a run records of it. */
+  static Suspects of(@Nullable Fabric fabric, Violation violation) {
+    String text = violation.what();
+    Suspects suspects = none(fabric, groupOf(text), violation.timeNs());
+    SLOT.matcher(text).results().limit(NAMED_MAX).forEach(suspects::addSlot);
+    REQUEST
+        .matcher(text)
+        .results()
+        .limit(NAMED_MAX)
+        .forEach(found -> suspects.requests.add(found.group(1) + " " + found.group(2)));
+    NODES
+        .matcher(text)
+        .results()
+        .flatMap(found -> Pattern.compile("\\D+").splitAsStream(found.group(1)))
+        .map(Integer::parseInt)
+        .filter(node -> node >= 1 && node <= suspects.members.size())
+        .forEach(node -> suspects.nodes.add(suspects.members.get(node - 1)));
+    if (fabric != null) {
+      suspects.addNamed(fabric, List.of(text.split("[^\\w-]+")));
+    }
+    return suspects;
+  }
+
+  private void addSlot(MatchResult found) {
+    long slot = Long.parseLong(found.group(3));
+    boolean isBound = found.group(1) != null || " below".equals(found.group(2));
+    if (isBound && slot > 0) {
+      slots.add(slot - 1);
+    }
+    slots.add(slot);
+  }
+
+  /** A service host stands for its switch, which hands it the packets. */
+  private void addNamed(Fabric fabric, List<String> words) {
+    fabric.switches().stream().map(each -> each.name()).filter(words::contains).forEach(nodes::add);
+    for (Host host : fabric.hosts()) {
+      if (words.contains(host.name()) && host.role() != Host.Role.CLIENT) {
+        nodes.add(host.name());
+        nodes.add(host.attachedTo());
+      }
+    }
+  }
+
+  private static int groupOf(String text) {
+    Matcher named = GROUP.matcher(text);
+    return text.endsWith(")") && named.find() ? Integer.parseInt(named.group(1)) : 0;
+  }
+
+  boolean isOfOtherGroup(TraceEvent event) {
+    int named = group == 0 ? 0 : groupOf(event.text());
+    return named != 0 && named != group;
+  }
+
+  /** True if the event is about one of the slots or, having no slot, one of the requests. */
+  boolean touches(Occurrence each) {
+    return each.event.slot() == TraceEvent.NO_SLOT
+        ? hasRequestOf(each)
+        : slots.contains(each.event.slot()) && !each.hasSlotAsBound();
+  }
+
+  boolean hasRequestOf(Occurrence each) {
+    return !requests.isEmpty() && each.requests().stream().anyMatch(requests::contains);
+  }
+}

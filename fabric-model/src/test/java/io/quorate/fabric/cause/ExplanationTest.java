@@ -1,0 +1,147 @@
+package io.quorate.fabric.cause;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Timelines are written by hand, with apostrophes for quotation marks. */
+final class ExplanationTest {
+  private static final String B_DELIVERS =
+      "{'time':900000,'node':'B','kind':'delivered','slot':7,'text':'delivered: no-op'}\n";
+
+  @TempDir Path run;
+
+  private Explanation failed(String what, String timeline) throws IOException {
+    String violation = "{'invariant':'agreement','time-ns':900000,'what':'" + what + "'}";
+    write("summary.json", "{'outcome':'violation','violations':[" + violation + "]}");
+    write("timeline.jsonl", timeline);
+    return Explanation.of(run);
+  }
+
+  private void write(String file, String text) throws IOException {
+    Files.writeString(run.resolve(file), text.replace('\'', '"'));
+  }
+
+  @Test
+  void theStoryFollowsAMessageAcrossHopsAndLeavesOutWhatHappenedBesideIt() throws IOException {
+    Explanation explanation =
+        failed(
+            "slot 7 differs",
+            """
+            {'time':1000,'node':'A','kind':'state','role':'follower','text':'follower'}
+            {'time':1000,'node':'W','kind':'state','role':'follower','text':'follower'}
+            {'time':2000,'node':'A','kind':'timer','text':'time-out'}
+            {'time':2000,'node':'A','kind':'state','role':'leader','state':'term 2'}
+            {'time':2000,'node':'A','kind':'send','peer':'B','slot':7,'text':'Put x','from':'A','to':'B'}
+            {'time':2000,'node':'A','kind':'send','peer':'C','slot':7,'text':'Put x','from':'A','to':'C'}
+            {'time':2000,'node':'A','kind':'drop','peer':'C','slot':7,'text':'Put x: queue full','sent':2000,'from':'A','to':'C'}
+            {'time':3000,'node':'W','kind':'state','role':'candidate','text':'candidate'}
+            {'time':4000,'node':'W','kind':'receive','peer':'A','slot':7,'text':'Put x for B','sent':2000,'from':'A','to':'B'}
+            {'time':5000,'node':'A','kind':'state','role':'follower','text':'follower'}
+            {'time':6000,'node':'B','kind':'fault','text':'crashed'}
+            {'time':7000,'node':'B','kind':'fault','text':'restarted'}
+            {'time':900000,'node':'B','kind':'receive','peer':'W','slot':7,'text':'Put x','sent':4000,'from':'A','to':'B'}
+            """
+                + B_DELIVERS);
+
+    assertThat(explanation.lines())
+        .containsExactly(
+            "The run failed at 0.000900 s.",
+            "",
+            "0.000002 s  On a timer, A becomes leader (term 2) and sends Put x to B and C"
+                + " (lost: queue full).",
+            "0.000006 s  B crashes.",
+            "0.000007 s  B restarts.",
+            "0.000900 s  B receives Put x from A; it delivers slot 7 = no-op.",
+            "Broken rule: agreement (all members deliver the same value in a slot): slot 7 differs");
+    Cause cause = Objects.requireNonNull(Cause.of(run));
+    assertThat(cause.slot()).isEqualTo(7);
+    assertThat(cause.events()).containsExactly(2, 3, 4, 5, 6, 8, 10, 11, 12, 13);
+  }
+
+  @Test
+  void aTimelineWithoutTheOptionalFieldsStillHasAStory() throws IOException {
+    Explanation explanation =
+        failed(
+            "slot 7 differs",
+            """
+            {'time':1000,'node':'A','kind':'election','ballot':'1.1','text':'leads'}
+            {'time':2000,'node':'A','kind':'delivered','slot':7,'text':'delivered: executed'}
+            {'time':900000,'node':'B','kind':'receive','peer':'A','slot':7,'ballot':'1.1','text':'LEARN'}
+            """
+                + B_DELIVERS);
+
+    assertThat(String.join("\n", explanation.lines()))
+        .containsSubsequence(
+            "A leads in ballot 1.1.",
+            "A delivers slot 7 = executed.",
+            "B receives LEARN for slot 7 in ballot 1.1 from A; it delivers slot 7 = no-op.");
+  }
+
+  @Test
+  void aLongStoryIsCutToFortyLinesAndKeepsItsEnd() throws IOException {
+    String notes =
+        IntStream.range(0, 5_000)
+            .mapToObj(
+                i ->
+                    "{'time':%d,'node':'B','kind':'disk','slot':7,'text':'writes %d'}\n"
+                        .formatted(i, i))
+            .collect(Collectors.joining());
+
+    List<String> lines = failed("slot 7 differs", notes + B_DELIVERS).lines();
+
+    assertThat(lines).hasSizeBetween(30, 40);
+    assertThat(lines.get(lines.size() - 2)).endsWith("B delivers slot 7 = no-op.");
+  }
+
+  @Test
+  void repeatedStepsAreCounted() throws IOException {
+    String again =
+        IntStream.range(0, 50)
+            .mapToObj(
+                i ->
+                    "{'time':%d,'node':'B','kind':'disk','slot':7,'text':'writes x'}\n"
+                        .formatted(i))
+            .collect(Collectors.joining());
+
+    assertThat(failed("slot 7 differs", again + B_DELIVERS).lines())
+        .hasSize(6)
+        .contains("0.000000 s  B writes x; this happens 49 more times.");
+  }
+
+  @Test
+  void whatUsersWroteStaysText() throws IOException {
+    String note = "{'time':5,'node':'B','kind':'disk','slot':7,'text':'writes \\u001b[2J\\nx'}\n";
+
+    List<String> lines = failed("slot 7: \\u0007\\r", note + B_DELIVERS).lines();
+
+    assertThat(lines).anyMatch(line -> line.contains("[2J"));
+    assertThat(String.join("", lines).chars()).noneMatch(Character::isISOControl);
+  }
+
+  @Test
+  void aRunThatPassedHasNoCause() throws IOException {
+    write("summary.json", "{'outcome':'fine'}");
+
+    assertThat(Cause.of(run)).isNull();
+    assertThat(Explanation.of(run).lines())
+        .containsExactly("The run passed, so there is nothing to explain.");
+  }
+
+  @Test
+  void aLiveRunWithoutATimelineEndsWithItsProblem() throws IOException {
+    write("live.json", "{'outcome':'violation','duration-ns':5000,'problems':['h1 died']}");
+
+    assertThat(Explanation.of(run).lines())
+        .contains("It has no timeline, so the members' steps are not known.")
+        .endsWith("Broken rule: h1 died");
+  }
+}
