@@ -61,9 +61,19 @@ public final class JsonRecords {
     Object value = value(component.getGenericType(), fields.get(key), key);
     Class<?> boxed = MethodType.methodType(component.getType()).wrap().returnType();
     if (value != null && !(boxed == Double.class ? Number.class : boxed).isInstance(value)) {
-      throw new IllegalArgumentException("\"" + key + "\" has the wrong type");
+      throw new IllegalArgumentException("\"" + key + "\" must be " + describe(boxed));
     }
     return value;
+  }
+
+  private static String describe(Class<?> type) {
+    return switch (type.getSimpleName()) {
+      case "Integer", "Long" -> "a whole number";
+      case "Double" -> "a number";
+      case "Boolean" -> "true or false";
+      case "List" -> "a list";
+      default -> type.isRecord() || type == Map.class ? "an object" : "a string";
+    };
   }
 
   private static String key(RecordComponent component) {

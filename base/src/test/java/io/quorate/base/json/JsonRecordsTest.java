@@ -29,6 +29,6 @@ final class JsonRecordsTest {
 
   @Test
   void aFieldOfTheWrongTypeIsNamed() {
-    assertThatThrownBy(() -> read("{\"name\": 7}")).hasMessage("\"name\" has the wrong type");
+    assertThatThrownBy(() -> read("{\"name\": 7}")).hasMessage("\"name\" must be a string");
   }
 }

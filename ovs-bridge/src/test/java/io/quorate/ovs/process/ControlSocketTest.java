@@ -98,7 +98,7 @@ final class ControlSocketTest {
               error("unknown command \\\"dance\\\""),
               error("\\\"ticks\\\" is missing"),
               error("\\\"to\\\" is missing"),
-              error("\\\"to\\\" has the wrong type"));
+              error("\\\"to\\\" must be a string"));
       assertThat(received)
           .containsExactly(
               new SwitchRequest.ClockJump(-50), new SwitchRequest.Reconfigure(1, 7, "01"));
