@@ -104,6 +104,7 @@ final class FailedRun {
     try (RunDirectory directory = RunDirectory.create(place, run)) {
       RunResult result = Run.execute(run, directory.outputs(), Progress.NONE, budget);
       directory.finish(result);
+      saved.sign(place, scenario.seed());
       return result;
     }
   }

@@ -68,6 +68,26 @@ final class FirstException {
       }
 
       @Override
+      public long slot(byte[] frame) {
+        return protocol.slot(frame);
+      }
+
+      @Override
+      public String describeRecord(byte[] record) {
+        return protocol.describeRecord(record);
+      }
+
+      @Override
+      public String role() {
+        return protocol.role();
+      }
+
+      @Override
+      public String state() {
+        return protocol.state();
+      }
+
+      @Override
       public void tick() {
         run(protocol::tick);
       }

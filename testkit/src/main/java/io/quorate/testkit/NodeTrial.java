@@ -111,6 +111,11 @@ public final class NodeTrial extends TrialSettings<NodeTrial> {
   }
 
   @Override
+  String subject() {
+    return className(copies.get()) + " in a group of " + nodes;
+  }
+
+  @Override
   NodeTrial self() {
     return this;
   }

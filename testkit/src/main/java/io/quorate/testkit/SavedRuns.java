@@ -6,6 +6,8 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.testkit.origin.TestMethod;
+import io.quorate.testkit.origin.TrialOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,47 +28,75 @@ final class SavedRuns {
 
   record Saved(Path place, Scenario scenario) {}
 
-  private final Path directory;
-  private final String prefix;
+  private final TrialSettings<?> trial;
+  private final TestMethod test;
+  private final String subject;
   private final Application application;
 
-  SavedRuns(Path directory, String name, Application application) {
-    this.directory = directory;
-    this.prefix = name + "-";
+  SavedRuns(TrialSettings<?> trial, TestMethod test, Application application) {
+    this.trial = trial;
+    this.test = test;
+    this.subject = trial.subject() + ", " + trial.faultSource();
     this.application = application;
   }
 
-  /** The runs saved by this version of Quorate, shrunk ones first. */
+  /** The trial's runs, shrunk ones first. Says on standard error which ones it leaves out. */
   List<Saved> all() {
-    if (!Files.isDirectory(directory)) {
+    if (trial.givenName == null && !trial.names.builder.equals(test.shortName())) {
+      for (Path run : named(trial.names.builder)) {
+        String seed = String.valueOf(run.getFileName()).substring(trial.names.builder.length());
+        skip(
+            run,
+            "it is named after the method that builds the trial; if it is this test's, rename it to "
+                + trial.name
+                + seed);
+      }
+    }
+    return named(trial.name).stream().flatMap(this::read).toList();
+  }
+
+  private List<Path> named(String name) {
+    if (!Files.isDirectory(trial.directory)) {
       return List.of();
     }
-    Pattern own = Pattern.compile(Pattern.quote(prefix) + "-?\\d+(" + SHRUNK + ")?");
-    try (Stream<Path> runs = Files.list(directory)) {
+    Pattern own = Pattern.compile(Pattern.quote(name) + "--?\\d+(" + SHRUNK + ")?");
+    try (Stream<Path> runs = Files.list(trial.directory)) {
       return runs.filter(run -> own.matcher(String.valueOf(run.getFileName())).matches())
           .sorted(
               Comparator.comparing((Path run) -> !run.toString().endsWith(SHRUNK))
                   .thenComparing(Comparator.naturalOrder()))
-          .flatMap(this::read)
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /**
-   * Empty if the directory is not a run of this kind of trial, or was written by another version.
-   */
+  /** A default name can pass to another trial, for example when one case of a test runs alone. */
   private Stream<Saved> read(Path run) {
     try {
-      return Stream.of(new Saved(run, RunDirectory.read(run, application).scenario()));
+      TrialOrigin origin = trial.givenName == null ? TrialOrigin.of(run) : null;
+      if (origin == null
+          || (origin.subject().equals(subject) && origin.test().type().equals(test.type()))) {
+        return Stream.of(new Saved(run, RunDirectory.read(run, application).scenario()));
+      }
+      skip(run, "it was saved by " + origin.test().type() + " for " + origin.subject());
     } catch (BadFile | OtherVersionsRun e) {
-      return Stream.empty();
+      skip(run, String.valueOf(e.getMessage()));
     }
+    return Stream.empty();
+  }
+
+  private void skip(Path run, String reason) {
+    System.err.println(trial.name + " does not rerun " + run + ": " + reason);
   }
 
   Path place(long seed, String suffix) {
-    return directory.resolve(prefix + seed + suffix);
+    return trial.directory.resolve(trial.name + "-" + seed + suffix);
+  }
+
+  /** Records in a finished run directory which test and seed it came from. */
+  void sign(Path run, long seed) {
+    new TrialOrigin(trial.name, test, subject, seed).writeInto(run);
   }
 
   /** Deletes a run directory before it is saved again. Other directories are left alone. */

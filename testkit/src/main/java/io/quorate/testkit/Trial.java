@@ -161,6 +161,14 @@ public final class Trial extends TrialSettings<Trial> {
   }
 
   @Override
+  String subject() {
+    return (copies == null ? "a model" : className(copies.get()))
+        + (protocol == null ? "" : " ordered by " + className(protocol.get()))
+        + " on "
+        + fabric.name();
+  }
+
+  @Override
   Trial self() {
     return this;
   }

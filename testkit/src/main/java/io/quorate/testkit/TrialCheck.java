@@ -11,6 +11,8 @@ import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.testkit.origin.TestCall;
+import io.quorate.testkit.origin.TestMethod;
 import java.time.Duration;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,10 @@ final class TrialCheck {
   TrialCheck(TrialSettings<?> trial, Application application, LongFunction<Scenario> scenarios) {
     this.trial = trial;
     this.scenarios = scenarios;
-    this.saved = new SavedRuns(trial.directory, trial.name, application);
+    TestMethod test = TestCall.test();
+    trial.name = trial.givenName == null ? trial.names.in(test) : trial.givenName;
+    TestCall.reached(trial.name, application);
+    this.saved = new SavedRuns(trial, test, application);
   }
 
   SoakReport check() {

@@ -1,25 +1,28 @@
 package io.quorate.testkit;
 
-/** The default names of trials. */
+import io.quorate.testkit.origin.TestCall;
+import io.quorate.testkit.origin.TestMethod;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The default names of one trial, in each test that checks it. */
 final class TrialNames {
 
-  private TrialNames() {}
+  /** The method that built the trial; runs without a {@code trial.json} are named after it. */
+  final String builder = TestMethod.caller();
 
-  /** Names the test that called this class, such as {@code TicketsTest.ticketsAreLinearizable}. */
-  static String ofCaller(Class<?> trial) {
-    return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .dropWhile(frame -> !frame.getClassName().equals(trial.getName()))
-                    .dropWhile(frame -> frame.getClassName().equals(trial.getName()))
-                    .findFirst()
-                    .map(TrialNames::name)
-                    .orElse("trial"));
-  }
+  private final Map<TestMethod, String> names = new HashMap<>();
 
-  private static String name(StackWalker.StackFrame caller) {
-    String type = caller.getClassName().replaceFirst(".*[.$]", "");
-    return type + "." + caller.getMethodName().replaceAll("lambda\\$|\\$\\d+|[<>]", "");
+  /**
+   * The name of the test, such as {@code TicketsTest.ticketsAreLinearizable}. Further trials of the
+   * test, and those of its further invocations, get {@code .2}, {@code .3} and so on.
+   */
+  String in(TestMethod test) {
+    return names.computeIfAbsent(
+        test,
+        _ -> {
+          int number = TestCall.nextTrialOf(test);
+          return test.shortName() + (number == 1 ? "" : "." + number);
+        });
   }
 }

@@ -17,7 +17,12 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
 
   private static final int RUNS = 100;
 
-  String name = TrialNames.ofCaller(getClass());
+  final TrialNames names = new TrialNames();
+  @Nullable String givenName;
+
+  /** The given or default name; set when the trial is checked. */
+  String name = "";
+
   int runs = RUNS;
   long firstSeed = 1;
   @Nullable ServiceModel<?> model;
@@ -30,6 +35,18 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   TrialSettings() {}
 
   abstract T self();
+
+  /** What is tested where, to tell this trial's saved runs from another's. */
+  abstract String subject();
+
+  String faultSource() {
+    return !faults ? "no faults" : schedule == null ? "random faults" : "" + schedule.getFileName();
+  }
+
+  /** A lambda's class has another name in each process, so its host class stands for it. */
+  static String className(Object instance) {
+    return instance.getClass().getName().replaceFirst("\\$\\$Lambda.*", "");
+  }
 
   /**
    * Sets the specification as a pure function.
@@ -99,10 +116,11 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   }
 
   /**
-   * Sets the name under which failed runs are saved; the default is the test's class and method.
+   * Sets the name under which failed runs are saved; the default is the class and method of the
+   * test that checks the trial, with a number from the test's second trial on.
    */
   public T named(String newName) {
-    name = newName;
+    givenName = newName;
     return self();
   }
 
