@@ -5,6 +5,7 @@ import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.StoreRecord;
 import io.quorate.paxos.wire.Decoded;
@@ -176,6 +177,31 @@ public final class PaxosLabels implements Traceable {
     return held.isEmpty()
         ? "no votes"
         : "keeps slots " + held.getFirst().slot() + " to " + held.getLast().slot();
+  }
+
+  /** The text of a delivery's event. */
+  public static String delivery(Execution.Outcome outcome) {
+    return switch (outcome) {
+      case EXECUTED -> "delivered: executed";
+      case REPEATED -> "delivered: repeated";
+      case STALE -> "delivered: stale";
+      case EXPIRED -> "delivered: expired";
+      case NOOP -> "delivered: no-op";
+      case RECONFIGURED -> "delivered: configuration changed";
+      case REJECTED -> "delivered: change refused";
+    };
+  }
+
+  /** The request or reply that a message carries, or null. */
+  public static @Nullable Value value(Message message) {
+    return switch (message) {
+      case Message.Client m -> m.value();
+      case Message.Read m -> m.query();
+      case Message.Accept m -> m.value();
+      case Message.Chosen m -> m.value();
+      case Message.Reply m -> m.result();
+      default -> null;
+    };
   }
 
   /** The slot of a message, or the one from which it counts. */

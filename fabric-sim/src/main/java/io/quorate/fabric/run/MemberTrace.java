@@ -10,7 +10,6 @@ import io.quorate.fabric.trace.TraceEvent.Kind;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
-import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.LogReader;
 import io.quorate.paxos.store.StoreRecord;
@@ -157,19 +156,7 @@ final class MemberTrace {
 
   void delivered(Effect.Deliver delivery) {
     Detail detail = new Detail(-1, "", "", context.requests.of(delivery.value()), "", "");
-    act(event(Kind.DELIVERED, delivery.slot(), words(delivery.outcome()), detail));
-  }
-
-  private static String words(Execution.Outcome outcome) {
-    return switch (outcome) {
-      case EXECUTED -> "delivered: executed";
-      case REPEATED -> "delivered: repeated";
-      case STALE -> "delivered: stale";
-      case EXPIRED -> "delivered: expired";
-      case NOOP -> "delivered: no-op";
-      case RECONFIGURED -> "delivered: configuration changed";
-      case REJECTED -> "delivered: change refused";
-    };
+    act(event(Kind.DELIVERED, delivery.slot(), PaxosLabels.delivery(delivery.outcome()), detail));
   }
 
   void installed(Effect.Installed installed) {

@@ -4,6 +4,7 @@ import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.paxos.Value;
@@ -13,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the client's request that a value holds, by its name in the timeline, such as {@code c1.0
@@ -52,7 +52,7 @@ final class RequestNames implements TraceLog {
       return;
     }
     if (PaxosFrame.read(frame) instanceof Decoded.Frame read) {
-      Value value = valueOf(read.envelope().message());
+      Value value = PaxosLabels.value(read.envelope().message());
       if (value != null) {
         remember(key(value), latest);
       }
@@ -82,7 +82,7 @@ final class RequestNames implements TraceLog {
 
   /** The requests that a message carries or answers; empty for none. */
   String of(Message message) {
-    Value value = valueOf(message);
+    Value value = PaxosLabels.value(message);
     return value == null ? "" : of(value);
   }
 
@@ -106,16 +106,5 @@ final class RequestNames implements TraceLog {
     return value.isChange()
         ? "a change of the group"
         : Long.toHexString(value.session()) + ":" + value.sequence();
-  }
-
-  private static @Nullable Value valueOf(Message message) {
-    return switch (message) {
-      case Message.Client m -> m.value();
-      case Message.Read m -> m.query();
-      case Message.Accept m -> m.value();
-      case Message.Chosen m -> m.value();
-      case Message.Reply m -> m.result();
-      default -> null;
-    };
   }
 }

@@ -3,7 +3,9 @@ package io.quorate.ovs.replay;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputHeader;
 import io.quorate.ovs.record.InputLogReader;
@@ -11,6 +13,7 @@ import io.quorate.ovs.record.ReplayedDisk;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.InstanceOutput;
 import io.quorate.ovs.switchprocess.MappedRegisters;
+import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ final class InstanceReplay implements AutoCloseable {
   private final InputLogReader reader;
   private final InstanceMachine.Position position;
   private final GroupObservers.Incarnation life;
+  private final ReplayTrace.Instance trace;
   private final ReplayedDisk disk = new ReplayedDisk();
   private final TreeSet<Long> portRefusals = new TreeSet<>();
   private final String name;
@@ -40,7 +44,8 @@ final class InstanceReplay implements AutoCloseable {
    *
    * @throws BadFile if it is damaged or belongs to another fabric
    */
-  InstanceReplay(Path log, Fabric fabric, String fabricText, List<GroupObservers> groups) {
+  InstanceReplay(
+      Path log, Fabric fabric, String fabricText, List<GroupObservers> groups, ReplayTrace events) {
     this.reader = InputLogReader.open(log);
     this.name = String.valueOf(log.getFileName());
     InputHeader header = reader.header();
@@ -63,6 +68,7 @@ final class InstanceReplay implements AutoCloseable {
           "keep a run's files together");
     }
     this.life = groups.get(header.serviceIndex()).life(header.node());
+    this.trace = events.of(position);
     this.next = reader.next();
   }
 
@@ -101,8 +107,7 @@ final class InstanceReplay implements AutoCloseable {
         }
       }
       case Input.Refused refused -> throw new AssertionError("the reader keeps them: " + refused);
-      case Input.Arrived arrived ->
-          running().arrived(arrived.program(), new Frame(arrived.frame()));
+      case Input.Arrived arrived -> arrive(arrived);
       case Input.Stepped stepped -> running().instance().step(stepped.event());
       case Input.SyncStarted _ -> running().startSync();
       case Input.Synced synced -> disk.synced();
@@ -112,6 +117,16 @@ final class InstanceReplay implements AutoCloseable {
     }
     boolean counts = !(input instanceof Input.Digest || input instanceof Input.Ended);
     inputs += counts ? 1 : 0;
+  }
+
+  private void arrive(Input.Arrived arrived) {
+    trace.arrived(arrived.frame());
+    Frame frame = new Frame(arrived.frame());
+    Verdict verdict = running().arrived(arrived.program(), frame);
+    // The ingress wraps a client's packet in place instead of emitting a frame.
+    if (arrived.program() == Programs.INGRESS && verdict != Verdict.STOP) {
+      trace.emitted(frame.bytes());
+    }
   }
 
   private InstanceMachine running() {
@@ -174,10 +189,22 @@ final class InstanceReplay implements AutoCloseable {
     reader.close();
   }
 
-  /** Discards frames, and refuses the packets that the port refused in the recorded run. */
+  /** Sends nothing, and refuses the packets that the port refused in the recorded run. */
   private final class ReplayOutput implements InstanceOutput {
     @Override
-    public void emit(byte[] frame) {}
+    public void emit(byte[] frame) {
+      trace.emitted(frame);
+    }
+
+    @Override
+    public void leaderChanged(int leader, Ballot ballot) {
+      trace.leaderChanged(leader, ballot);
+    }
+
+    @Override
+    public void reconfigured(Effect.Reconfigured reconfigured) {
+      trace.reconfigured(reconfigured);
+    }
 
     @Override
     public boolean handOver(Host to, byte[] frame) {
@@ -187,11 +214,13 @@ final class InstanceReplay implements AutoCloseable {
 
     @Override
     public void delivered(Effect.Deliver delivery) {
+      trace.delivered(delivery);
       life.delivered(delivery);
     }
 
     @Override
     public void installed(Effect.Installed installed) {
+      trace.installed(installed);
       life.installed(installed);
     }
   }

@@ -5,6 +5,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.tally.SlotLog;
+import io.quorate.fabric.trace.TraceLog;
 import io.quorate.ovs.record.InputLogReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,11 +35,15 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
   }
 
   public static ReplayedRun of(Path fabricFile, Path inputs) {
-    return of(fabricFile, inputs, SlotLog.NONE);
+    return of(fabricFile, inputs, SlotLog.NONE, TraceLog.NONE);
   }
 
-  /** Replays the recordings in {@code inputs}; a missing or foreign file is a {@link BadFile}. */
-  public static ReplayedRun of(Path fabricFile, Path inputs, SlotLog slots) {
+  /**
+   * Replays the recordings in {@code inputs}; a missing or foreign file is a {@link BadFile}.
+   *
+   * @param timeline receives the events with the recordings' own times
+   */
+  public static ReplayedRun of(Path fabricFile, Path inputs, SlotLog slots, TraceLog timeline) {
     String text;
     List<Path> logs;
     try (Stream<Path> files = Files.list(inputs)) {
@@ -55,16 +60,17 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
     }
     Fabric fabric = FabricFile.parseFound(TextFile.read(fabricFile));
     List<String> violations = new ArrayList<>();
+    ReplayTrace trace = new ReplayTrace(fabric, timeline);
     List<GroupObservers> groups =
         fabric.perService().stream()
-            .map(serviceFabric -> watch(serviceFabric, violations, slots))
+            .map(serviceFabric -> watch(serviceFabric, violations, slots, trace))
             .toList();
     List<InstanceReplay> instances = new ArrayList<>();
     try {
       for (Path log : logs) {
-        instances.add(new InstanceReplay(log, fabric, text, groups));
+        instances.add(new InstanceReplay(log, fabric, text, groups, trace));
       }
-      run(instances);
+      run(instances, trace);
       return new ReplayedRun(instances.stream().map(InstanceReplay::report).toList(), violations);
     } finally {
       instances.forEach(InstanceReplay::close);
@@ -72,12 +78,13 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
   }
 
   private static GroupObservers watch(
-      Fabric serviceFabric, List<String> violations, SlotLog slots) {
+      Fabric serviceFabric, List<String> violations, SlotLog slots, ReplayTrace trace) {
     int group = serviceFabric.group().id();
     return new GroupObservers(
         (invariant, what) -> {
           if (violations.size() < VIOLATIONS_MAX) {
             violations.add(invariant + ", group " + group + ": " + what);
+            trace.violated(invariant, what);
           }
         },
         group,
@@ -85,7 +92,7 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
   }
 
   /** Always steps the instance with the earliest next input. */
-  private static void run(List<InstanceReplay> instances) {
+  private static void run(List<InstanceReplay> instances, ReplayTrace trace) {
     while (true) {
       InstanceReplay first = null;
       for (InstanceReplay each : instances) {
@@ -96,6 +103,7 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
       if (first == null) {
         return;
       }
+      trace.advanceTo(first.nextNs());
       first.step();
     }
   }

@@ -27,6 +27,7 @@ final class AttachedHistory {
   private final @Nullable Model<?> model;
   private final boolean keyValue;
   private final String operations;
+  private @Nullable Workload recordedBy;
 
   /** {@code load} is null if only the user's clients ran. */
   AttachedHistory(AttachPlan plan, PortRecorder.Recorded recorded, @Nullable LiveLoad load) {
@@ -49,6 +50,7 @@ final class AttachedHistory {
                 traffic.protocol());
     if (load != null && workload != null && isClientsHistoryBetter(recorded, workload)) {
       histories = load.histories(0);
+      recordedBy = workload;
       model = workload.protocol().model();
       return;
     }
@@ -76,6 +78,11 @@ final class AttachedHistory {
     int port = Integer.parseInt(datagram.socket().substring(datagram.socket().indexOf(':') + 1));
     int process = port - ClientProcesses.FIRST_PORT;
     return process >= 0 && process < workload.processesPerClient();
+  }
+
+  /** The workload whose clients recorded the history; null if it was read from the ports. */
+  @Nullable Workload recordedBy() {
+    return recordedBy;
   }
 
   History merged(List<MergedHistory.FaultMark> faults, long originNs) {

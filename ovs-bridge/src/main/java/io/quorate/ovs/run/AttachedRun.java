@@ -243,12 +243,13 @@ public final class AttachedRun {
     figures.putIfAbsent("operations", observed.operations());
     figures.put("slots", progress.positions());
     figures.put("faults", Long.toString(faults.player().injected() + outside.faults().size()));
-    ReplayedRun replayed = recordings.replay(counters);
-    figures.put("members", members(replayed));
     List<MergedHistory.FaultMark> marks = new ArrayList<>(faults.player().marks());
     marks.addAll(outside.marks());
     marks.sort(Comparator.comparingLong(MergedHistory.FaultMark::timeNs));
     History history = observed.merged(marks, originNs);
+    ReplayedRun replayed =
+        recordings.replay(counters, observed.recordedBy(), List.of(history), originNs);
+    figures.put("members", members(replayed));
     LiveResult.ServiceResult service =
         new LiveResult.ServiceResult(
             attached.fabric().group().id(), observed.check(history), history, hosts);

@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.check.history.History;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.reach.ReachProbe;
@@ -101,8 +102,12 @@ public final class LiveNetwork {
         sampling.start();
       }
       FaultPlayer player = new FaultPlayer(injector::inject, logger);
+      long originNs = System.nanoTime();
       Set<ReachProbe> earlier =
-          probeDuring(() -> player.play(faults, System.nanoTime(), durationNs, _ -> false));
+          probeDuring(() -> player.play(faults, originNs, durationNs, _ -> false));
+      List<History> marks = List.of(MergedHistory.of(List.of(), player.marks(), originNs));
+      new LiveTimeline(directory.resolve(LiveTimeline.FILE), live.fabric(), null, marks, originNs)
+          .close();
       controller.awaitSynced();
       Reachability found = probeUntil(expected);
       List<String> violations = new ArrayList<>();

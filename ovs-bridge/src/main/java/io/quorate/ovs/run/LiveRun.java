@@ -12,6 +12,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.sampling.LiveSampling;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
@@ -156,7 +157,9 @@ public final class LiveRun {
           new LiveResult.ServiceResult(
               group, verdict, history, recordings.hosts(serviceIndex, true)));
     }
-    return new LiveResult(services, recordings.replay(tally), problems, List.of(), figures);
+    List<History> histories = services.stream().map(LiveResult.ServiceResult::history).toList();
+    ReplayedRun replayed = recordings.replay(tally, scenario.workload(), histories, originNs);
+    return new LiveResult(services, replayed, problems, List.of(), figures);
   }
 
   private long begin(@Nullable LiveSampling sampling) {

@@ -27,6 +27,7 @@ import java.nio.file.Path;
  *   fabric.yaml      the fabric as it was
  *   faults.yaml      the fault schedule
  *   history.edn, history.jsonl    as a simulated run's; history-2.edn of a further group
+ *   timeline.jsonl   messages, deliveries and elections from inputs/, with requests and faults
  *   clients/         the same, as each client host recorded it
  *   hosts/           what each service host received
  *   inputs/          what each replica was driven with, since the fabric was up
@@ -99,18 +100,26 @@ public final class LiveRunDirectory implements AutoCloseable {
 
   /** The version of the program that made a live run. */
   public static String version(Path directory) {
+    return field(directory, "version", ProgramVersion.FIRST);
+  }
+
+  static String field(Path directory, String key, String absent) {
     Path file = directory.resolve(LIVE);
     try {
       JsonObject fields = JsonText.object(TextFile.read(file).text());
-      return fields.has("version") ? fields.text("version") : ProgramVersion.FIRST;
+      return fields.has(key) ? fields.text(key) : absent;
     } catch (IllegalArgumentException e) {
       throw BadFile.whole(
           file.toString(), String.valueOf(e.getMessage()), "use an unmodified run directory");
     }
   }
 
+  public static Fabric fabric(Path directory) {
+    return FabricFile.parseFound(TextFile.read(directory.resolve(FABRIC)));
+  }
+
   public static ReplayedRun replay(Path directory) {
-    if (!FabricFile.parseFound(TextFile.read(directory.resolve(FABRIC))).hasPaxos()) {
+    if (!fabric(directory).hasPaxos()) {
       throw BadFile.whole(
           directory.toString(),
           "a live run without Paxos records nothing to replay",

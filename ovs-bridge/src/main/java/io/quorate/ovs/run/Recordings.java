@@ -1,16 +1,21 @@
 package io.quorate.ovs.run;
 
+import io.quorate.check.history.History;
+import io.quorate.fabric.app.Workload;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Copies what a running fabric has recorded into the directory of a run, and evaluates it. */
 final class Recordings {
@@ -78,10 +83,21 @@ final class Recordings {
         complete);
   }
 
-  /** Replays the copied inputs. */
-  ReplayedRun replay(RunCounters counters) throws IOException {
-    return counters.replay(
-        directory.resolve(LiveRunDirectory.FABRIC), RunFile.INPUTS.in(directory), directory);
+  /** Replays the copied inputs, and writes the run's {@link LiveTimeline} on the way. */
+  ReplayedRun replay(
+      RunCounters counters, @Nullable Workload workload, List<History> histories, long originNs)
+      throws IOException {
+    Path file = directory.resolve(LiveTimeline.FILE);
+    try (LiveTimeline timeline =
+        new LiveTimeline(file, live.fabric(), workload, histories, originNs)) {
+      return counters.replay(
+          directory.resolve(LiveRunDirectory.FABRIC),
+          RunFile.INPUTS.in(directory),
+          directory,
+          timeline);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
   private Map<String, Path> logs(int serviceIndex, Path root) {

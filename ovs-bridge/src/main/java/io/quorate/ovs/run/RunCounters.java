@@ -4,9 +4,9 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.tally.FlowsFile;
-import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.tally.SlotsFile;
 import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.fabric.trace.TraceLog;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.FlowStatistics;
 import io.quorate.ovs.openflow.OpenFlowException;
@@ -86,10 +86,11 @@ final class RunCounters {
   }
 
   /** Executes the run again, and writes what its slots hold; no file if nothing was recorded. */
-  ReplayedRun replay(Path fabricFile, Path inputs, Path directory) throws IOException {
+  ReplayedRun replay(Path fabricFile, Path inputs, Path directory, TraceLog timeline)
+      throws IOException {
     try (Stream<Path> logs = Files.list(inputs)) {
       if (logs.findAny().isEmpty()) {
-        return ReplayedRun.of(fabricFile, inputs, SlotLog.NONE);
+        return ReplayedRun.of(fabricFile, inputs);
       }
     }
     try (SlotsFile file = SlotsFile.create(directory.resolve(SlotsFile.NAME))) {
@@ -100,7 +101,8 @@ final class RunCounters {
             if (slot >= firstSlots.getOrDefault(group, 0L)) {
               file.delivered(group, slot, value);
             }
-          });
+          },
+          timeline);
     }
   }
 

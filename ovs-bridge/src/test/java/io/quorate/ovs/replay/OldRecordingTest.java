@@ -2,6 +2,9 @@ package io.quorate.ovs.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.tally.SlotLog;
+import io.quorate.fabric.trace.TimelineWriter;
+import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -18,11 +21,17 @@ final class OldRecordingTest {
   void replaysToItsRecordedDigests(String name) throws URISyntaxException {
     Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
 
+    StringWriter timeline = new StringWriter();
     ReplayReport report =
-        ReplayedRun.of(folder.resolve("fabric.yaml"), folder).instances().getFirst();
+        ReplayedRun.of(
+                folder.resolve("fabric.yaml"), folder, SlotLog.NONE, new TimelineWriter(timeline))
+            .instances()
+            .getFirst();
 
     assertThat(report.difference()).isNull();
     assertThat(report.digests()).isPositive();
     assertThat(report.nextSlot()).isEqualTo(5);
+    assertThat(timeline.toString())
+        .contains("\"slot\":4,\"text\":\"delivered: executed\"", "\"peer\":\"S1\",\"slot\":4,");
   }
 }

@@ -54,6 +54,10 @@ final class LiveRunTest {
       assertThat(hosts(result).hosts()).hasSize(9);
       assertThat(hosts(result).givenUp()).isEmpty();
       assertThat(hosts(result).packets()).isGreaterThan(10);
+      assertThat(standing.lastRun().resolve(LiveTimeline.FILE))
+          .content()
+          .contains("\"text\":\"leads\"", "\"text\":\"ACCEPT\",\"sent\":", "\"kind\":\"reply\"")
+          .contains("\"text\":\"delivered: executed\",\"request\":\"c1.0 1\"");
     }
   }
 
