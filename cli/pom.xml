@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>testkit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>fabric-sim</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -144,6 +149,13 @@
                 </transformer>
               </transformers>
               <filters>
+                <!-- This module ships the same fabrics. -->
+                <filter>
+                  <artifact>io.quorate:testkit</artifact>
+                  <excludes>
+                    <exclude>fabrics/**</exclude>
+                  </excludes>
+                </filter>
                 <!-- Trunks use the Java codec alone. -->
                 <filter>
                   <artifact>at.yawk.lz4:lz4-java</artifact>

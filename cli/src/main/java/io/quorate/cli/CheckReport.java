@@ -48,7 +48,9 @@ final class CheckReport {
       out.print(
           String.format(
               Locale.ROOT,
-              "%s: %s\n(model %s, %s, by %s, %.2f s)\n",
+              result.engine().equals(SavedVerdict.ENGINE)
+                  ? "%s: %s\n"
+                  : "%s: %s\n(model %s, %s, by %s, %.2f s)\n",
               name(file),
               explanation(result),
               result.model(),

@@ -2,7 +2,9 @@ package io.quorate.cli;
 
 import io.quorate.check.command.CannotCheck;
 import io.quorate.check.command.CheckResult;
+import io.quorate.check.command.CheckSettings;
 import io.quorate.check.command.HistoryCheck;
+import io.quorate.check.model.Model;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +27,7 @@ final class CheckVerb implements Callable<Integer> {
   private final CheckOptions options = new CheckOptions();
   private boolean json;
   private @Nullable Path page;
+  private @Nullable String classPath;
 
   private CheckVerb(Console console) {
     this.console = console;
@@ -65,12 +68,24 @@ final class CheckVerb implements Callable<Integer> {
                 "FILE",
                 Path.class,
                 "Also write an HTML timeline; for a single history only.",
-                given -> page = given));
+                given -> page = given))
+        .addOption(
+            DeclaredOptions.value(
+                TrialClasses.OPTION,
+                "PATH",
+                String.class,
+                TrialClasses.DESCRIPTION,
+                given -> classPath = given));
   }
 
   @Override
   public Integer call() {
-    HistoryCheck check = newCheck();
+    CheckSettings settings = options.settings();
+    HistoryCheck check = newCheck(settings);
+    if (classPath != null && settings.model() != null) {
+      throw BadFile.whole(
+          TrialClasses.OPTION, "takes the model from the trial", "leave out --model");
+    }
     List<Path> files = HistoryFiles.of(named, console.home());
     requireOne(files);
     requireHarmless(files);
@@ -80,7 +95,7 @@ final class CheckVerb implements Callable<Integer> {
       for (Path file : files) {
         progress.begin(file);
         long beganNs = System.nanoTime();
-        CheckResult result = check(check, file);
+        CheckResult result = check(check, settings, file);
         long elapsedNs = System.nanoTime() - beganNs;
         progress.end();
         if (result.isUnusable()) {
@@ -95,23 +110,30 @@ final class CheckVerb implements Callable<Integer> {
     return worst;
   }
 
-  private HistoryCheck newCheck() {
+  private static HistoryCheck newCheck(CheckSettings settings) {
     try {
-      return new HistoryCheck(options.settings());
+      return new HistoryCheck(settings);
     } catch (CannotCheck e) {
       throw badFile(e);
     }
   }
 
-  private static CheckResult check(HistoryCheck check, Path file) {
+  private CheckResult check(HistoryCheck check, CheckSettings settings, Path file) {
     try {
-      return file.equals(HistoryFiles.STANDARD_INPUT)
-          ? check.check(file.toString(), System.in)
-          : check.check(file);
+      if (file.equals(HistoryFiles.STANDARD_INPUT)) {
+        return check.check(file.toString(), System.in);
+      }
+      if (classPath != null) {
+        Model<?> model =
+            TrialClasses.application(HistoryFiles.directoryOf(file), classPath).model();
+        return new HistoryCheck(settings.withOwnModel("own", model)).check(file);
+      }
+      return check.check(file);
     } catch (CannotCheck e) {
-      return CheckResult.unusable(badFile(e).getMessage());
+      boolean hasModel = classPath != null || settings.model() != null;
+      CheckResult saved = hasModel ? null : SavedVerdict.of(file);
+      return saved == null ? CheckResult.unusable(badFile(e).getMessage()) : saved;
     } catch (BadFile e) {
-      // A user's own model may throw this.
       return CheckResult.unusable(e.getMessage());
     }
   }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,10 +39,12 @@ final class HistoryFiles {
 
   private static final String JEPSEN_LOG = "jepsen.log";
 
-  /** Files that identify the directory of a simulated, live or Jepsen run. */
-  private static final Set<String> RUN_MARKS =
-      Set.of(
-          "scenario.yaml", "live.json", JEPSEN_LOG, "results.edn", "test.fressian", "test.jepsen");
+  /** Files that identify the directory of a simulated or live run. */
+  private static final Set<String> OWN_MARKS =
+      Set.of("scenario.yaml", "live.json", TraceVerb.TEXT_TIMELINE);
+
+  private static final Set<String> JEPSEN_MARKS =
+      Set.of(JEPSEN_LOG, "results.edn", "test.fressian", "test.jepsen");
 
   private record Directory(Path path, boolean belowRun) {}
 
@@ -73,6 +76,15 @@ final class HistoryFiles {
     return files;
   }
 
+  /** True for the directory of a run of Quorate. */
+  static boolean isRun(Path directory) {
+    return OWN_MARKS.stream().map(directory::resolve).anyMatch(Files::exists);
+  }
+
+  static Path directoryOf(Path file) {
+    return Objects.requireNonNullElse(file.getParent(), Path.of("."));
+  }
+
   /** Falls back to the shipped histories if the path does not exist. */
   private static Path found(Path given, @Nullable Path home) {
     if (home == null || given.equals(STANDARD_INPUT) || Files.exists(given)) {
@@ -93,6 +105,12 @@ final class HistoryFiles {
     } catch (IOException | UncheckedIOException e) {
       throw BadFile.whole(
           directory.toString(), "cannot be read: " + e.getMessage(), "name files instead");
+    }
+    if (files.isEmpty() && isRun(directory)) {
+      throw BadFile.whole(
+          directory.toString(),
+          "is a run of a plain network, which has no history",
+          "its verdict is in summary.txt");
     }
     if (files.isEmpty()) {
       throw BadFile.whole(
@@ -126,7 +144,7 @@ final class HistoryFiles {
     }
     List<Path> recorded = recorded(content);
     found.addAll(recorded);
-    boolean inRun = belowRun || !recorded.isEmpty();
+    boolean inRun = belowRun || !recorded.isEmpty() || isRun(directory);
     for (Path each : content) {
       if (!Files.isDirectory(each)) {
         if (!inRun && isHistory(each, content) && Files.isRegularFile(each)) {
@@ -163,7 +181,9 @@ final class HistoryFiles {
 
   /** Returns the histories of all groups in a run directory; empty for other directories. */
   private static List<Path> recorded(List<Path> content) {
-    if (content.stream().noneMatch(each -> RUN_MARKS.contains(name(each)))) {
+    if (content.stream()
+        .map(HistoryFiles::name)
+        .noneMatch(each -> OWN_MARKS.contains(each) || JEPSEN_MARKS.contains(each))) {
       return List.of();
     }
     List<Path> histories = withoutCopies(content);

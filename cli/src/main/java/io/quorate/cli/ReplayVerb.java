@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  ./quorate replay runs/wan-three-1",
-      "  ./quorate replay runs/wan-three-1 --out again && diff -r runs/wan-three-1 again"
+      "  ./quorate replay runs/wan-three-1 --out again && diff -r runs/wan-three-1 again",
+      "  ./quorate replay runs/LocksTest.excludes-7 --class-path target/test-classes"
     })
 final class ReplayVerb implements Callable<Integer> {
 
@@ -41,6 +42,8 @@ final class ReplayVerb implements Callable<Integer> {
 
   @Mixin private BudgetOption check = new BudgetOption();
 
+  @Mixin private TrialClasses classes = new TrialClasses();
+
   @Option(names = "--json", description = "Print the summary as JSON, without progress.")
   private boolean json;
 
@@ -53,12 +56,15 @@ final class ReplayVerb implements Callable<Integer> {
     if (LiveRunDirectory.isOne(run)) {
       return live();
     }
-    RunDirectory.Recorded recorded = RunDirectory.read(run);
+    RunDirectory.Recorded recorded = classes.read(run);
     SimulatedRuns runs = new SimulatedRuns(console, check.budget());
     RunResult result =
         out == null
             ? runs.run(recorded.scenario(), !json)
             : runs.run(recorded.scenario(), out, !json).result();
+    if (out != null) {
+      TrialClasses.copyOrigin(run, out);
+    }
     return console.print(SimulatedReport.ofReplay(recorded, result), json);
   }
 

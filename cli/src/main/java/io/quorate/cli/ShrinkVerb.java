@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -65,6 +66,8 @@ final class ShrinkVerb implements Callable<Integer> {
       description = "Real-time limit for checking a history. Default: 10s.")
   private long budgetNs = 10_000_000_000L;
 
+  @Mixin private TrialClasses classes = new TrialClasses();
+
   @Option(names = "--json", description = "Print only the shrunk run, as JSON, without progress.")
   private boolean json;
 
@@ -78,7 +81,7 @@ final class ShrinkVerb implements Callable<Integer> {
       throw BadFile.whole(
           run.toString(), "is a live run, which cannot be repeated", "name a simulated run");
     }
-    RunDirectory.Recorded recorded = RunDirectory.read(run);
+    RunDirectory.Recorded recorded = classes.read(run);
     Scenario original = recorded.scenario();
     if (!original.fabric().hasPaxos()) {
       throw BadFile.whole(
@@ -100,12 +103,14 @@ final class ShrinkVerb implements Callable<Integer> {
         out == null
             ? runs.runNumbered(shrunk.scenario(), besideTheOriginal(), !json)
             : runs.run(shrunk.scenario(), out, !json);
+    TrialClasses.copyOrigin(run, saved.place());
     // The text has shown the original run; the JSON describes the shrunk one.
     Report report =
         json
             ? SimulatedReport.of(shrunk.scenario(), saved.result())
             : Report.indented(Outcome.VIOLATION, Line.each(null, List.of("")));
-    var _ = console.print(report.plus(lines(shrunk)).plus(runs.footer(saved)), json);
+    List<Line> footer = runs.footer(saved, classes.asArguments());
+    var _ = console.print(report.plus(lines(shrunk)).plus(footer), json);
     return ExitCode.VIOLATION;
   }
 

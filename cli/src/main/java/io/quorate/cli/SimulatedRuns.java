@@ -50,9 +50,13 @@ final class SimulatedRuns {
 
   /** The last lines of a report: the run directory, and the command that replays it. */
   List<Line> footer(Saved saved) {
+    return footer(saved, "");
+  }
+
+  List<Line> footer(Saved saved, String replayOptions) {
     return List.of(
         RunLines.directory(saved.place()).with("directory", saved.place().toString()),
-        runItAgain(ShellText.replay(console, saved.place())));
+        runItAgain(ShellText.replay(console, saved.place()) + replayOptions));
   }
 
   static Line runItAgain(String command) {

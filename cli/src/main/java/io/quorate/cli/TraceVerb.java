@@ -1,24 +1,39 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Nearest;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.RunDirectory;
+import io.quorate.fabric.trace.PerfettoWriter;
 import io.quorate.fabric.trace.Timeline;
 import io.quorate.fabric.trace.TimelineFilter;
 import io.quorate.fabric.trace.TimelineStyle;
+import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.fabric.trace.TraceEvent.Kind;
+import io.quorate.ovs.run.LiveRunDirectory;
+import io.quorate.ovs.run.RebuiltTimeline;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -32,9 +47,18 @@ import picocli.CommandLine.TypeConversionException;
     footer = {
       "  ./quorate trace runs/wan-three-1 --slot 17",
       "  ./quorate trace runs/wan-three-1 --node S1,S2 --from 1s --to 1.2s",
+      "  ./quorate trace runs/wan-three-1 --kind fault,election",
+      "  ./quorate trace runs/wan-three-1 --request 'c1.0 17'",
+      "  ./quorate trace runs/wan-three-1 --perfetto trace.json",
       "  ./quorate trace runs/wan-three-1 --width 160 | less"
     })
 final class TraceVerb implements Callable<Integer> {
+
+  /** The timeline of a node trial's run that e45452b7 saved. */
+  static final String TEXT_TIMELINE = "timeline.txt";
+
+  private static final String NO_EVENTS =
+      "the run has no events: it had no faults, and no Paxos messages or requests";
 
   private static final int WIDTH_MIN = 60;
   private static final int WIDTH_MAX = 10_000;
@@ -59,17 +83,40 @@ final class TraceVerb implements Callable<Integer> {
   private List<String> nodes = new ArrayList<>();
 
   @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      split = ",",
+      converter = KindConverter.class,
+      description = "Show only events of these kinds, such as fault, election or drop.")
+  private List<Kind> kinds = new ArrayList<>();
+
+  @Option(
+      names = "--request",
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "Show only events about these requests, such as 'c1.0 17', or about all of a client"
+              + " process, such as c1.0.")
+  private List<String> requests = new ArrayList<>();
+
+  @Option(
+      names = "--perfetto",
+      paramLabel = "FILE",
+      description = "Write the events as Trace Event JSON for Perfetto instead of drawing them.")
+  private @Nullable Path perfetto;
+
+  @Option(
       names = "--from",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Show only events at or after this virtual time.")
+      description = "Show only events at or after this time of the run.")
   private long fromNs;
 
   @Option(
       names = "--to",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Show only events up to this virtual time.")
+      description = "Show only events up to this time of the run.")
   private long toNs = Long.MAX_VALUE;
 
   @Option(
@@ -97,30 +144,101 @@ final class TraceVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Fabric fabric = RunDirectory.fabric(run);
-    List<String> columns = columns(fabric);
+    List<String> columns = columns(fabric());
     checkNodes(columns);
     int columnsWide = width == 0 ? Math.max(WIDTH_MIN, console.columns()) : checkedWidth();
-    TimelineFilter filter =
-        new TimelineFilter(nodes, slots.min(), slots.max(), fromNs, toNs, sends);
-    draw(filter, columns, columnsWide);
+    Path timeline = run.resolve(RunDirectory.TIMELINE);
+    if (Files.exists(timeline) || !LiveRunDirectory.isOne(run)) {
+      show(timeline, columns, columnsWide);
+    } else {
+      RebuiltTimeline.read(run, rebuilt -> show(rebuilt, columns, columnsWide));
+    }
     return ExitCode.FINE;
   }
 
-  private void draw(TimelineFilter filter, List<String> columns, int columnsWide) {
+  private Fabric fabric() {
+    if (Files.exists(run.resolve(TEXT_TIMELINE))
+        && !Files.exists(run.resolve(RunDirectory.TIMELINE))) {
+      throw BadFile.whole(
+          run.toString(), "has its timeline only as text", "read " + run.resolve(TEXT_TIMELINE));
+    }
+    return LiveRunDirectory.isOne(run) ? LiveRunDirectory.fabric(run) : RunDirectory.fabric(run);
+  }
+
+  private void show(Path timeline, List<String> columns, int columnsWide) {
+    if (perfetto == null) {
+      draw(timeline, columns, columnsWide);
+    } else {
+      export(timeline, columns, perfetto);
+    }
+  }
+
+  private Predicate<TraceEvent> filter(long firstNs, long lastNs) {
+    TimelineFilter filter =
+        new TimelineFilter(
+            nodes, slots.min(), slots.max(), firstNs, lastNs, sends || kinds.contains(Kind.SEND));
+    return event ->
+        filter.shows(event)
+            && (kinds.isEmpty() || kinds.contains(event.kind()))
+            && (requests.isEmpty() || concernsRequests(event));
+  }
+
+  private boolean concernsRequests(TraceEvent event) {
+    return Stream.of(event.requestName().split(", ", -1))
+        .anyMatch(name -> requests.stream().anyMatch(each -> (name + " ").startsWith(each + " ")));
+  }
+
+  private void draw(Path timeline, List<String> columns, int columnsWide) {
     boolean plain = ascii || !console.out().canShow(TimelineStyle.UNICODE.legend());
     TimelineStyle style = plain ? TimelineStyle.ASCII : TimelineStyle.UNICODE;
     // Not closed, so that an error discards buffered output.
     Writer out = new BufferedWriter(console.out());
     try {
       out.append(style.legend(columnsWide)).append("\n\n");
-      Path timeline = run.resolve(RunDirectory.TIMELINE);
-      if (Timeline.show(timeline, filter, columns, columnsWide, style, out) == 0) {
-        out.append("no events match\n");
+      if (Timeline.show(timeline, filter(fromNs, toNs), columns, columnsWide, style, out) == 0) {
+        out.append(Files.size(timeline) == 0 ? NO_EVENTS : "no events match").append('\n');
       }
       out.flush();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private void export(Path timeline, List<String> columns, Path file) {
+    if (Files.exists(file) && !isExport(file)) {
+      throw BadFile.whole("--perfetto " + file, "exists and is not a trace", "name another file");
+    }
+    long[] count = new long[1];
+    try {
+      AtomicFile.write(
+          file,
+          out ->
+              count[0] =
+                  PerfettoWriter.write(
+                      timeline, filter(0, Long.MAX_VALUE), fromNs, toNs, columns, out));
+    } catch (UncheckedIOException e) {
+      throw BadFile.whole(
+          "--perfetto " + file,
+          "cannot be written: " + FileErrors.of(file, Objects.requireNonNull(e.getCause())),
+          "name a file in a writable directory");
+    }
+    console
+        .out()
+        .print(
+            "wrote %s with %s; open it at https://ui.perfetto.dev\n"
+                .formatted(file, Line.counted(count[0], "event")));
+  }
+
+  /** A mistyped name must not replace one of the run's files. */
+  private static boolean isExport(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] start = in.readNBytes(PerfettoWriter.START.length());
+      return PerfettoWriter.START.startsWith(new String(start, StandardCharsets.UTF_8));
+    } catch (IOException unreadable) {
+      return false;
     }
   }
 
@@ -155,6 +273,19 @@ final class TraceVerb implements Callable<Integer> {
           "--width " + width, "out of range", "write " + WIDTH_MIN + " to " + WIDTH_MAX);
     }
     return width;
+  }
+
+  static final class KindConverter implements ITypeConverter<Kind> {
+    @Override
+    public Kind convert(String text) {
+      Kind kind = Kind.ofWord(text);
+      if (kind == null) {
+        List<String> words = Stream.of(Kind.values()).map(Kind::word).toList();
+        throw new TypeConversionException(
+            "'" + text + "' is not a kind of event; " + Nearest.advice(text, words, "choose from"));
+      }
+      return kind;
+    }
   }
 
   /** Reads {@code A..B}, or {@code A} alone. */

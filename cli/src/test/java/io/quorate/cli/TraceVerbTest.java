@@ -49,6 +49,28 @@ final class TraceVerbTest {
   }
 
   @Test
+  void kindsAndRequestsNarrowItDown() {
+    assertThat(events(Invocation.of("trace", run, "--kind", "request,reply")))
+        .isNotEmpty()
+        .allSatisfy(line -> assertThat(line).containsPattern("[?=] c\\d\\.\\d"));
+    assertThat(Invocation.of("trace", run, "--request", "c1.0 1", "--width", 200).out())
+        .contains("? c1.0 1 ", "ACCEPT", "delivered", "= c1.0 1 ")
+        .doesNotContain("c1.0 2", "c2.0", "TRUST");
+    assertThat(Invocation.of("trace", run, "--kind", "faults").err()).contains("\"fault\"?");
+  }
+
+  @Test
+  void anExportReplacesOnlyAnotherExport() {
+    Path file = temp.resolve("trace.json");
+
+    assertThat(Invocation.of("trace", run, "--perfetto", file).exitCode()).isZero();
+    assertThat(Invocation.of("trace", run, "--perfetto", file, "--slot", 5).exitCode()).isZero();
+    assertThat(file).content().contains("\"slot\":5").doesNotContain("\"slot\":6");
+    assertThat(Invocation.of("trace", run, "--perfetto", run.resolve("summary.json")).err())
+        .contains("exists and is not a trace");
+  }
+
+  @Test
   void aHopSaysWhomItsFrameIsFor() {
     assertThat(Invocation.of("trace", run, "--slot", 5).out())
         .containsPattern("ACCEPT for S[23] slot=5");

@@ -31,6 +31,12 @@ public record CheckSettings(
     Terms terms,
     List<String> modelOptions) {
 
+  /** The same settings with a model of the user's. */
+  public CheckSettings withOwnModel(String name, Model<?> own) {
+    return new CheckSettings(
+        name, own, initial, reading, answers, fields, engine, budget, terms, modelOptions);
+  }
+
   Reading readingOrDefault() {
     return reading == null ? Reading.DEFAULT : reading;
   }

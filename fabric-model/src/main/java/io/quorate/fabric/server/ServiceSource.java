@@ -84,23 +84,32 @@ public record ServiceSource(String service, @Nullable String model) {
     if (colon < 1 || colon == source.length() - 1) {
       throw BadFile.whole(subject, "is not of the form PATH:CLASS", EXAMPLE);
     }
-    List<Path> path = path(subject, source.substring(0, colon));
+    List<Path> path = path(subject, source.substring(0, colon), EXAMPLE);
     ServiceModel<?> specification =
         create(constructor(loader(path), path, source.substring(colon + 1), ServiceModel.class));
     return new RequestModel<>(specification);
   }
 
-  private List<Path> path(String text) {
-    return path("service \"" + service + "\"", text);
+  /**
+   * Loads classes from a colon-separated list of jars and directories.
+   *
+   * @throws BadFile about {@code subject} if one of them is missing
+   */
+  public static ClassLoader loader(String subject, String classPath) {
+    return loader(path(subject, classPath, "name jars and directories, separated by colons"));
   }
 
-  private static List<Path> path(String subject, String text) {
+  private List<Path> path(String text) {
+    return path("service \"" + service + "\"", text, EXAMPLE);
+  }
+
+  private static List<Path> path(String subject, String text, String advice) {
     List<Path> path = new ArrayList<>();
     for (String each : text.split(File.pathSeparator, -1)) {
       Path file = Path.of(each);
       if (each.isEmpty() || !Files.exists(file)) {
         throw BadFile.whole(
-            subject, "there is no file or directory " + (each.isEmpty() ? "\"\"" : each), EXAMPLE);
+            subject, "there is no file or directory " + (each.isEmpty() ? "\"\"" : each), advice);
       }
       path.add(file);
     }

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A recorded timeline, {@code timeline.jsonl}, shown on a terminal. */
 public final class Timeline {
@@ -32,13 +33,24 @@ public final class Timeline {
       int width,
       TimelineStyle style,
       Appendable out) {
+    return show(file, filter::shows, nodes, width, style, out);
+  }
+
+  /** As above, for the events that any predicate accepts. */
+  public static long show(
+      Path file,
+      Predicate<TraceEvent> filter,
+      List<String> nodes,
+      int width,
+      TimelineStyle style,
+      Appendable out) {
     TimelineView view = new TimelineView(out, columns(file, filter, nodes), width, style);
     List<TraceEvent> violations = new ArrayList<>();
     long[] drawn = new long[1];
     TimelineReader.read(
         file,
         event -> {
-          if (filter.shows(event)) {
+          if (filter.test(event)) {
             view.draw(event);
             drawn[0]++;
           }
@@ -64,12 +76,12 @@ public final class Timeline {
     }
   }
 
-  private static List<String> columns(Path file, TimelineFilter filter, List<String> nodes) {
+  private static List<String> columns(Path file, Predicate<TraceEvent> filter, List<String> nodes) {
     Set<String> touched = new LinkedHashSet<>();
     TimelineReader.read(
         file,
         event -> {
-          if (filter.shows(event)) {
+          if (filter.test(event)) {
             touched.add(event.node());
             touched.add(event.peer());
           }
