@@ -42,15 +42,15 @@ final class CheckReport {
       out.printJson(json(file, result, elapsedNs));
     } else if (table) {
       addRow(file, result, elapsedNs);
+    } else if (result.engine().equals(SavedVerdict.ENGINE)) {
+      out.print(name(file) + ": " + explanation(result) + "\n");
     } else if (!result.isUnusable()) {
       String operations =
           result.operations() == 1 ? "1 operation" : result.operations() + " operations";
       out.print(
           String.format(
               Locale.ROOT,
-              result.engine().equals(SavedVerdict.ENGINE)
-                  ? "%s: %s\n"
-                  : "%s: %s\n(model %s, %s, by %s, %.2f s)\n",
+              "%s: %s\n(model %s, %s, by %s, %.2f s)\n",
               name(file),
               explanation(result),
               result.model(),

@@ -4,7 +4,7 @@ import io.quorate.check.Recognition;
 import io.quorate.check.command.CheckResult;
 import io.quorate.check.command.CheckResult.Status;
 import io.quorate.check.report.Findings;
-import io.quorate.check.report.HtmlReport;
+import io.quorate.check.report.HistoryPart;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.testkit.origin.TrialOrigin;
 import java.nio.file.Path;
@@ -52,6 +52,6 @@ final class SavedVerdict {
         status,
         false,
         Map.of(),
-        (page, title) -> HtmlReport.write(page, saved.history(), title, findings));
+        (page, title) -> HistoryPart.writePage(page, saved.history(), title, findings));
   }
 }

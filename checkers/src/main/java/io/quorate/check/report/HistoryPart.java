@@ -1,5 +1,6 @@
 package io.quorate.check.report;
 
+import java.nio.file.Path;
 import io.quorate.check.collect.LongList;
 import io.quorate.check.history.Annotation;
 import io.quorate.check.history.Call;
@@ -123,5 +124,14 @@ public final class HistoryPart {
   private static Note note(Annotation note) {
     String value = note.value() == null ? "" : " " + Edn.print(note.value());
     return new Note(note.at(), Page.label(note.f() + value));
+  }
+
+  /** Writes a page that has only this part. */
+  public static void writePage(Path file, History history, String title, Findings findings) {
+    Page page = new Page(title);
+    HistoryPart part = new HistoryPart(page);
+    part.add("", history, findings, HistoryPart.startNs(history));
+    part.finish();
+    page.write(file, HtmlReport.class, "report/check.js");
   }
 }

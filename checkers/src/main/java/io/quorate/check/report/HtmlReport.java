@@ -26,7 +26,7 @@ public final class HtmlReport {
   /** Also highlights a window from {@link FailingStretch#of}, unless it is null. */
   public static void write(
       Path file, History history, String title, Verdict verdict, @Nullable FailingStretch stretch) {
-    write(file, history, title, Findings.of(verdict, stretch, null));
+    HistoryPart.writePage(file, history, title, Findings.of(verdict, stretch, null));
   }
 
   /** Also shows the state of the model that gave the verdict, after each step of the order. */
@@ -37,20 +37,11 @@ public final class HtmlReport {
       Verdict verdict,
       @Nullable FailingStretch stretch,
       Model<?> model) {
-    write(file, history, title, Findings.of(verdict, stretch, model));
+    HistoryPart.writePage(file, history, title, Findings.of(verdict, stretch, model));
   }
 
   /** Writes the page for a verdict on transactions, a bank, a counter or a set. */
   public static void write(Path file, History history, String title, Judgement judgement) {
-    write(file, history, title, Findings.of(judgement));
-  }
-
-  /** Writes the page for findings that were saved. */
-  public static void write(Path file, History history, String title, Findings findings) {
-    Page page = new Page(title);
-    HistoryPart part = new HistoryPart(page);
-    part.add("", history, findings, HistoryPart.startNs(history));
-    part.finish();
-    page.write(file, HtmlReport.class, "report/check.js");
+    HistoryPart.writePage(file, history, title, Findings.of(judgement));
   }
 }
