@@ -1,12 +1,12 @@
 package io.quorate.check.report;
 
-import java.nio.file.Path;
 import io.quorate.check.collect.LongList;
 import io.quorate.check.history.Annotation;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

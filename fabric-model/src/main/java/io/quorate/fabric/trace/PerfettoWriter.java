@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -19,6 +19,8 @@ import java.util.function.Predicate;
  * <p>Slices of a thread must nest, so events have no duration and overlapping spans get a thread
  * each. Flows use {@code bind_id}, because separate flow events bind to a slice by its time, and
  * many slices share one.
+ *
+ * <p>Internal: may change in any version.
  */
 public final class PerfettoWriter {
 
@@ -35,8 +37,8 @@ public final class PerfettoWriter {
   private final long toNs;
   private final List<String> order;
   private final Spans spans = new Spans(this::span);
-  private final Map<String, Integer> processes = new HashMap<>();
-  private final Map<Track, String> tracks = new HashMap<>();
+  private final Map<String, Integer> processes = new LinkedHashMap<>();
+  private final Map<Track, String> tracks = new LinkedHashMap<>();
   private String separator = "\n";
   private long count;
   private long lastNs;

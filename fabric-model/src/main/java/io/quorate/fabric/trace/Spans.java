@@ -4,7 +4,6 @@ import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +20,6 @@ final class Spans {
    */
   record Span(TraceEvent begin, @Nullable TraceEvent end, long endNs, int row) {}
 
-  private static final Map<String, String> CONDITIONS_BY_END =
-      Map.of("restarted", "crashed", "resumed", "paused", "disk has room", "disk full");
-
   private static final Pattern LASTING =
       Pattern.compile(
           "crash|pause|disk.full|slow-disk|link-down|partition|isolate|loss|duplication|reordering"
@@ -39,7 +35,7 @@ final class Spans {
 
   private final Consumer<Span> finished;
   private final Map<Key, Deque<Open>> open = new LinkedHashMap<>();
-  private final Map<Place, BitSet> rows = new HashMap<>();
+  private final Map<Place, BitSet> rows = new LinkedHashMap<>();
 
   Spans(Consumer<Span> finished) {
     this.finished = finished;
@@ -76,7 +72,13 @@ final class Spans {
       endAll(List.of(Kind.FAULT), event, event.timeNs());
       return false;
     }
-    String ended = CONDITIONS_BY_END.getOrDefault(text, END.matcher(text).replaceFirst(""));
+    String ended =
+        switch (text) {
+          case "restarted" -> "crashed";
+          case "resumed" -> "paused";
+          case "disk has room" -> "disk full";
+          default -> END.matcher(text).replaceFirst("");
+        };
     if (!ended.equals(text)) {
       return end(new Key(place, ended), event);
     }

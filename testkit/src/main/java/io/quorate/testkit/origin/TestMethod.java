@@ -76,7 +76,9 @@ public record TestMethod(String type, String method, String selector, String obs
 
   /** False for the {@code main} of a test runner or launcher. */
   private static boolean isSameCode(StackFrame one, StackFrame other) {
-    return one.getDeclaringClass().getProtectionDomain().equals(other.getDeclaringClass().getProtectionDomain());
+    return one.getDeclaringClass()
+        .getProtectionDomain()
+        .equals(other.getDeclaringClass().getProtectionDomain());
   }
 
   private static TestMethod of(StackFrame frame, String obstacle) {
