@@ -19,8 +19,6 @@ import java.util.function.Predicate;
  * <p>Slices of a thread must nest, so events have no duration and overlapping spans get a thread
  * each. Flows use {@code bind_id}, because separate flow events bind to a slice by its time, and
  * many slices share one.
- *
- * <p>Internal: may change in any version.
  */
 public final class PerfettoWriter {
 

@@ -3,7 +3,7 @@
  * This package depends on neither the simulator nor sockets, so simulated and live fabrics produce
  * the same formats.
  *
- * <p>Offered to programs; {@code docs/releases.md} says what is promised.
+ * <p>Offered to programs, except for {@code PaxosLabels} and {@code PerfettoWriter}.
  */
 @NullMarked
 package io.quorate.fabric.trace;
