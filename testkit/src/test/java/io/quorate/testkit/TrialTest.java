@@ -90,7 +90,7 @@ class TrialTest {
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("careless on wan-three failed with seed ")
         .hasMessageContaining("not linearizable")
-        .hasMessageContaining("refused in this state: the right answer is \"")
+        .hasMessageContaining("rejected in this state: the right answer is \"")
         .hasMessageContaining("-Dquorate.seed=")
         .hasMessageContaining("Shrunk to no fault, ")
         .hasMessageNotContaining("ran out of time");

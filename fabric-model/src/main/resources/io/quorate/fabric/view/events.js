@@ -98,7 +98,7 @@ for (const name of [...named].sort((a, b) => +clients.has(b) - +clients.has(a) |
 }
 const latencies = shapes.map(({ isFrame, source: a, target: b }) => {
   if (!isFrame || !a || !b || a === b) return 0;
-  if (!linksByEnds.has(pair(a, b))) linksByEnds.set(pair(a, b), { name: `${a}-${b}`, a, b, backup: false, latencyNs: 0 });
+  if (!run.links.length && !linksByEnds.has(pair(a, b))) linksByEnds.set(pair(a, b), { name: `${a}-${b}`, a, b, backup: false, latencyNs: 0 });
   return linksByEnds.get(pair(a, b))?.latencyNs ?? 0;
 });
 
@@ -140,7 +140,8 @@ export const types = (() => {
 })();
 
 const PAXOS_TYPES = ['ACCEPT', 'LEARN', 'PREPARE', 'CLIENT', 'PROMISE'];
-const coloured = types.includes('TRUST') ? PAXOS_TYPES : types.filter((type) => type !== 'REPLY').slice(0, PAXOS_TYPES.length);
+export const isPaxos = types.includes('TRUST');
+const coloured = isPaxos ? PAXOS_TYPES : types.filter((type) => type !== 'REPLY').slice(0, PAXOS_TYPES.length);
 const typeColours = new Map(coloured.map((type, i) => [type, `series-${i}`]));
 
 /** The kinds of event that the run has. */

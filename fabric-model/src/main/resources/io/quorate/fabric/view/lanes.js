@@ -5,7 +5,7 @@ import { counted, instant } from 'report/format.js';
 import { drawGutter, emptyPanel, track } from 'report/panel.js';
 import { cached, filterKey, highlighted, state } from 'report/state.js';
 import { between } from 'report/surface.js';
-import { colourOf, count, during, eventText, frameText, lastUntil, nodes, run, sent, shapeOf, shapesOf, shown, slot, time, timeline } from 'view/events.js';
+import { colourOf, during, eventText, frameText, kinds, lastUntil, nodes, run, sent, shapeOf, shapesOf, shown, slot, time, timeline } from 'view/events.js';
 import { addLegend } from 'view/legend.js';
 import { leads, memberAt, members, stops } from 'view/spans.js';
 import { sentenceOf } from 'view/story.js';
@@ -13,8 +13,8 @@ import { sentenceOf } from 'view/story.js';
 /** @typedef {import('report/surface.js').Surface} Surface */
 /** @typedef {{surface: Surface, x: (time: number) => number, y: (node: string) => number, rowHeight: number}} Frame */
 
-/** With more events in view, lanes show their density. */
-const ARROWS_MAX = 2500;
+/** With more events in view, lanes show their density; a filter may show three times as many. */
+const ARROWS_MAX = 800;
 /** With more events in view, only landmarks have labels; with more than a third of it, labels are brief. */
 const LABELS_MAX = 150;
 /** The number of events that the button to zoom in shows. */
@@ -44,6 +44,11 @@ const lanes = cached(filterKey, () => {
   for (const { source, target } of shapesOf(shown())) used.add(source).add(target);
   return nodes.map(({ name }) => name).filter((name) => used.has(name));
 });
+
+/** A note of whom a member trusts repeats its state, if the run records states. @param {import('view/events.js').Shape} shape */
+function isMinor({ kind, ballot }) {
+  return MINOR.has(kind) || (kind === 'note' && ballot !== '' && kinds.has('state'));
+}
 
 /** Changes with the range, but not with the cursor, so that playing computes nothing again. */
 function viewKey() {
@@ -186,16 +191,17 @@ function drawEvents(frame, events) {
   const lit = (state.selected !== state.focus && highlighted()?.events) || new Set();
   const [chosen, others] = [events.filter((event) => lit.has(event)), events.filter((event) => !lit.has(event))];
   const [frames, marks] = [true, false].map((wanted) => others.filter((event) => shapeOf(event).isFrame === wanted));
-  pen.globalAlpha = chosen.length > 1 ? 0.3 : events.length > LABELS_MAX ? 0.75 : 1;
-  const [minor, major] = [true, false].map((wanted) => marks.filter((event) => MINOR.has(shapeOf(event).kind) === wanted));
+  pen.globalAlpha = chosen.length > 1 ? 0.3 : frames.length > LABELS_MAX ? 0.75 : 1;
+  const [minor, major] = [true, false].map((wanted) => marks.filter((event) => isMinor(shapeOf(event)) === wanted));
   for (const event of [...frames, ...minor, ...major]) drawEvent(frame, event, false);
   pen.globalAlpha = 1;
   for (const event of chosen) drawEvent(frame, event, chosen.length < 12);
   if (state.focus === 'cause:0') for (const event of [...chosen, ...others.toReversed()]) drawSentenceNumber(frame, event);
   const landmarks = marks.filter((event) => LANDMARKS.has(shapeOf(event).kind));
   const brief = events.length > LABELS_MAX / 3;
-  const rest = events.length <= LABELS_MAX ? [...major.filter((event) => !landmarks.includes(event)), ...frames, ...(brief ? [] : minor)] : [];
-  for (const event of events.length <= LABELS_MAX ? marks : []) frame.surface.reserve(frame.x(time[event]) - 4, frame.y(shapeOf(event).node) - 4, 8, 8);
+  const labelled = frames.length + major.length <= LABELS_MAX;
+  const rest = labelled ? [...major.filter((event) => !landmarks.includes(event)), ...frames, ...(brief ? [] : minor)] : [];
+  for (const event of labelled ? marks : []) frame.surface.reserve(frame.x(time[event]) - 4, frame.y(shapeOf(event).node) - 4, 8, 8);
   for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event, brief);
 }
 
@@ -230,8 +236,9 @@ function showCloseUp() {
 }
 
 export function addLanes() {
-  if (!count) {
-    emptyPanel('tracks', 'Lanes', run.hasTimeline ? 'The timeline of this run has no events.' : 'This run has no timeline.jsonl, so its messages cannot be shown.');
+  if (!lanes().length && !timeline.leftOut) {
+    const why = run.live && run.plain ? 'A live network does not record its frames.' : 'The timeline of this run has no events at its nodes.';
+    emptyPanel('tracks', 'Lanes', run.hasTimeline ? why : 'This run has no timeline.jsonl, so its messages cannot be shown.');
     return;
   }
   axis.sources.push(() => shown().map((event) => time[event]), () => shown().map((event) => sent[event]));
@@ -242,7 +249,7 @@ export function addLanes() {
     /** @type {Frame} */
     const frame = { surface, x, rowHeight, y: (node) => places.get(node) ?? 0 };
     const { events, landmarks } = inView();
-    const dense = events.length > ARROWS_MAX;
+    const dense = events.length > ARROWS_MAX * (state.focus ? 3 : 1);
     drawLanes(frame);
     drawLeftOut(frame);
     if (dense) drawDensity(frame);

@@ -1,8 +1,11 @@
-// Places the nodes of the topology in the unit square, the same way each time.
+// Places the nodes of the topology in the unit square, the same way each time, and finds ways between them.
 
 /** @typedef {d3.SimulationNodeDatum & import('view/events.js').NodeOfRun & {x: number, y: number}} Body */
 
 const STEPS = 300;
+/** A small graph is laid out from this many starts, until no links cross. */
+const STARTS = 6;
+const SMALL = 40;
 
 /** Turns the bodies so that their longest extent is horizontal, with the clients on the left. @param {Body[]} bodies */
 function level(bodies) {
@@ -13,8 +16,15 @@ function level(bodies) {
   if (moment(({ kind, x }) => (kind === 'client' ? x : 0)) > 0) for (const body of bodies) body.x = -body.x;
 }
 
-/** @param {import('view/events.js').NodeOfRun[]} nodes @param {import('view/events.js').Link[]} links */
-export function layOut(nodes, links) {
+/** @param {{source: Body, target: Body}[]} springs */
+function crossings(springs) {
+  const side = (/** @type {(typeof springs)[number]} */ { source: a, target: b }, /** @type {Body} */ c) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+  const straddles = (/** @type {(typeof springs)[number]} */ one, /** @type {typeof one} */ other) => side(one, other.source) * side(one, other.target) < 0;
+  return d3.cross(springs, springs).filter(([one, other]) => straddles(one, other) && straddles(other, one)).length;
+}
+
+/** The start depends on the order of the nodes. @param {import('view/events.js').NodeOfRun[]} nodes @param {import('view/events.js').Link[]} links */
+function relax(nodes, links) {
   const bodies = /** @type {Body[]} */ (nodes.map((node) => ({ ...node })));
   const byName = new Map(bodies.map((body) => [body.name, body]));
   const springs = links.flatMap(({ a, b }) => {
@@ -29,6 +39,18 @@ export function layOut(nodes, links) {
     .force('centre', d3.forceCenter())
     .stop()
     .tick(STEPS);
+  return { bodies, crossed: nodes.length > SMALL ? 0 : crossings(springs) };
+}
+
+/** @param {import('view/events.js').NodeOfRun[]} nodes @param {import('view/events.js').Link[]} links */
+export function layOut(nodes, links) {
+  const shuffle = d3.shuffler(d3.randomLcg(1));
+  let best = relax(nodes, links);
+  for (let start = 1; start < STARTS && best.crossed; start++) {
+    const next = relax(shuffle([...nodes]), links);
+    if (next.crossed < best.crossed) best = next;
+  }
+  const { bodies } = best;
   level(bodies);
   const [x, y] = /** @type {const} */ (['x', 'y']).map((key) => {
     const [least = 0, most = 0] = d3.extent(bodies, (body) => body[key]);
@@ -36,4 +58,23 @@ export function layOut(nodes, links) {
     return d3.scaleLinear([least - padding, most + padding], [0, 1]);
   });
   return new Map(bodies.map((body) => [body.name, { x: x(body.x), y: y(body.y) }]));
+}
+
+/**
+ * The nodes on a shortest way, over backup links only if there is no other. A live run records only
+ * the two ends of a message.
+ * @param {import('view/events.js').Link[]} links @param {string} source @param {string} target
+ */
+export function route(links, source, target) {
+  if (links.some(({ a, b }) => (a === source && b === target) || (a === target && b === source))) return [source, target];
+  for (const usable of [links.filter(({ backup }) => !backup), links]) {
+    const ways = new Map([[source, [source]]]);
+    for (const [node, way] of ways) {
+      if (node === target) return way;
+      for (const next of usable.flatMap(({ a, b }) => (a === node ? b : b === node ? a : []))) {
+        if (!ways.has(next)) ways.set(next, [...way, next]);
+      }
+    }
+  }
+  return [source, target];
 }

@@ -65,7 +65,8 @@ function drawSpans({ surface, x }, rows, top, colour) {
 
 /** @param {Frame} frame @param {number[]} values @param {number} top */
 function drawRate({ surface, x }, values, top) {
-  const most = d3.max(values) || 1;
+  const most = d3.max(values);
+  if (!most) return 'none recorded';
   const y = d3.scaleLinear([0, most], [top + CHART - 1, top + 4]);
   const at = (/** @type {number} */ bin) => x((bin * axis.end) / values.length);
   values.forEach((value, bin) => {

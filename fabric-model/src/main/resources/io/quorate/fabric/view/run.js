@@ -51,11 +51,13 @@ function leftOut() {
   return `This page leaves out ${counted(timeline.leftOut, 'event')} of ${timeline.total.toLocaleString('en')}. It has the whole history and overview, and ${kept}; quorate view --from TIME keeps another stretch.`;
 }
 
-/** The lines of summary.txt have a name in their first 15 columns. */
+/** From the line "fabric" on, summary.txt has a name in its first 15 columns. A table may come before. */
 function summaryTab() {
   if (!run.summary) return [element('p', 'faint', 'The run has no summary.txt.')];
   const lines = run.summary.trimEnd().split('\n');
-  return [facts(lines.map((line) => (line.slice(13, 15) === '  ' ? [line.slice(0, 15).trim(), line.slice(15)] : ['', line])))];
+  const before = lines.splice(0, Math.max(0, lines.findIndex((line) => line.startsWith('fabric '))));
+  const named = facts(lines.map((line) => (line.slice(13, 15) === '  ' ? [line.slice(0, 15).trim(), line.slice(15)] : ['', line])));
+  return before.length ? [named, element('pre', 'wide', before.join('\n'))] : [named];
 }
 
 function verdict() {

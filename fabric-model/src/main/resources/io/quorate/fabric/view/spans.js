@@ -1,6 +1,6 @@
 // Turns events into spans of time: faults, and the roles of members.
 import { notes } from 'report/history.js';
-import { eventsLike, lastUntil, run, shapeOf, slot, time, timeline } from 'view/events.js';
+import { eventsLike, isPaxos, lastUntil, run, shapeOf, slot, time, timeline } from 'view/events.js';
 
 /** @typedef {{from: number, to: number, text: string, node: string, event: number}} Fault */
 /** @typedef {{from: number, to: number, role: string, ballot: string, event: number}} Term */
@@ -80,7 +80,7 @@ function termsOf(node, events, number) {
   let ballot = '';
   for (const event of events) {
     const role = recorded ? shapeOf(event).role : impliedRole(event, number);
-    ballot = shapeOf(event).ballot || ballot;
+    if (!recorded || isPaxos) ballot = shapeOf(event).ballot || ballot;
     const [last, from] = [terms.at(-1), time[event]];
     if (!role || (last && last.to > from && last.role === role && (recorded || last.ballot === ballot))) continue;
     if (last) last.to = Math.min(last.to, from);

@@ -8,7 +8,7 @@ import { select } from 'report/side.js';
 import { cached, onPaint, state } from 'report/state.js';
 import { Surface, between } from 'report/surface.js';
 import { colourOf, during, links, nodes, run, sent, shapeOf, shown, time } from 'view/events.js';
-import { layOut } from 'view/layout.js';
+import { layOut, route } from 'view/layout.js';
 import { conditionOf, conditionOfLink, leads, memberAt, members } from 'view/spans.js';
 
 /** @typedef {{surface: Surface, at: (node: string) => import('report/surface.js').Point}} Frame */
@@ -60,12 +60,14 @@ function drawFrames({ surface, at }) {
   });
   for (const event of flying.slice(0, FRAMES_MAX)) {
     const { source, target, type, kind } = shapeOf(event);
-    const [a, b] = [at(source), at(target)];
+    const way = route(links, source, target);
+    const hops = (way.length - 1) * (kind === 'drop' ? 0.3 : (state.cursor - sent[event]) / (time[event] - sent[event] || 1));
+    const hop = Math.max(0, Math.min(way.length - 2, Math.floor(hops)));
+    const [a, b] = [at(way[hop]), at(way[hop + 1])];
     const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
     const inset = Math.min(0.4, 28 / length);
-    const done = kind === 'drop' ? 0.3 : (state.cursor - sent[event]) / (time[event] - sent[event] || 1);
     const aside = { x: ((a.y - b.y) / length) * 5, y: ((b.x - a.x) / length) * 5 };
-    const [tail, tip] = [a, between(a, b, inset + done * (1 - 2 * inset))].map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y }));
+    const [tail, tip] = [a, between(a, b, inset + (hops - hop) * (1 - 2 * inset))].map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y }));
     if (kind === 'drop') surface.cross(tip, 3);
     else surface.head(tail, tip, colourOf(type), 12);
     surface.target(tip, tip, `event:${event}`);
@@ -110,6 +112,8 @@ function addMembers() {
         return [member.name, role || '–', parts.filter(Boolean).join(', ') || '–'];
       });
       body.replaceChildren(table([], rows));
+      // The panel never shrinks, so that what is below it stays under the pointer.
+      body.style.minHeight = `${body.offsetHeight}px`;
       note.textContent = `at ${timeText(state.cursor)}`;
     }),
   );
