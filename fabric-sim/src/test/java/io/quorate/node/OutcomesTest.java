@@ -231,6 +231,30 @@ final class OutcomesTest {
   }
 
   @Test
+  void anExceptionWhoseMessageThrowsStopsItsMemberToo() {
+    class Unprintable extends RuntimeException {
+      private static final long serialVersionUID = 1;
+
+      @Override
+      public String getMessage() {
+        throw new IllegalStateException();
+      }
+    }
+    cluster.machines =
+        () ->
+            new Journal() {
+              @Override
+              public byte[] apply(byte[] command) {
+                throw new Unprintable();
+              }
+            };
+    cluster.found();
+
+    assertThat(cluster.failure(UnknownOutcomeException.class, cluster.submit(1, "a")))
+        .hasMessageContaining("Unprintable");
+  }
+
+  @Test
   void aFullDiskStopsItsNodeAndTheOthersGoOn() {
     cluster.found();
     cluster.disk(1).fill(true);

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.base.disk.FileErrors;
 import io.quorate.node.RefusedException.Reason;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayList;
@@ -24,6 +25,17 @@ final class GroupHost {
   private static final Logger LOG = LoggerFactory.getLogger(GroupHost.class);
 
   private record Stop(Reason reason, String message) {}
+
+  static {
+    // Loading a class may take a file descriptor, so it cannot wait until they have run out.
+    var _ =
+        List.of(
+            Stop.class,
+            Reason.class,
+            RefusedException.class,
+            UnknownOutcomeException.class,
+            FileErrors.class);
+  }
 
   private final GroupContext group;
   private final List<Integer> founders;
@@ -265,11 +277,24 @@ final class GroupHost {
         task.run();
       }
     } catch (Throwable e) { // Other JVM languages throw checked exceptions undeclared.
-      LOG.error("{} has stopped", group, e);
+      Throwable cause = printable(e);
+      LOG.error("{} has stopped", group, cause);
       stop(
           Reason.FAILED,
-          e instanceof DamagedStateException ? String.valueOf(e.getMessage()) : "stopped by " + e,
+          e instanceof DamagedStateException
+              ? String.valueOf(e.getMessage())
+              : "stopped by " + cause,
           e);
+    }
+  }
+
+  /** An exception's message is the user's code too. */
+  private static Throwable printable(Throwable thrown) {
+    try {
+      var _ = thrown.toString();
+      return thrown;
+    } catch (Throwable _) {
+      return new IllegalStateException(thrown.getClass().getName());
     }
   }
 

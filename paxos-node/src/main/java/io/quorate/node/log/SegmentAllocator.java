@@ -63,13 +63,25 @@ final class SegmentAllocator {
 
   /** As {@link #isMadeUpTo}, but a failure is thrown with its cause. */
   void makeUpTo(long offset) throws IOException {
-    if (!isMadeUpTo(offset)) {
-      String cause =
-          failure instanceof IOException e
-              ? FileErrors.of(folder.path(), e)
-              : String.valueOf(failure);
-      throw new IOException(
-          "cannot create a segment: " + cause + "; fix that and restart the node", failure);
+    if (isMadeUpTo(offset)) {
+      return;
+    }
+    String cause =
+        failure instanceof IOException e
+            ? FileErrors.of(folder.path(), e)
+            : String.valueOf(failure);
+    throw new IOException(
+        isFull()
+            ? SharedLog.NO_ROOM
+            : "cannot create a segment: " + cause + "; fix that and restart the node",
+        failure);
+  }
+
+  private boolean isFull() {
+    try {
+      return folder.usableBytes() < folder.segmentBytes() + SPARE_BYTES;
+    } catch (IOException _) {
+      return false;
     }
   }
 

@@ -21,6 +21,9 @@ import java.util.function.Consumer;
  */
 public final class SharedLog implements AutoCloseable {
 
+  static final String NO_ROOM =
+      "the disk has no room for the log; free some space and restart the node";
+
   private static final long SLACK_BYTES = 32 << 20;
 
   private final Disk disk;
@@ -112,7 +115,7 @@ public final class SharedLog implements AutoCloseable {
     }
     writer.flush();
     if (writer.wasRefused()) {
-      fail(disk + ": the disk has no room for the log; free some space and restart the node");
+      fail(disk + ": " + NO_ROOM);
       return;
     }
     List<GroupLog> covered = List.copyOf(unsynced);
