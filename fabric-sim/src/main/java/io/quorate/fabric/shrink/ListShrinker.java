@@ -14,6 +14,8 @@ final class ListShrinker {
   /** Limits are lowered only while there are more requests than this. */
   private static final int FEW_REQUESTS = 3;
 
+  private static final int LONG_LIST = 16;
+
   private final ShrinkSearch search;
 
   ListShrinker(ShrinkSearch search) {
@@ -38,7 +40,10 @@ final class ListShrinker {
             .best()
             .with(FewerFaults.atFixedTimes(search.best().faults(), search.result().moments())));
     repeat(ShrinkSearch::acceptIfFailing);
-    repeat(ShrinkSearch::acceptWithAnySeed);
+    // Other seeds multiply the runs, and seldom help a long list that fails with all of them.
+    if (requests() <= LONG_LIST || !search.alwaysFails()) {
+      repeat(ShrinkSearch::acceptWithAnySeed);
+    }
   }
 
   private void repeat(DeltaDebugging.Acceptance acceptance) {

@@ -98,7 +98,7 @@ public final class Shrinker {
       RunResult itsResult = search.result();
       listed.shrink();
       Size size = Size.of(search.best(), search.result());
-      if (size.faults() > FEW_FAULTS || size.requests() > FEW_REQUESTS) {
+      if (size.faults() > FEW_FAULTS || (size.requests() > FEW_REQUESTS && !search.alwaysFails())) {
         search.returnTo(generated, itsResult);
         findAnEasierRun();
         listed.shrink();
