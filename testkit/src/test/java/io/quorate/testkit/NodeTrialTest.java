@@ -159,7 +159,8 @@ class NodeTrialTest {
         .hasMessageContaining("-Dquorate.seed=7")
         .hasMessageContainingAll("Shrunk to no fault, ", "by 1 client")
         .hasMessageNotContaining("ran out of time");
-    assertThat(failure(trial(Forgetful::new).seed(7).shrinking(Duration.ofNanos(1))))
+    assertThat(
+            failure(trial(Forgetful::new).named("hurried").seed(7).shrinking(Duration.ofNanos(1))))
         .hasMessageContaining("Shrinking ran out of time");
     assertThat(runs.resolve(name + "-7-shrunk/timeline.jsonl"))
         .content()
@@ -192,7 +193,8 @@ class NodeTrialTest {
       }
     }
     assertThat(failure(trial(Numbering::new).withoutFaults().runs(1)))
-        .hasMessageStartingWith("NodeTrialTest.trial on nodes failed")
+        .hasMessageStartingWith(
+            "NodeTrialTest.stateThatNeitherSnapshotNorDigestCoversIsFoundByTheReplies on nodes failed")
         .hasMessageContainingAll("but a single copy with", "does a snapshot hold the whole state");
   }
 
