@@ -1,6 +1,8 @@
 package io.quorate.testkit;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.cause.Explanation;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -9,10 +11,14 @@ import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
+import io.quorate.fabric.view.RunPage;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Saves, shrinks and reports a failed run. */
 final class FailedRun {
+  private static final int STORY_SENTENCES = 12;
 
   private final TrialSettings<?> trial;
   private final SavedRuns saved;
@@ -40,8 +46,9 @@ final class FailedRun {
         """
         %s still fails as in %s:
           %s
+        %s
         Delete that directory to try other seeds."""
-            .formatted(trial.name, place, problems(result)));
+            .formatted(trial.name, place, problems(result), story(place)));
   }
 
   /** Reports a new failure, followed by its shrunk form. */
@@ -62,7 +69,7 @@ final class FailedRun {
                 scenario.seed(),
                 place);
     if (trial.shrinking.isZero()) {
-      return error(original);
+      return error(original + "\n" + story(place));
     }
     // Print the failure now, in case the user interrupts shrinking.
     System.err.println(original);
@@ -80,15 +87,30 @@ final class FailedRun {
         %s
         Shrunk to %s
           %s
-        saved in %s.%s"""
+        saved in %s.
+        %s%s"""
             .formatted(
                 original,
                 shrunk.describe().strip().replace("\n", "\n  "),
                 problems(left),
                 smaller,
+                story(smaller),
                 shrunk.isFinished()
                     ? ""
                     : "\nShrinking ran out of time; shrinking(Duration) gives it more."));
+  }
+
+  /** Writes the run's page, and returns the end of its story and the page's path. */
+  private static String story(Path place) {
+    Path page = place.resolve(RunPage.NAME);
+    try {
+      List<String> ending = Explanation.of(place).ending(STORY_SENTENCES);
+      RunPage.write(place, page);
+      return "The last steps (quorate explain prints more):\n  %s\nThe run's page is %s"
+          .formatted(String.join("\n  ", ending), page.toAbsolutePath());
+    } catch (BadFile | UncheckedIOException e) {
+      return "The run cannot be explained: " + e.getMessage();
+    }
   }
 
   private static String problems(RunResult result) {

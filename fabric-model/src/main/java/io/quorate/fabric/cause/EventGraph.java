@@ -151,6 +151,10 @@ final class EventGraph {
         Occurrence former = states.put(event.node(), next);
         next.formerRole = former == null ? "" : former.event.detail().role();
       }
+      case NOTE -> {
+        String itself = "trusts node " + (suspects.members().indexOf(event.node()) + 1);
+        next.followsItself = states.isEmpty() && event.text().equals(itself);
+      }
       case FAULT -> trackCondition(event);
       default -> {}
     }

@@ -114,7 +114,7 @@ final class HistoryCause {
       findings.involved().stream().limit(ORDERED_MAX).forEach(id -> tell(id, ""));
     } else {
       Findings.Sequence order = findings.orders().getFirst();
-      tellOrder(order);
+      tellOrder(order, executedAt(refused.getFirst().operation()));
       tellUnplaced(order, refused);
       refused.forEach(each -> tell(each.operation(), refusal(each, order)));
       rule =
@@ -128,11 +128,16 @@ final class HistoryCause {
         rule, suspects.timeNs(), TraceEvent.NO_SLOT, key, checked.file(), told, events(), story);
   }
 
-  /** Tells the end of the longest valid order, from the step before the model's last change. */
-  private void tellOrder(Findings.Sequence order) {
+  /**
+   * Tells the end of the longest valid order, from the step before the model's last change that the
+   * members executed before the refused operation.
+   */
+  private void tellOrder(Findings.Sequence order, int refusedAt) {
     List<Integer> ids = order.operations();
     int change = ids.size() - 1;
-    while (change > 0 && stateAfter(order, change).equals(stateAfter(order, change - 1))) {
+    while (change > 0
+        && (executedAt(ids.get(change)) > refusedAt
+            || stateAfter(order, change).equals(stateAfter(order, change - 1)))) {
       change--;
     }
     int from = Math.max(0, Math.min(change - 1, ids.size() - 3));
@@ -145,7 +150,7 @@ final class HistoryCause {
         String verb = isNew ? " The model's state is then " : " The model's state stays ";
         tell(ids.get(i), state.isEmpty() ? "" : verb + state + ".");
       } else if (i == change + 1) {
-        String text = "The next operations, " + skipped + " in all, leave the model unchanged.";
+        String text = "The next operations, " + skipped + " in all, are not shown.";
         story.add(new Cause.Sentence(story.getLast().timeNs(), text, List.of()));
       }
     }

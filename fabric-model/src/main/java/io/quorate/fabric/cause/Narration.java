@@ -64,6 +64,9 @@ final class Narration {
     String lastFate = "";
     for (List<Occurrence> action : actions) {
       String clause = clause(action);
+      if (step.has(Kind.FAULT) && action.getFirst().kind() == Kind.STATE) {
+        clause = clause.replaceFirst("^stays ", "is ");
+      }
       int at = action.getFirst().kind() == Kind.SEND ? clause.lastIndexOf(" to all (") : -1;
       String fate = at < 0 ? lastFate : clause.substring(at);
       clauses.add(
@@ -148,7 +151,8 @@ final class Narration {
       case FAULT -> fault(text);
       case CONFIGURATION ->
           "notes: " + text + (event.slot() < 0 ? "" : " from slot " + event.slot());
-      default -> text + inBallot(event);
+      case ELECTION -> text + inBallot(event);
+      default -> text;
     };
   }
 
@@ -160,6 +164,8 @@ final class Narration {
     return switch (text) {
       case "crashed" -> "crashes";
       case "restarted" -> "restarts";
+      case String _ when text.startsWith("starts again, ") ->
+          text.replace("starts again,", "begins");
       case "paused" -> "is paused";
       case "resumed" -> "resumes";
       case String _ when text.startsWith(OVER) ->

@@ -24,6 +24,9 @@ final class Occurrence {
   /** For a state event, the role before it; empty after a start. */
   String formerRole = "";
 
+  /** True if a member without roles sends its clients' requests to itself. */
+  boolean followsItself;
+
   Occurrence(TraceEvent event, int position) {
     this.event = event;
     this.position = position;
@@ -93,6 +96,6 @@ final class Occurrence {
   boolean changesRole() {
     return kind() == Kind.STATE
         ? !formerRole.isEmpty() && !formerRole.equals(event.detail().role())
-        : kind() == Kind.ELECTION;
+        : kind() == Kind.ELECTION || followsItself;
   }
 }

@@ -27,8 +27,8 @@ final class Relevance {
     /** A suspect hears of the slot or acts on it. */
     INVOLVES_A_SUSPECT,
     TOUCHES_THE_SLOT,
-    CHANGES_A_SUSPECT,
     CHANGES_THE_FABRIC,
+    CHANGES_A_SUSPECT,
     /** The last message of its type from or to a suspect. */
     LAST_OF_ITS_KIND,
     CHANGES_A_ROLE,
@@ -235,7 +235,11 @@ final class Relevance {
 
   private void markElection(Election election) {
     Step result = election.result();
-    if (!result.has(each -> each.formerRole.equals("candidate") || each.kind() == Kind.ELECTION)
+    if (!result.has(
+            each ->
+                each.formerRole.equals("candidate")
+                    || each.kind() == Kind.ELECTION
+                    || each.followsItself)
         || result.has(each -> each.event.detail().role().equals("follower"))) {
       mark(result, Reason.CHANGES_A_ROLE);
       return;

@@ -1,0 +1,139 @@
+package io.quorate.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.fabric.cause.Explanation;
+import io.quorate.spi.OrderingProtocol;
+import io.quorate.spi.ProtocolNode;
+import io.quorate.testkit.example.Raft;
+import io.quorate.testkit.example.Stock;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A failed trial tells its story. */
+@Tag("slow")
+final class ExplainedTrialTest {
+
+  @TempDir Path runs;
+
+  private Trial quick(Trial trial) {
+    return trial.named("case").runs(1).keptIn(runs).shrinking(Duration.ZERO);
+  }
+
+  private Trial raft(Comparator<Raft.LogEnd> better) throws URISyntaxException {
+    Path faults =
+        Path.of(Objects.requireNonNull(getClass().getResource("stale-leader.yaml")).toURI());
+    return quick(Trial.protocol(() -> new Raft(better)))
+        .on("wan-three")
+        .faults(faults)
+        .longestRun(Duration.ofMillis(1_100));
+  }
+
+  private String story() {
+    return String.join("\n", Explanation.of(runs.resolve("case-1")).lines());
+  }
+
+  @Test
+  void raftSurvivesAStaleLeader() throws URISyntaxException {
+    assertThat(raft(Raft.UP_TO_DATE).check().answered()).isPositive();
+  }
+
+  @Test
+  void theStoryOfARaftThatVotesByLengthShowsTheVote() throws URISyntaxException {
+    Path page = runs.resolve("case-1/view.html");
+
+    assertThatThrownBy(raft(Comparator.comparingInt(Raft.LogEnd::length))::check)
+        .hasMessageContainingAll("In the end, ", "Broken rule: agreement", page.toString());
+
+    assertThat(page).isNotEmptyFile();
+    assertThat(story())
+        .containsPattern(
+            "S3 receives RequestVote \\[[^]]*last term 1] from S1; it [^\\n]*last term 2\\)"
+                + "[^\\n]* sends Vote")
+        .containsSubsequence("Fault: partition", "S2 crashes.", "it becomes leader");
+  }
+
+  @Test
+  void theStoryOfAHistoryEndsWithTheRefusedOperation() {
+    Trial trial =
+        quick(Trial.service(() -> new TrialTest.Careless(5)))
+            .withoutFaults()
+            .longestRun(Duration.ofMillis(50))
+            .model(0L, TrialTest::next);
+
+    assertThatThrownBy(trial::check).hasMessageContaining("Broken rule: linearizability");
+
+    assertThat(story())
+        .containsSubsequence(
+            "\"4\". The model's state is then 4.", "\"4\". The model refuses this");
+  }
+
+  @Test
+  void theStoryOfNodesShowsCommandsAndRestores() {
+    class Forgetful extends Stock {
+      @Override
+      public byte[] snapshot() {
+        return new byte[Long.BYTES];
+      }
+    }
+    NodeTrial trial =
+        NodeTrial.of(Forgetful::new)
+            .named("case")
+            .commands(_ -> "7")
+            .runs(1)
+            .longestRun(Duration.ofMillis(200))
+            .keptIn(runs)
+            .shrinking(Duration.ZERO);
+
+    assertThatThrownBy(trial::check).hasMessageContaining("Broken rule: restored copies are equal");
+
+    assertThat(story()).containsSubsequence("applies command", "restored the snapshot");
+  }
+
+  /** Crashes in its third tick, and cannot say anything about itself. */
+  private static final class Speechless implements OrderingProtocol {
+    private int ticks;
+
+    @Override
+    public void start(ProtocolNode node, List<byte[]> saved) {
+      node.send(1, new byte[1]);
+    }
+
+    @Override
+    public void receive(int from, byte[] frame) {}
+
+    @Override
+    public void tick() {
+      if (++ticks == 3) {
+        throw new IllegalStateException("the real bug");
+      }
+    }
+
+    @Override
+    public String describe(byte[] frame) {
+      throw new UnsupportedOperationException("no description");
+    }
+
+    @Override
+    public String state() {
+      throw new UnsupportedOperationException("no state");
+    }
+  }
+
+  @Test
+  void anExceptionInALabelDoesNotReplaceTheFailure() {
+    assertThatThrownBy(quick(Trial.protocol(Speechless::new)).withoutFaults()::check)
+        .hasMessageContaining("the real bug");
+
+    assertThat(story()).contains("no description", "no state");
+    assertThat(story().lines().toList().getLast()).contains("the real bug");
+  }
+}
