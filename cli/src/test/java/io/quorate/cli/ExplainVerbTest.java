@@ -26,6 +26,10 @@ final class ExplainVerbTest {
         {"time": 9, "node": "S1", "kind": "delivered", "slot": 3, "text": "delivered: no-op"}
         """);
 
+    // Shrinking may leave a run without any request.
+    Files.writeString(
+        temp.resolve("history.edn"), "{:process :nemesis, :type :info, :f :start, :time 0}\n");
+
     Invocation text = Invocation.of("explain", temp);
     JsonObject cause =
         JsonText.object(Invocation.of("explain", temp, "--json").out()).object("cause");

@@ -4,6 +4,7 @@ import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
+import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.report.Findings;
 import io.quorate.fabric.Fabric;
@@ -13,6 +14,9 @@ import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.trace.TimelineReader;
 import io.quorate.fabric.trace.TraceEvent;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,13 +104,25 @@ public final class SavedRun {
     for (int i = 0; i < groups.size(); i++) {
       String name = i == 0 ? HISTORY : "history-" + groups.get(i) + ".edn";
       if (has(name)) {
-        History history = HistoryReader.read(file(name));
+        History history = readHistory(file(name));
         JsonObject service = i < services.size() ? services.get(i) : summary;
         String recorded = service.has("history") ? service.text("history") : "";
         Findings findings = VerdictFile.findings(file(name), history, recorded);
         histories.add(new CheckedHistory(name, groups.get(i), history, findings));
       }
     }
+  }
+
+  /** A run may fail without any request, whereas the reader takes such a history for a mistake. */
+  private static History readHistory(Path file) {
+    try (BufferedReader lines = TextFile.lines(file)) {
+      if (lines.lines().allMatch(line -> line.startsWith("{:process :nemesis,"))) {
+        return new HistoryRecorder().history();
+      }
+    } catch (IOException | UncheckedIOException unreadable) {
+      // The reader below names the cause.
+    }
+    return HistoryReader.read(file);
   }
 
   public Path file(String name) {
