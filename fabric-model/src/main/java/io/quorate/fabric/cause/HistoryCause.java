@@ -115,7 +115,7 @@ final class HistoryCause {
     } else {
       Findings.Sequence order = findings.orders().getFirst();
       tellOrder(order, executedAt(refused.getFirst().operation()));
-      tellUnplaced(order, refused);
+      tellPreceding(refused);
       refused.forEach(each -> tell(each.operation(), refusal(each, order)));
       rule =
           "linearizability (the answers fit one order of the operations that respects real time): "
@@ -161,7 +161,7 @@ final class HistoryCause {
   }
 
   /** Tells what the members executed just before the refused operation, if it is not told yet. */
-  private void tellUnplaced(Findings.Sequence order, List<Findings.Blocked> refused) {
+  private void tellPreceding(List<Findings.Blocked> refused) {
     Operation first = history.operation(refused.getFirst().operation());
     int until = executedAt(first.id());
     if (until == Integer.MAX_VALUE) {
@@ -174,11 +174,12 @@ final class HistoryCause {
         .boxed()
         .sorted(Comparator.comparingInt(this::executedAt).reversed())
         .limit(OTHERS_MAX)
-        .filter(id -> !told.contains(id) && !order.operations().contains(id))
+        .filter(id -> !told.contains(id))
         .filter(id -> refused.stream().noneMatch(each -> each.operation() == id))
         .toList()
         .reversed()
-        .forEach(id -> tell(id, " It ran before the next, but has no place in this order."));
+        .forEach(
+            id -> tell(id, " It ran shortly before the refused one, and is out of order here."));
   }
 
   private static String refusal(Findings.Blocked refused, Findings.Sequence order) {
