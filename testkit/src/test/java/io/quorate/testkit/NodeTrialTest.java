@@ -174,8 +174,11 @@ class NodeTrialTest {
     trial(Stock::new).named(name).runs(1).check();
     System.setProperty(Trial.SEED_PROPERTY, "7");
     try {
-      assertThat(error)
-          .hasMessageStartingWith(failure(trial(Forgetful::new).named(name)).getMessage());
+      // What follows is the story, which a shrunk failure tells of the smaller run.
+      String end = "it is saved in " + runs.resolve(name + "-7") + ".\n";
+      String alone = String.valueOf(failure(trial(Forgetful::new).named(name)).getMessage());
+      assertThat(alone).contains(end);
+      assertThat(error).hasMessageStartingWith(alone.substring(0, alone.indexOf(end)) + end);
     } finally {
       System.clearProperty(Trial.SEED_PROPERTY);
     }
