@@ -15,6 +15,7 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -99,6 +100,24 @@ public final class Trial extends TrialSettings<Trial> {
   /** Sets the request generator; the default is {@link TextService#request}. */
   public Trial requests(Function<? super RandomGenerator, String> draw) {
     requests = draw;
+    givenRequests = List.of();
+    return this;
+  }
+
+  /**
+   * Makes the clients send these requests in every run, such as a list that a property-based test
+   * generated. They are sent in order, spread evenly over the run, and overlap when replies are
+   * slow. Such a trial does not rerun saved failures, and replaces those of the test's earlier
+   * tries.
+   *
+   * @param list at least one request; of more than 12 per client host, some share a client, and are
+   *     left out if that client still waits for a reply when the run ends
+   */
+  public Trial requests(List<String> list) {
+    if (list.isEmpty()) {
+      throw new IllegalArgumentException("a trial needs at least 1 request, but the list is empty");
+    }
+    givenRequests = List.copyOf(list);
     return this;
   }
 
@@ -134,6 +153,11 @@ public final class Trial extends TrialSettings<Trial> {
   }
 
   private Scenario scenario(long seed, OwnService application) {
+    Scenario drawn = draw(seed, application);
+    return givenRequests.isEmpty() ? drawn : GivenRequests.spread(givenRequests, drawn);
+  }
+
+  private Scenario draw(long seed, OwnService application) {
     if (schedule != null && faults) {
       return new Scenario(
           fabric,

@@ -32,9 +32,14 @@ final class TrialCheck {
     this.trial = trial;
     this.scenarios = scenarios;
     TestMethod test = TestCall.test();
-    trial.name = trial.givenName == null ? trial.names.in(test) : trial.givenName;
+    trial.name = trial.givenName == null ? defaultName(test) : trial.givenName;
     TestCall.reached(trial.name, application);
     this.saved = new SavedRuns(trial, test, application);
+  }
+
+  /** The tries of a property share a name, so that the last and smallest failure stays saved. */
+  private String defaultName(TestMethod test) {
+    return trial.givenRequests.isEmpty() ? trial.names.in(test) : test.shortName();
   }
 
   SoakReport check() {
@@ -43,7 +48,8 @@ final class TrialCheck {
         only == null
             ? new SeedRange(trial.firstSeed, trial.firstSeed + trial.runs - 1)
             : new SeedRange(only, only);
-    if (only == null) {
+    // A saved run has other requests than the given ones, whose verdict a framework relies on.
+    if (only == null && trial.givenRequests.isEmpty()) {
       saved.all().forEach(this::rerun);
     }
     DeterminismCheck.check(scenarios.apply(seeds.first()));

@@ -4,6 +4,7 @@ import io.quorate.spi.ServiceModel;
 import io.quorate.spi.Step;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,10 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   int runs = RUNS;
   long firstSeed = 1;
   @Nullable ServiceModel<?> model;
+
+  /** Empty if the clients generate their requests. */
+  List<String> givenRequests = List.of();
+
   boolean faults = true;
   @Nullable Path schedule;
   Duration longestRun = Duration.ofSeconds(4);

@@ -1,0 +1,48 @@
+package io.quorate.testkit;
+
+import io.quorate.fabric.app.ListedRequest;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.run.RequestList;
+import io.quorate.fabric.run.Scenario;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Assigns the requests that a test lists to the clients and times of a run. */
+final class GivenRequests {
+
+  /** More clients that wait through one outage would make the history slow to check. */
+  private static final int PROCESSES_PER_HOST_MAX = 12;
+
+  private GivenRequests() {}
+
+  /**
+   * Spreads the requests evenly over the run. Each gets a client of its own if there can be enough,
+   * so that it does not wait behind a request that a fault has delayed.
+   */
+  static Scenario spread(List<String> requests, Scenario scenario) {
+    int hosts = RequestList.clients(withProcesses(1, scenario)).size();
+    Scenario sized =
+        withProcesses(
+            Math.min(PROCESSES_PER_HOST_MAX, Math.ceilDiv(requests.size(), hosts)), scenario);
+    List<String> clients = RequestList.clients(sized);
+    long gapNs = scenario.durationNs() / requests.size();
+    List<ListedRequest> listed =
+        IntStream.range(0, requests.size())
+            .mapToObj(
+                i -> new ListedRequest(clients.get(i % clients.size()), i * gapNs, requests.get(i)))
+            .toList();
+    return sized.with(sized.workload().listing(listed));
+  }
+
+  private static Scenario withProcesses(int processes, Scenario scenario) {
+    Workload load = scenario.workload();
+    return scenario.with(
+        load.withPace(
+            processes,
+            load.readers(),
+            load.keys(),
+            load.thinkNs(),
+            load.timeoutNs(),
+            load.timeoutMaxNs()));
+  }
+}
