@@ -31,6 +31,7 @@
     <module>openflow</module>
     <module>ovs-bridge</module>
     <module>cli</module>
+    <module>examples</module>
     <module>benchmarks</module>
     <module>bom</module>
   </modules>

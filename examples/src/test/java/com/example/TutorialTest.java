@@ -1,0 +1,155 @@
+package com.example;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.base.disk.FileTrees;
+import io.quorate.testkit.Trial;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The tutorial shows this module's code, and its commands print what it says. */
+class TutorialTest {
+
+  private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
+  private static final Path MODULE = ROOT.resolve("examples");
+  static final Path PAGE = ROOT.resolve("docs/tutorial.md");
+
+  /** Stands in for the reader's project; {@code build/pictures} reads the runs in it. */
+  private static final Path PROJECT = MODULE.resolve("target/tutorial");
+
+  private final String page = Files.readString(PAGE);
+
+  TutorialTest() throws IOException {}
+
+  @ParameterizedTest
+  @CsvSource({"main, SeatsModel", "main, SeatsServer", "test, SeatsTest", "test, SeatsProperties"})
+  void showsThisCode(String folder, String type) throws IOException {
+    assertThat(page).contains("`src/%s/java/com/example/%s.java`".formatted(folder, type));
+    assertThat(blocks("java")).contains(source(folder, type));
+  }
+
+  @Test
+  void showsTheBuggyServiceAndThePatchThatFixesIt() throws IOException {
+    String buggy = source("test", "BuggySeats").replace("BuggySeats", "Seats");
+    String patch = blocks("diff").getFirst();
+    String before = patch.replaceAll("(?m)^\\+.*\n|^.", "");
+    String after = patch.replaceAll("(?m)^-.*\n|^.", "");
+
+    assertThat(blocks("java")).contains(buggy);
+    assertThat(buggy.replace(before, after)).isEqualTo(source("main", "Seats"));
+  }
+
+  @Test
+  void theStarterHasTheDependenciesShownAndTheVersionsOfThisBuild() throws IOException {
+    String starter = Files.readString(MODULE.resolve("starter/pom.xml"));
+    String build = Files.readString(ROOT.resolve("pom.xml"));
+
+    assertThat(starter).contains(blocks("xml").getFirst().indent(4));
+    assertThat(found("^      +<version>(.*?)</version>", starter))
+        .isNotEmpty()
+        .allSatisfy(version -> assertThat(build).contains("version>" + version + "</"));
+  }
+
+  @Test
+  void importsOnlyOfferedTypes() throws IOException {
+    StringBuilder offered = new StringBuilder();
+    try (Stream<Path> lists = Files.list(ROOT.resolve("api"))) {
+      for (Path list : lists.toList()) {
+        offered.append(Files.readString(list));
+      }
+    }
+
+    assertThat(found("^import io\\.quorate\\.(.*?);", page))
+        .isNotEmpty()
+        .isSubsetOf(found("^([a-z][\\w.]+)", offered.toString()));
+  }
+
+  /** Blocks of type {@code text} quote output, in which {@code …} stands for any text. */
+  @Test
+  @Tag("slow")
+  void theBugIsFoundAndTheCommandsPrintWhatIsShown() throws IOException, InterruptedException {
+    assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "the commands need bash");
+    createProject();
+    StringBuilder output = new StringBuilder(failure().replace(PROJECT + "/", "") + "\n");
+    for (String command : found("^    \\./quorate (.*?)$", page)) {
+      output.append(quorate(command));
+    }
+
+    assertThat(blocks("text").stream().flatMap(String::lines))
+        .isNotEmpty()
+        .allSatisfy(line -> assertThat(output).containsPattern(quoted(line)));
+  }
+
+  private void createProject() throws IOException {
+    if (Files.exists(PROJECT)) {
+      FileTrees.delete(PROJECT);
+    }
+    Files.createDirectories(PROJECT.resolve("target"));
+    Files.createSymbolicLink(PROJECT.resolve("target/classes"), place(Seats.class));
+    Files.writeString(PROJECT.resolve("bad-day.yaml"), blocks("yaml").getFirst());
+  }
+
+  private static Path place(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+  }
+
+  /** The message of {@link SeatsTest} before the fix. */
+  private static String failure() {
+    Trial trial = Trial.service(BuggySeats::new).model(new SeatsModel()).runs(5);
+    trial.named("SeatsTest.followsTheModel").keptIn(PROJECT.resolve("runs"));
+    trial.shrinking(Duration.ofMinutes(10)); // A busy machine must reach the same minimum.
+    return String.valueOf(catchThrowableOfType(AssertionError.class, trial::check));
+  }
+
+  private static String quorate(String command) throws IOException, InterruptedException {
+    ProcessBuilder shell =
+        new ProcessBuilder(
+            "/bin/bash",
+            "-c",
+            "\"$0\" -XX:TieredStopAtLevel=1 -Dstdout.encoding=UTF-8 io.quorate.cli.Main " + command,
+            Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+    shell.environment().put("BROWSER", "true");
+    Process process = shell.directory(PROJECT.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
+    return output;
+  }
+
+  private static String quoted(String line) {
+    return Stream.of(line.strip().split("…", -1))
+        .map(Pattern::quote)
+        .collect(Collectors.joining(".*"));
+  }
+
+  private List<String> blocks(String type) {
+    return found("^```" + type + "\n(.*?)^```", page);
+  }
+
+  private static List<String> found(String regex, String text) {
+    return Pattern.compile(regex, Pattern.MULTILINE | Pattern.DOTALL)
+        .matcher(text)
+        .results()
+        .map(each -> each.group(1))
+        .toList();
+  }
+
+  private static String source(String folder, String type) throws IOException {
+    return Files.readString(
+        MODULE.resolve("src/%s/java/com/example/%s.java".formatted(folder, type)));
+  }
+}
