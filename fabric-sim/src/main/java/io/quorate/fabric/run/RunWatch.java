@@ -330,7 +330,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   /** Crashes and pauses are logged when the switch's condition changes. */
   private void note(Fault fault, String before) {
     switch (fault) {
-      case Fault.Crash _, Fault.Pause _, Fault.Reboot _ -> {}
+      case Fault.Crash _, Fault.Pause _ -> {}
       case Fault.Reconfigure _ ->
           note("", TraceEvent.Kind.CONFIGURATION, "wanted: " + fault.target());
       case Fault.HandOver _ -> note("", TraceEvent.Kind.FAULT, "requested: " + fault.describe());
