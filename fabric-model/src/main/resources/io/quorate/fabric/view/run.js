@@ -82,7 +82,7 @@ if (hasCause) showFailure();
 else showWhole();
 start({
   verdict: verdict(),
-  headline: [run.cause?.rule.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), leftOut()].filter(Boolean).join(' '),
+  headline: [run.cause && `Broken rule: ${run.cause.rule}`.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), leftOut()].filter(Boolean).join(' '),
   facts: [
     `${run.live ? 'live' : 'simulated'} ${run.plain ? 'network' : 'run'} of ${duration(axis.end)}`,
     entries.length ? counted(operations.length, 'request') : '',
