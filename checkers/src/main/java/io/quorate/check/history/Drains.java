@@ -1,6 +1,5 @@
 package io.quorate.check.history;
 
-
 /**
  * The reader expands Jepsen's {@code drain} into dequeues, the last of which finds the container
  * empty. If the drain overlaps other operations, every step spans the whole drain and a {@link

@@ -1,6 +1,5 @@
 package io.quorate.check.history;
 
-
 /** What a reply says about its call. */
 public enum Meaning {
   /** The call succeeded. */
