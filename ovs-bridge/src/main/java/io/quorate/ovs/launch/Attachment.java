@@ -3,6 +3,7 @@ package io.quorate.ovs.launch;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.report.Line;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
@@ -146,11 +147,11 @@ public final class Attachment implements AutoCloseable {
             .map(Switch::name)
             .filter(each -> !statuses.containsKey(each))
             .toList();
-    return "%s leads, %d slots ordered, flows changed %d times%s"
+    return "%s leads, %s ordered, flows changed %s%s"
         .formatted(
             leader,
-            slots,
-            repairs,
+            Line.counted(slots, "slot"),
+            Line.counted(repairs, "time"),
             silent.isEmpty() ? "" : ", no answer from " + String.join(", ", silent));
   }
 
