@@ -373,6 +373,11 @@ public final class Replica {
     return parts.appliedState.stateDigest();
   }
 
+  /** For diagnosis: which client sessions this replica has evicted; empty if none. */
+  public String describeEvictions() {
+    return parts.appliedState.describeEvictions();
+  }
+
   public Counters counters() {
     return counters;
   }

@@ -290,7 +290,7 @@ final class Narration {
             member
                 + " is"
                 + (state == null ? "" : " " + roleAndState(state.event.detail()))
-                + (next == null ? "" : " at slot " + next));
+                + (next == null ? "" : " and delivers slot " + next + " next"));
       }
     }
     return String.join("; ", each);

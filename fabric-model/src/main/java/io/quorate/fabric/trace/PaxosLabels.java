@@ -47,11 +47,13 @@ public final class PaxosLabels implements Traceable {
     Replica now = replica.get();
     boolean follows = now.trusted() != 0 && !now.isLeader();
     String trouble = now.trouble();
+    String evictions = now.describeEvictions();
     return "promised "
         + now.promised()
         + (follows ? ", trusts node " + now.trusted() : "")
         + (now.isHandingOver() ? ", handing over" : "")
         + known(now.incarnations())
+        + (evictions.isEmpty() ? "" : ", " + evictions)
         + (trouble == null ? "" : ", " + trouble);
   }
 

@@ -77,7 +77,8 @@ final class MemberTrace {
 
   void crashed() {
     if (!unsynced.isEmpty()) {
-      log(event(Kind.DISK, TraceEvent.NO_SLOT, "had not synced " + unsynced(), Detail.NONE));
+      String text = "had not synced " + unsynced() + ", which may or may not survive";
+      log(event(Kind.DISK, TraceEvent.NO_SLOT, text, Detail.NONE));
     }
   }
 
@@ -177,7 +178,10 @@ final class MemberTrace {
     if (isRestarting && replica != null && at.journal() != null) {
       String votes =
           replica.votedBelow() == 0 ? "no votes" : "votes below slot " + replica.votedBelow();
-      String found = "finds " + votes + " on its disk, and resumes at slot " + replica.nextSlot();
+      long next = replica.nextSlot();
+      String decisions = next == 0 ? "no decisions" : "all decisions below slot " + next;
+      String found =
+          "finds %s and %s on its disk, and resumes at slot %s".formatted(votes, decisions, next);
       log(event(Kind.DISK, TraceEvent.NO_SLOT, found, Detail.NONE));
     }
     isRestarting = false;

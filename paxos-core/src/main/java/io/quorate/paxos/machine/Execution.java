@@ -130,6 +130,13 @@ public final class Execution {
     return sessions.result(value.session(), value.sequence());
   }
 
+  /**
+   * For diagnosis: which sessions were evicted since the last snapshot was loaded; may be empty.
+   */
+  public String describeEvictions() {
+    return sessions.describeEvictions();
+  }
+
   /** Sessions and machine in bytes, the same on every replica that executed the same slots. */
   public byte[] snapshot() {
     SnapshotWriter out = new SnapshotWriter();

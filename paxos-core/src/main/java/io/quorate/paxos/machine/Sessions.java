@@ -50,6 +50,11 @@ public final class Sessions {
 
   private long horizon;
 
+  /** Evictions by this table, and the highest sequence of the last; not in snapshots. */
+  private long evictions;
+
+  private long evictedSequence;
+
   /**
    * @param sessionsMax sessions remembered
    */
@@ -103,8 +108,18 @@ public final class Sessions {
     SessionWindow gone = windows.order().oldest();
     if (windows.size() > sessionsMax && gone != null) {
       windows.remove(gone);
+      evictions++;
+      evictedSequence = gone.highest();
       horizon = gone.highest() - horizon > 0 ? gone.highest() : horizon;
     }
+  }
+
+  String describeEvictions() {
+    if (evictions == 0) {
+      return "";
+    }
+    return "sessions evicted: %s, the last after its request %s; new sessions must begin above %s"
+        .formatted(evictions, evictedSequence, horizon);
   }
 
   /** Keeps the result of a request that was just admitted. */

@@ -113,4 +113,8 @@ public final class AppliedState {
   public long stateDigest() {
     return execution.digest() ^ configurations.digest();
   }
+
+  public String describeEvictions() {
+    return execution.describeEvictions();
+  }
 }

@@ -43,6 +43,19 @@ final class ExecutionTest {
   }
 
   @Test
+  void evictionsAreDescribed() {
+    Execution execution = new Execution(1, new KeyValueMachine());
+    execution.execute(append(7, 3, "a"));
+    assertThat(execution.describeEvictions()).isEmpty();
+
+    execution.execute(append(8, 5, "b"));
+
+    assertThat(execution.describeEvictions())
+        .isEqualTo(
+            "sessions evicted: 1, the last after its request 3; new sessions must begin above 3");
+  }
+
+  @Test
   void aRequestOfAForgottenSessionIsNotExecutedAgain() {
     Execution execution = new Execution(1, new KeyValueMachine());
     execution.execute(append(7, 1, "a"));
