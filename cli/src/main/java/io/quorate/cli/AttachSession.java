@@ -3,8 +3,8 @@ package io.quorate.cli;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.report.Outcome;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.AttachedRun;
@@ -49,7 +49,7 @@ final class AttachSession implements AutoCloseable {
     if (!attachment.isPresent()) {
       console.complain("the switches are gone");
     }
-    violated = report.outcome() == Outcome.VIOLATION;
+    violated = report.outcome() == RunOutcome.VIOLATION;
     int code = console.print(report, json);
     // Scripts that only attach expect 0 when Mininet ends, whatever their clients speak.
     return plan.workload() == null && !violated ? ExitCode.FINE : code;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.RunOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ final class ExitCode {
 
   private ExitCode() {}
 
-  static int of(Outcome outcome) {
+  static int of(RunOutcome outcome) {
     return switch (outcome) {
       case FINE -> FINE;
       case VIOLATION -> VIOLATION;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.cause.Explanation;
+import io.quorate.fabric.cause.CauseText;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,7 +30,7 @@ final class ExplainVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Explanation explanation = Explanation.of(run);
+    CauseText explanation = CauseText.of(run);
     String text = json ? explanation.json() : String.join("\n", explanation.lines());
     console.out().print(text + "\n");
     return ExitCode.FINE;

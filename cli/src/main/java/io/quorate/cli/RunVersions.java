@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
@@ -17,6 +17,6 @@ final class RunVersions {
 
   /** The exit code where a run differs from what another version recorded. */
   static int differs(String version) {
-    return ExitCode.of(Outcome.ofDifference(version));
+    return ExitCode.of(RunOutcome.ofDifference(version));
   }
 }

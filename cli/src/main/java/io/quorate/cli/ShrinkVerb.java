@@ -3,8 +3,8 @@ package io.quorate.cli;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Line;
-import io.quorate.fabric.report.Outcome;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
@@ -108,7 +108,7 @@ final class ShrinkVerb implements Callable<Integer> {
     Report report =
         json
             ? SimulatedReport.of(shrunk.scenario(), saved.result())
-            : Report.indented(Outcome.VIOLATION, Line.each(null, List.of("")));
+            : Report.indented(RunOutcome.VIOLATION, Line.each(null, List.of("")));
     List<Line> footer = runs.footer(saved, classes.asArguments());
     var _ = console.print(report.plus(lines(shrunk)).plus(footer), json);
     return ExitCode.VIOLATION;

@@ -1,7 +1,7 @@
 package io.quorate.testkit;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.cause.Explanation;
+import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
@@ -104,7 +104,7 @@ final class FailedRun {
   private static String story(Path place) {
     Path page = place.resolve(RunPage.NAME);
     try {
-      List<String> ending = Explanation.of(place).ending(STORY_SENTENCES);
+      List<String> ending = CauseText.of(place).ending(STORY_SENTENCES);
       RunPage.write(place, page);
       return "The last steps (quorate explain prints more):\n  %s\nThe run's page is %s"
           .formatted(String.join("\n  ", ending), page.toAbsolutePath());

@@ -3,7 +3,7 @@ package io.quorate.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.cause.Explanation;
+import io.quorate.fabric.cause.CauseText;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.testkit.example.Raft;
@@ -38,7 +38,7 @@ final class ExplainedTrialTest {
   }
 
   private String story() {
-    return String.join("\n", Explanation.of(runs.resolve("case-1")).lines());
+    return String.join("\n", CauseText.of(runs.resolve("case-1")).lines());
   }
 
   @Test

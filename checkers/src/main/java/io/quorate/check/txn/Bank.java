@@ -23,7 +23,7 @@ final class Bank {
   private final History history;
   private final KeyGroup group;
   private final Terms terms;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
   private @Nullable Long total;
 
@@ -35,7 +35,7 @@ final class Bank {
   /** The first return that proves that the accounts exist; earlier reads may be empty. */
   private int createdBy = History.NEVER;
 
-  Bank(History history, KeyGroup group, Terms terms, Findings findings, BudgetMeter meter) {
+  Bank(History history, KeyGroup group, Terms terms, AnomalyCollector findings, BudgetMeter meter) {
     this.history = history;
     this.group = group;
     this.terms = terms;

@@ -32,13 +32,13 @@ final class CounterCheck {
 
   private final History history;
   private final KeyGroup group;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
   private final Map<Integer, Bounds> bounds = new LinkedHashMap<>();
   private long least;
   private long most;
 
-  CounterCheck(History history, KeyGroup group, Findings findings, BudgetMeter meter) {
+  CounterCheck(History history, KeyGroup group, AnomalyCollector findings, BudgetMeter meter) {
     this.history = history;
     this.group = group;
     this.findings = findings;

@@ -44,13 +44,17 @@ final class CycleSearch {
 
   private final Graph graph;
   private final Descriptions words;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
   private final ShortestCycle cycles;
   private long workOfEach;
 
   private CycleSearch(
-      Graph graph, StrongComponents all, Descriptions words, Findings findings, BudgetMeter meter) {
+      Graph graph,
+      StrongComponents all,
+      Descriptions words,
+      AnomalyCollector findings,
+      BudgetMeter meter) {
     this.graph = graph;
     this.words = words;
     this.findings = findings;
@@ -58,7 +62,7 @@ final class CycleSearch {
     this.cycles = new ShortestCycle(graph, all, meter);
   }
 
-  static void run(Graph graph, Descriptions words, Findings findings, BudgetMeter meter) {
+  static void run(Graph graph, Descriptions words, AnomalyCollector findings, BudgetMeter meter) {
     int all = DEPENDENCIES | Edges.PROCESS | Edges.REALTIME;
     StrongComponents components = StrongComponents.of(graph, all, meter);
     if (components.count() == 0) {

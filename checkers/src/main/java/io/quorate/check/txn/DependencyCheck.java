@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
 final class DependencyCheck {
   private final TxnTable txns;
   private final Terms terms;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
   private final Edges edges;
 
   DependencyCheck(
-      History history, Workload workload, Terms terms, Findings findings, BudgetMeter meter) {
+      History history,
+      Workload workload,
+      Terms terms,
+      AnomalyCollector findings,
+      BudgetMeter meter) {
     this.txns = new TxnTable(history, workload, terms, meter);
     this.terms = terms;
     this.findings = findings;
@@ -84,7 +88,7 @@ final class DependencyCheck {
       return false;
     }
     Object initial = candidates.shown();
-    Findings other = new Findings(txns.history);
+    AnomalyCollector other = new AnomalyCollector(txns.history);
     new DependencyCheck(txns.history, txns.workload, tried.withInitial(initial), other, meter)
         .run();
     if (other.isRuledOut(tried.level())) {

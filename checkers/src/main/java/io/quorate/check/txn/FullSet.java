@@ -60,14 +60,15 @@ final class FullSet {
   private final History history;
   private final KeyGroup group;
   private final Terms terms;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
   private final Map<@Nullable Object, Element> byValue = new HashMap<>();
   private final List<Element> elements = new ArrayList<>();
   private final List<Integer> reads = new ArrayList<>();
   private int unexpected;
 
-  FullSet(History history, KeyGroup group, Terms terms, Findings findings, BudgetMeter meter) {
+  FullSet(
+      History history, KeyGroup group, Terms terms, AnomalyCollector findings, BudgetMeter meter) {
     this.history = history;
     this.group = group;
     this.terms = terms;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Jepsen's set check: the final read must contain every element added before it began, and only
  * elements whose addition was attempted. Without a read the verdict is unknown.
  */
-record LastReadSet(History history, KeyGroup group, Findings findings, BudgetMeter meter) {
+record LastReadSet(History history, KeyGroup group, AnomalyCollector findings, BudgetMeter meter) {
   private static final long BYTES_PER_ELEMENT = 96;
 
   Tally run() {

@@ -29,7 +29,7 @@ final class ListAppend {
 
   private final TxnTable txns;
   private final Edges edges;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
   private final List<List<Read>> reads = new ArrayList<>();
 
@@ -56,7 +56,7 @@ final class ListAppend {
   /** All versions, grouped by key. */
   private final int[][] versionsOfKeys;
 
-  ListAppend(TxnTable txns, Edges edges, Findings findings, BudgetMeter meter) {
+  ListAppend(TxnTable txns, Edges edges, AnomalyCollector findings, BudgetMeter meter) {
     this.txns = txns;
     this.edges = edges;
     this.findings = findings;

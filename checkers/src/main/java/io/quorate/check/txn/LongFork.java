@@ -25,7 +25,7 @@ final class LongFork {
   private static final int BYTES_PER_READ = 96;
 
   private final TxnTable txns;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
 
   /** The reads of each group, by its sorted keys. */
@@ -35,7 +35,7 @@ final class LongFork {
   private final Map<Integer, Integer> versionRead = new HashMap<>();
   private final boolean[] written;
 
-  LongFork(History history, Terms terms, Findings findings, BudgetMeter meter) {
+  LongFork(History history, Terms terms, AnomalyCollector findings, BudgetMeter meter) {
     this.txns = new TxnTable(history, Workload.LONG_FORK, terms, meter);
     this.findings = findings;
     this.meter = meter;

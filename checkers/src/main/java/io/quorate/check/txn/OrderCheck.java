@@ -88,7 +88,7 @@ final class OrderCheck {
   }
 
   /** Reports the anomaly with a small set of transactions that cannot be ordered. */
-  void report(Descriptions words, Findings findings) {
+  void report(Descriptions words, AnomalyCollector findings) {
     List<Integer> few = Arrays.stream(all()).boxed().toList();
     try {
       few = shrunk(few);

@@ -44,12 +44,13 @@ final class RwRegister {
   private final TxnTable txns;
   private final Terms terms;
   private final Edges edges;
-  private final Findings findings;
+  private final AnomalyCollector findings;
   private final BudgetMeter meter;
   private final List<List<Access>> accesses = new ArrayList<>();
   private final Set<Integer> unwritten = new HashSet<>();
 
-  RwRegister(TxnTable txns, Terms terms, Edges edges, Findings findings, BudgetMeter meter) {
+  RwRegister(
+      TxnTable txns, Terms terms, Edges edges, AnomalyCollector findings, BudgetMeter meter) {
     this.txns = txns;
     this.terms = terms;
     this.edges = edges;

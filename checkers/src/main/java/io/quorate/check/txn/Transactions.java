@@ -35,7 +35,7 @@ public final class Transactions {
 
   private static Judgement checkUnambiguous(
       History history, Workload workload, Terms terms, Budget budget) {
-    Findings findings = new Findings(history);
+    AnomalyCollector findings = new AnomalyCollector(history);
     BudgetMeter meter = new BudgetMeter(budget);
     Tally tally = new Tally();
     Exhaustion why = null;
@@ -96,7 +96,11 @@ public final class Transactions {
   }
 
   private static Judgement judgement(
-      Workload workload, Terms terms, Findings findings, Tally tally, @Nullable Exhaustion why) {
+      Workload workload,
+      Terms terms,
+      AnomalyCollector findings,
+      Tally tally,
+      @Nullable Exhaustion why) {
     boolean transactional = workload == Workload.LIST_APPEND || workload == Workload.RW_REGISTER;
     Level level = transactional ? terms.level() : null;
     boolean wrong = level == null ? !findings.isEmpty() : findings.isRuledOut(level);

@@ -13,7 +13,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a register's version order from the user's {@link KeyOrder}. */
-record VersionOrder(TxnTable txns, KeyOrder order, Findings findings, BudgetMeter meter) {
+record VersionOrder(TxnTable txns, KeyOrder order, AnomalyCollector findings, BudgetMeter meter) {
   /** The first and last version of a key that a transaction accessed; negative if unknown. */
   record VersionSpan(int op, int first, int last) {
     boolean isKnown() {

@@ -239,7 +239,7 @@ final class HistoryCause {
             .filter(each -> each.kind() == Kind.FAULT || each.kind() == Kind.ELECTION)
             .toList();
     Narration narration = new Narration(suspects, false);
-    return Step.of(events).reversed().stream()
+    return CausalStep.of(events).reversed().stream()
         .limit(OTHERS_MAX)
         .map(narration::sentence)
         .toList()

@@ -28,7 +28,7 @@ final class Narration {
     this.hasStates = hasStates;
   }
 
-  Cause.Sentence sentence(Step step) {
+  Cause.Sentence sentence(CausalStep step) {
     List<List<Occurrence>> all = actions(step);
     List<List<Occurrence>> told = all.size() <= CLAUSES_MAX ? all : chief(all);
     String text = step.node().isEmpty() ? ofFabric(step.first().event) : ofNode(step, told);
@@ -58,7 +58,7 @@ final class Narration {
     };
   }
 
-  private String ofNode(Step step, List<List<Occurrence>> actions) {
+  private String ofNode(CausalStep step, List<List<Occurrence>> actions) {
     Occurrence first = step.first();
     List<String> clauses = new ArrayList<>();
     String lastFate = "";
@@ -88,7 +88,7 @@ final class Narration {
   }
 
   /** The step's actions; a message to several receivers is one. */
-  private List<List<Occurrence>> actions(Step step) {
+  private List<List<Occurrence>> actions(CausalStep step) {
     Map<String, List<Occurrence>> actions = new LinkedHashMap<>();
     Occurrence state = chiefState(step);
     for (Occurrence each : step.events) {
@@ -108,7 +108,7 @@ final class Narration {
   }
 
   /** The step's last change of role or, if it has none or is a start, its last state. */
-  private static @Nullable Occurrence chiefState(Step step) {
+  private static @Nullable Occurrence chiefState(CausalStep step) {
     List<Occurrence> states =
         step.events.reversed().stream().filter(each -> each.kind() == Kind.STATE).toList();
     return states.stream()

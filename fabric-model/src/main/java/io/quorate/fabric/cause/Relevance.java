@@ -40,11 +40,11 @@ final class Relevance {
   private static final int KINDS_MAX = 8;
   private static final int LAST_STEPS = 4;
 
-  private final List<Step> steps;
+  private final List<CausalStep> steps;
   private final Suspects suspects;
   private final Map<Integer, Reason> reasons = new LinkedHashMap<>();
 
-  private Relevance(List<Step> steps, Suspects suspects) {
+  private Relevance(List<CausalStep> steps, Suspects suspects) {
     this.steps = steps;
     this.suspects = suspects;
   }
@@ -54,10 +54,12 @@ final class Relevance {
    *
    * @param culprit the step in which the failure showed, if there is one
    */
-  static List<Step> choose(List<Step> steps, Suspects suspects, @Nullable Step culprit, int count) {
+  static List<CausalStep> choose(
+      List<CausalStep> steps, Suspects suspects, @Nullable CausalStep culprit, int count) {
     Relevance relevance = new Relevance(steps, suspects);
     relevance.markTouching();
-    long startNs = steps.stream().filter(relevance::acts).findFirst().map(Step::timeNs).orElse(0L);
+    long startNs =
+        steps.stream().filter(relevance::acts).findFirst().map(CausalStep::timeNs).orElse(0L);
     suspects.nodes().forEach(node -> relevance.markSuspect(node, startNs));
     relevance.markSurroundings(startNs);
     relevance.dropRepeats();
@@ -66,7 +68,7 @@ final class Relevance {
     return relevance.best(count);
   }
 
-  private List<Step> best(int count) {
+  private List<CausalStep> best(int count) {
     return steps.reversed().stream()
         .filter(step -> reasons.containsKey(step.last().position))
         .sorted(Comparator.comparing(step -> reasons.get(step.last().position)))
@@ -75,27 +77,27 @@ final class Relevance {
         .toList();
   }
 
-  private void mark(Step step, Reason reason) {
+  private void mark(CausalStep step, Reason reason) {
     reasons.merge(step.last().position, reason, (a, b) -> a.compareTo(b) <= 0 ? a : b);
   }
 
-  private void markChain(@Nullable Step last, Reason reason, int length) {
-    Step step = last;
+  private void markChain(@Nullable CausalStep last, Reason reason, int length) {
+    CausalStep step = last;
     for (int i = 0; step != null && i < length; i++, step = step.parent) {
       mark(step, reason);
     }
   }
 
-  private boolean acts(Step step) {
+  private boolean acts(CausalStep step) {
     return step.has(each -> each.kind() != Kind.RECEIVE && suspects.touches(each));
   }
 
-  private boolean isSuspect(Step step) {
+  private boolean isSuspect(CausalStep step) {
     return suspects.nodes().contains(step.node());
   }
 
   private void markTouching() {
-    for (Step step : steps) {
+    for (CausalStep step : steps) {
       boolean decides =
           step.has(
               each ->
@@ -112,19 +114,20 @@ final class Relevance {
     }
   }
 
-  private boolean hears(Step step) {
+  private boolean hears(CausalStep step) {
     return step.first().event.slot() >= 0 && suspects.touches(step.first());
   }
 
   private void markSuspect(String node, long startNs) {
-    List<Step> own = steps.reversed().stream().filter(step -> step.node().equals(node)).toList();
+    List<CausalStep> own =
+        steps.reversed().stream().filter(step -> step.node().equals(node)).toList();
     markLast(own, step -> step.has(Kind.FAULT), Reason.STOPS_OR_STARTS_A_NODE);
     markLast(own, Relevance::changesState, Reason.CHANGES_A_SUSPECT);
     long faultNs =
         own.stream()
             .filter(step -> step.has(Kind.FAULT))
             .findFirst()
-            .map(Step::timeNs)
+            .map(CausalStep::timeNs)
             .orElse(startNs);
     Set<String> seen = new LinkedHashSet<>();
     own.stream()
@@ -135,18 +138,18 @@ final class Relevance {
   }
 
   /** True in the last tenth of the time before the failure. */
-  private boolean isNearEnd(Step step) {
+  private boolean isNearEnd(CausalStep step) {
     return step.timeNs() >= suspects.timeNs() - suspects.timeNs() / 10;
   }
 
-  private static List<String> kinds(Step step) {
+  private static List<String> kinds(CausalStep step) {
     return step.events.stream()
         .filter(each -> each.kind() != Kind.STATE && each.kind() != Kind.TIMER && !each.isSync())
         .map(each -> each.kind() + each.type() + (each.origin == null ? "" : each.sender()))
         .toList();
   }
 
-  private static boolean changesState(Step step) {
+  private static boolean changesState(CausalStep step) {
     return step.has(
         each ->
             switch (each.kind()) {
@@ -157,15 +160,15 @@ final class Relevance {
             });
   }
 
-  private void markLast(List<Step> latestFirst, Predicate<Step> test, Reason reason) {
+  private void markLast(List<CausalStep> latestFirst, Predicate<CausalStep> test, Reason reason) {
     latestFirst.stream().filter(test).limit(LAST_STEPS).forEach(step -> mark(step, reason));
   }
 
   /** Marks the faults and elections since the first step on the slot, and some before it. */
   private void markSurroundings(long startNs) {
-    Map<String, Step> lasting = new LinkedHashMap<>();
-    List<Step> earlier = new ArrayList<>();
-    for (Step step : steps) {
+    Map<String, CausalStep> lasting = new LinkedHashMap<>();
+    List<CausalStep> earlier = new ArrayList<>();
+    for (CausalStep step : steps) {
       boolean isFault = step.has(Kind.FAULT) || step.has(Kind.CONFIGURATION);
       if (step.timeNs() < startNs && isFault) {
         earlier.add(step);
@@ -181,7 +184,7 @@ final class Relevance {
     markLast(earlier.reversed(), _ -> true, Reason.EARLIER_FAULT);
   }
 
-  private static void noteLasting(Map<String, Step> lasting, Step step) {
+  private static void noteLasting(Map<String, CausalStep> lasting, CausalStep step) {
     String text = step.first().event.text();
     if (text.startsWith(Narration.OVER)) {
       lasting.remove(text.substring(Narration.OVER.length()));
@@ -196,13 +199,13 @@ final class Relevance {
 
   /** Of steps that do the same, tells the first and perhaps the last. */
   private void dropRepeats() {
-    Map<String, List<Step>> alike = new LinkedHashMap<>();
-    for (Step step : steps) {
+    Map<String, List<CausalStep>> alike = new LinkedHashMap<>();
+    for (CausalStep step : steps) {
       if (reasons.containsKey(step.last().position) && !step.has(Kind.FAULT)) {
         alike.computeIfAbsent(step.pattern(), _ -> new ArrayList<>()).add(step);
       }
     }
-    for (List<Step> same : alike.values()) {
+    for (List<CausalStep> same : alike.values()) {
       if (same.size() > 1) {
         same.stream().skip(1).forEach(step -> reasons.remove(step.last().position));
         mark(same.getLast(), Reason.REPEATS);
@@ -212,10 +215,10 @@ final class Relevance {
   }
 
   /** Marks how each node got the role in which it sent something about the slot. */
-  private void markRoles(@Nullable Step culprit) {
+  private void markRoles(@Nullable CausalStep culprit) {
     Map<String, Election> latest = new LinkedHashMap<>();
-    Map<String, List<Step>> arrivals = new LinkedHashMap<>();
-    for (Step step : steps) {
+    Map<String, List<CausalStep>> arrivals = new LinkedHashMap<>();
+    for (CausalStep step : steps) {
       if (step.first().kind() == Kind.RECEIVE) {
         arrivals.computeIfAbsent(step.node(), _ -> new ArrayList<>()).add(step);
       }
@@ -231,10 +234,10 @@ final class Relevance {
   }
 
   /** A change of role, and the messages that reached the node in its former role. */
-  private record Election(Step result, @Nullable List<Step> arrivals) {}
+  private record Election(CausalStep result, @Nullable List<CausalStep> arrivals) {}
 
   private void markElection(Election election) {
-    Step result = election.result();
+    CausalStep result = election.result();
     if (!result.has(
             each ->
                 each.formerRole.equals("candidate")

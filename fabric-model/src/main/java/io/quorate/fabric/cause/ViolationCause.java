@@ -39,11 +39,11 @@ final class ViolationCause {
       suspects.nodes().addAll(suspects.members());
     }
     findSlots(last);
-    List<Step> steps = Step.of(graph.past(this::isRoot));
-    Step culprit =
+    List<CausalStep> steps = CausalStep.of(graph.past(this::isRoot));
+    CausalStep culprit =
         steps.reversed().stream().filter(each -> each.last().equals(last)).findFirst().orElse(null);
     findRequests();
-    List<Step> told = Relevance.choose(steps, suspects, culprit, Cause.SENTENCES_MAX - 1);
+    List<CausalStep> told = Relevance.choose(steps, suspects, culprit, Cause.SENTENCES_MAX - 1);
     Narration narration = new Narration(suspects, !graph.states().isEmpty());
     List<Cause.Sentence> story = new ArrayList<>(told.stream().map(narration::sentence).toList());
     String members = Narration.members(graph, suspects.members());
@@ -106,9 +106,9 @@ final class ViolationCause {
   }
 
   /** The steps' events, and the whole way of each message that they send or receive. */
-  private static List<Integer> events(List<Step> steps) {
+  private static List<Integer> events(List<CausalStep> steps) {
     Set<Integer> positions = new TreeSet<>();
-    for (Step step : steps) {
+    for (CausalStep step : steps) {
       for (Occurrence each : step.events) {
         positions.add(each.position);
         each.hops.forEach(hop -> positions.add(hop.position));

@@ -19,7 +19,7 @@ public final class Agreement implements Observer {
 
   private record Place(long slot, int index) {}
 
-  private final Report report;
+  private final ViolationSink report;
 
   /** By slot, its first value. */
   private final List<First> bySlot = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class Agreement implements Observer {
   /** Every slot below it is delivered, as some disk has it. */
   private long storedBelow;
 
-  public Agreement(Report report) {
+  public Agreement(ViolationSink report) {
     this.report = report;
   }
 

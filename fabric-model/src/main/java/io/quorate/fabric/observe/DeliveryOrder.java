@@ -12,7 +12,7 @@ import io.quorate.paxos.machine.Execution;
  */
 public final class DeliveryOrder implements Observer {
 
-  private final Report report;
+  private final ViolationSink report;
 
   private record Place(long slot, int index) {}
 
@@ -32,7 +32,7 @@ public final class DeliveryOrder implements Observer {
   /** Where a request was executed by whoever came to it first. */
   private final SequenceTable<Place> executedIn = new SequenceTable<>();
 
-  public DeliveryOrder(Report report) {
+  public DeliveryOrder(ViolationSink report) {
     this.report = report;
   }
 

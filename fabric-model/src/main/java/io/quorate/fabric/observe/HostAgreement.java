@@ -17,7 +17,7 @@ import java.util.List;
 public final class HostAgreement implements Observer {
 
   private final List<String> hosts;
-  private final Report report;
+  private final ViolationSink report;
 
   /** Payloads of the executed values, in slot order, as far as some replica has delivered. */
   private final List<byte[]> log = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class HostAgreement implements Observer {
   /**
    * @param hosts names of the fabric's service hosts, in its order
    */
-  public HostAgreement(List<String> hosts, Report report) {
+  public HostAgreement(List<String> hosts, ViolationSink report) {
     this.hosts = List.copyOf(hosts);
     this.counts = new int[hosts.size()];
     this.report = report;

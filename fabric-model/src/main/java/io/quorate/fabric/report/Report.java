@@ -13,17 +13,17 @@ import java.util.stream.Stream;
  * @param outcome decides the exit code
  * @param indented false if the JSON is a single line
  */
-public record Report(Outcome outcome, boolean indented, List<Line> lines) {
+public record Report(RunOutcome outcome, boolean indented, List<Line> lines) {
 
   public Report {
     lines = List.copyOf(lines);
   }
 
-  public static Report indented(Outcome outcome, Line... lines) {
+  public static Report indented(RunOutcome outcome, Line... lines) {
     return new Report(outcome, true, List.of(lines));
   }
 
-  public static Report compact(Outcome outcome, Line... lines) {
+  public static Report compact(RunOutcome outcome, Line... lines) {
     return new Report(outcome, false, List.of(lines));
   }
 

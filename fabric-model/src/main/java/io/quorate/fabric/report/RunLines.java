@@ -18,7 +18,7 @@ public final class RunLines {
     return Line.of("fabric", fabric.name() + ", " + how).with("fabric", fabric.name());
   }
 
-  public static Line outcome(Outcome outcome) {
+  public static Line outcome(RunOutcome outcome) {
     return Line.field("outcome", outcome.name().toLowerCase(Locale.ROOT));
   }
 

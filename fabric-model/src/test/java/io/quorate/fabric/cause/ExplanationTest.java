@@ -19,11 +19,11 @@ final class ExplanationTest {
 
   @TempDir Path run;
 
-  private Explanation failed(String what, String timeline) throws IOException {
+  private CauseText failed(String what, String timeline) throws IOException {
     String violation = "{'invariant':'agreement','time-ns':900000,'what':'" + what + "'}";
     write("summary.json", "{'outcome':'violation','violations':[" + violation + "]}");
     write("timeline.jsonl", timeline);
-    return Explanation.of(run);
+    return CauseText.of(run);
   }
 
   private void write(String file, String text) throws IOException {
@@ -32,7 +32,7 @@ final class ExplanationTest {
 
   @Test
   void theStoryFollowsAMessageAcrossHopsAndLeavesOutWhatHappenedBesideIt() throws IOException {
-    Explanation explanation =
+    CauseText explanation =
         failed(
             "slot 7 differs",
             """
@@ -69,7 +69,7 @@ final class ExplanationTest {
 
   @Test
   void aTimelineWithoutTheOptionalFieldsStillHasAStory() throws IOException {
-    Explanation explanation =
+    CauseText explanation =
         failed(
             "slot 7 differs",
             """
@@ -132,7 +132,7 @@ final class ExplanationTest {
     write("summary.json", "{'outcome':'fine'}");
 
     assertThat(Cause.of(run)).isNull();
-    assertThat(Explanation.of(run).lines())
+    assertThat(CauseText.of(run).lines())
         .containsExactly("The run passed, so there is nothing to explain.");
   }
 
@@ -140,7 +140,7 @@ final class ExplanationTest {
   void aLiveRunWithoutATimelineEndsWithItsProblem() throws IOException {
     write("live.json", "{'outcome':'violation','duration-ns':5000,'problems':['h1 died']}");
 
-    assertThat(Explanation.of(run).lines())
+    assertThat(CauseText.of(run).lines())
         .contains("It has no timeline, so the members' steps are not known.")
         .endsWith("Broken rule: h1 died");
   }

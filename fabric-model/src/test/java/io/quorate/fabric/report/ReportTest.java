@@ -10,8 +10,8 @@ final class ReportTest {
 
   private static final Report REPORT =
       Report.compact(
-          Outcome.UNKNOWN,
-          RunLines.outcome(Outcome.UNKNOWN),
+          RunOutcome.UNKNOWN,
+          RunLines.outcome(RunOutcome.UNKNOWN),
           Line.of("hosts", Line.counted(1, "packet")).with("packets", 1).with("absent", null),
           Line.of("a label that is long", "hidden").with("hidden", true).when(false),
           Line.each("a label that is long", List.of("one", "two")),

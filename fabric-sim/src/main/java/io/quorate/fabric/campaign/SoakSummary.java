@@ -4,9 +4,9 @@ import static io.quorate.fabric.run.SimulatedReport.byWord;
 import static io.quorate.fabric.run.SimulatedReport.line;
 
 import io.quorate.fabric.report.Line;
-import io.quorate.fabric.report.Outcome;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.SimulatedReport;
@@ -31,7 +31,7 @@ public final class SoakSummary {
 
   /** {@code command} gives the command line that runs one seed. */
   public static Report of(SoakReport soak, LongFunction<String> command) {
-    Outcome outcome = SimulatedReport.outcome(soak.outcome());
+    RunOutcome outcome = SimulatedReport.outcome(soak.outcome());
     boolean paxos = !soak.totals().containsKey(Figure.PROBES);
     return Report.indented(outcome, RunLines.outcome(outcome), seeds(soak))
         .plus(paxos ? paxos(soak) : SimulatedReport.networkTraffic(soak::total))

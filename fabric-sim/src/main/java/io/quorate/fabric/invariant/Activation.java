@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
@@ -20,7 +20,7 @@ import java.util.Set;
 public final class Activation implements Observer {
 
   private final ConfigurationLog changes;
-  private final Report report;
+  private final ViolationSink report;
 
   /** By ballot, who has promised it to its owner. */
   private final Map<Ballot, Set<Integer>> promised = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ public final class Activation implements Observer {
   private final NextSlots next = new NextSlots();
 
   /** Whoever is asked about slots must hear of deliveries before this. */
-  public Activation(ConfigurationLog changes, Report report) {
+  public Activation(ConfigurationLog changes, ViolationSink report) {
     this.changes = changes;
     this.report = report;
   }

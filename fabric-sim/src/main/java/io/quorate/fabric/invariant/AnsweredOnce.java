@@ -2,7 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Udp;
@@ -32,7 +32,7 @@ public final class AnsweredOnce implements Observer {
     int answered;
   }
 
-  private final Report report;
+  private final ViolationSink report;
   private final Function<byte[], String> naming;
 
   /** By the client's address and port, then by the request's name. */
@@ -44,7 +44,7 @@ public final class AnsweredOnce implements Observer {
    * @param naming what the payload of a datagram says of the request that it is, or answers: the
    *     same text for both; empty if it is neither
    */
-  public AnsweredOnce(Report report, Function<byte[], String> naming) {
+  public AnsweredOnce(ViolationSink report, Function<byte[], String> naming) {
     this.report = report;
     this.naming = naming;
   }

@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;
@@ -20,7 +20,7 @@ public final class BoundedMemory implements Observer {
 
   private final int windowSlots;
   private final ConfigurationLog changes;
-  private final Report report;
+  private final ViolationSink report;
 
   /** By node id, one more than the last slot that the node has delivered. */
   private long[] next = new long[8];
@@ -32,7 +32,7 @@ public final class BoundedMemory implements Observer {
    * @param windowSlots slots that a replica may hold
    * @param changes of the group; hears of deliveries before this
    */
-  public BoundedMemory(int windowSlots, ConfigurationLog changes, Report report) {
+  public BoundedMemory(int windowSlots, ConfigurationLog changes, ViolationSink report) {
     this.windowSlots = windowSlots;
     this.changes = changes;
     this.report = report;

@@ -2,9 +2,9 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
 import io.quorate.fabric.observe.SequenceTable;
 import io.quorate.fabric.observe.ValueText;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Incarnations;
@@ -56,7 +56,7 @@ public final class ChosenValues implements Observer {
   private record Early(int node, Message.Learn learn) {}
 
   private final ConfigurationLog changes;
-  private final Report report;
+  private final ViolationSink report;
   private final Listener listener;
 
   /** By ballot and slot. */
@@ -78,7 +78,7 @@ public final class ChosenValues implements Observer {
   /**
    * @param changes whose votes count in a slot; hears of deliveries before this
    */
-  public ChosenValues(ConfigurationLog changes, Report report, Listener listener) {
+  public ChosenValues(ConfigurationLog changes, ViolationSink report, Listener listener) {
     this.changes = changes;
     this.report = report;
     this.listener = listener;

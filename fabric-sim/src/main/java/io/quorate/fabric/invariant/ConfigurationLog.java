@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.machine.Execution;
@@ -26,7 +26,7 @@ public final class ConfigurationLog implements Observer {
   public record Term(long chosenIn, long fromSlot, Configuration configuration) {}
 
   private final int windowSlots;
-  private final Report report;
+  private final ViolationSink report;
 
   /** By slot in which they were chosen; never empty. */
   private final List<Term> terms = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class ConfigurationLog implements Observer {
 
   private long skippedTo;
 
-  public ConfigurationLog(Configuration initial, int windowSlots, Report report) {
+  public ConfigurationLog(Configuration initial, int windowSlots, ViolationSink report) {
     this.windowSlots = windowSlots;
     this.report = report;
     terms.add(new Term(-1, 0, initial));

@@ -2,8 +2,8 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
 import io.quorate.fabric.observe.SequenceTable;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.List;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DecisionsKept implements Observer {
 
-  private final Report report;
+  private final ViolationSink report;
 
   /** By node and slot. */
   private final SequenceTable<Value> votes = new SequenceTable<>();
 
   private final SequenceMap<Value> delivered = new SequenceMap<>();
 
-  public DecisionsKept(Report report) {
+  public DecisionsKept(ViolationSink report) {
     this.report = report;
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.store.StoreRecord;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -19,9 +19,9 @@ public final class EqualCheckpoints implements Observer {
   /** The state of whoever has stored it first, by the first slot that is not in it. */
   private final Map<Long, Stored> states = new LinkedHashMap<>();
 
-  private final Report report;
+  private final ViolationSink report;
 
-  public EqualCheckpoints(Report report) {
+  public EqualCheckpoints(ViolationSink report) {
     this.report = report;
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FreshReads implements Observer {
 
-  private final Report report;
+  private final ViolationSink report;
 
   private final NextSlots next = new NextSlots();
 
@@ -38,7 +38,7 @@ public final class FreshReads implements Observer {
 
   private long told;
 
-  public FreshReads(Report report) {
+  public FreshReads(ViolationSink report) {
     this.report = report;
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;
@@ -39,14 +39,14 @@ public final class HandOvers implements Observer {
   private final long[] deliveredBelow;
   private final int preferred;
   private final int heartbeatsLeast;
-  private final Report report;
+  private final ViolationSink report;
 
   /**
    * @param members of the group
    * @param preferred node to which the lead is handed back; 0 if there is none
    * @param heartbeatsLeast that a leader has sent before it hands back, or {@link #ANY_TIME}
    */
-  public HandOvers(int members, int preferred, int heartbeatsLeast, Report report) {
+  public HandOvers(int members, int preferred, int heartbeatsLeast, ViolationSink report) {
     this.terms = new Term[members + 1];
     for (int node = 0; node <= members; node++) {
       terms[node] = new Term(new Ballot(0, Math.max(1, node)));

@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.message.Message;
 import java.util.LinkedHashMap;
@@ -35,13 +35,13 @@ public final class LeaseRules implements Observer {
   private final @Nullable Ballot[] handedOver;
 
   private final int leaseTicks;
-  private final Report report;
+  private final ViolationSink report;
 
   /**
    * @param members of the group
    * @param leaseTicks for which a member is bound
    */
-  public LeaseRules(int members, int leaseTicks, Report report) {
+  public LeaseRules(int members, int leaseTicks, ViolationSink report) {
     this.followers = new Follower[members + 1];
     for (int node = 1; node <= members; node++) {
       followers[node] = new Follower();

@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.message.Message;
@@ -46,7 +46,7 @@ public final class LostDisks implements Observer {
   }
 
   private final ConfigurationLog changes;
-  private final Report report;
+  private final ViolationSink report;
   private final NextSlots next = new NextSlots();
 
   /** Members whose store was empty, though they had been given another before. */
@@ -58,7 +58,7 @@ public final class LostDisks implements Observer {
   /**
    * @param changes of the group; hears of deliveries before this
    */
-  public LostDisks(ConfigurationLog changes, Report report) {
+  public LostDisks(ConfigurationLog changes, ViolationSink report) {
     this.changes = changes;
     this.report = report;
   }

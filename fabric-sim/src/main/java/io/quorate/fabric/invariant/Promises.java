@@ -2,8 +2,8 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
 import io.quorate.fabric.observe.SequenceTable;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
@@ -15,13 +15,13 @@ import io.quorate.paxos.message.Message;
  */
 public final class Promises implements Observer {
 
-  private final Report report;
+  private final ViolationSink report;
   private final SequenceMap<Ballot> promised = new SequenceMap<>();
 
   /** By ballot and slot. */
   private final SequenceTable<Value> proposals = new SequenceTable<>();
 
-  public Promises(Report report) {
+  public Promises(ViolationSink report) {
     this.report = report;
   }
 

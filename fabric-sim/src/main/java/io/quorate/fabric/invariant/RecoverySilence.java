@@ -2,7 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.invariant.ConfigurationLog.Term;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;
@@ -31,7 +31,7 @@ public final class RecoverySilence implements Observer {
   }
 
   private final ConfigurationLog changes;
-  private final Report report;
+  private final ViolationSink report;
   private final Map<Integer, Recovering> recovering = new LinkedHashMap<>();
 
   /** Whoever has come so far knows the changes below. */
@@ -44,7 +44,7 @@ public final class RecoverySilence implements Observer {
    * @param changes whom one without memory must have heard: a recovery quorum of each configuration
    *     that governs a slot which it has not delivered
    */
-  public RecoverySilence(ConfigurationLog changes, Report report) {
+  public RecoverySilence(ConfigurationLog changes, ViolationSink report) {
     this.changes = changes;
     this.report = report;
   }

@@ -2,7 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.LogCursor;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution.Outcome;
@@ -18,7 +18,7 @@ public final class SessionsKept implements Observer {
 
   private final int sessionsMax;
   private final long leapMax;
-  private final Report report;
+  private final ViolationSink report;
 
   /** By session, the one unused for longest first, the highest sequence used. */
   private final LinkedHashMap<Long, Long> sessions = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ public final class SessionsKept implements Observer {
    * @param sessionsMax that a replica remembers
    * @param leapMax how far above what it has used a session may go on
    */
-  public SessionsKept(int sessionsMax, long leapMax, Report report) {
+  public SessionsKept(int sessionsMax, long leapMax, ViolationSink report) {
     this.sessionsMax = sessionsMax;
     this.leapMax = leapMax;
     this.report = report;

@@ -2,7 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.RecoveredState;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Incarnations;
@@ -65,7 +65,7 @@ public final class StaleIncarnationRules implements Observer {
   private record Voter(int node, int incarnation, Proposal proposal) {}
 
   private final ConfigurationLog changes;
-  private final Report report;
+  private final ViolationSink report;
   private final Map<Integer, Asker> askers = new LinkedHashMap<>();
   private final Map<Integer, Integer> incarnations = new LinkedHashMap<>();
 
@@ -77,7 +77,7 @@ public final class StaleIncarnationRules implements Observer {
   /**
    * @param changes whose answers count; hears of deliveries before this
    */
-  public StaleIncarnationRules(ConfigurationLog changes, Report report) {
+  public StaleIncarnationRules(ConfigurationLog changes, ViolationSink report) {
     this.changes = changes;
     this.report = report;
   }

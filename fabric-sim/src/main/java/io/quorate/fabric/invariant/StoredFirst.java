@@ -2,8 +2,8 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
 import io.quorate.fabric.observe.SequenceTable;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -33,7 +33,7 @@ public final class StoredFirst implements Observer {
     }
   }
 
-  private final Report report;
+  private final ViolationSink report;
 
   /** The slot in which a request was executed: the same at all nodes. */
   private final SequenceTable<Long> executed = new SequenceTable<>();
@@ -45,7 +45,7 @@ public final class StoredFirst implements Observer {
    * @param members of the group
    * @param initial the ballot that all have promised from birth
    */
-  public StoredFirst(int members, Ballot initial, Report report) {
+  public StoredFirst(int members, Ballot initial, ViolationSink report) {
     this.report = report;
     this.initial = initial;
     for (int node = 0; node <= members; node++) {

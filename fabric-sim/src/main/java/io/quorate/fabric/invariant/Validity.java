@@ -1,9 +1,9 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
 import io.quorate.fabric.observe.SequenceTable;
 import io.quorate.fabric.observe.ValueText;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -15,7 +15,7 @@ import java.util.Set;
 /** What is delivered was submitted by a client, or is a no-op. */
 public final class Validity implements Observer {
 
-  private final Report report;
+  private final ViolationSink report;
 
   /** The first value submitted with each session and sequence. */
   private final SequenceTable<Value> first = new SequenceTable<>();
@@ -23,7 +23,7 @@ public final class Validity implements Observer {
   /** Different values submitted with the same session and sequence. */
   private final Set<Value> others = new LinkedHashSet<>();
 
-  public Validity(Report report) {
+  public Validity(ViolationSink report) {
     this.report = report;
   }
 

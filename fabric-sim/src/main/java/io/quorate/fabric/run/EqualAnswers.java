@@ -1,7 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.app.UdpService;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ final class EqualAnswers {
   private static final byte[] NONE = {};
 
   private final int answerBytesMax;
-  private final Report report;
+  private final ViolationSink report;
 
   /** The first answer to each request, and its host. */
   private final List<byte[]> answers = new ArrayList<>();
@@ -27,7 +27,7 @@ final class EqualAnswers {
   /**
    * @param answerBytesMax longest answer that the fabric passes on, with its client's name
    */
-  EqualAnswers(int answerBytesMax, Report report) {
+  EqualAnswers(int answerBytesMax, ViolationSink report) {
     this.answerBytesMax = answerBytesMax;
     this.report = report;
   }

@@ -25,7 +25,7 @@ import io.quorate.fabric.observe.Agreement;
 import io.quorate.fabric.observe.DeliveryOrder;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.machine.Sessions;
@@ -55,7 +55,7 @@ final class Invariants {
   Invariants(
       PaxosGroup group,
       List<String> serviceHosts,
-      Report report,
+      ViolationSink report,
       Function<byte[], String> naming,
       ChosenValues.Listener chosen,
       LogOrder logOrder,
@@ -85,7 +85,7 @@ final class Invariants {
       ChosenValues.Listener chosen,
       boolean handOversRequested,
       ConfigurationLog changes,
-      Report report) {
+      ViolationSink report) {
     List<Observer> each =
         new ArrayList<>(
             List.of(
@@ -116,7 +116,8 @@ final class Invariants {
     return each;
   }
 
-  private static HandOvers handOvers(PaxosGroup group, boolean handOversRequested, Report report) {
+  private static HandOvers handOvers(
+      PaxosGroup group, boolean handOversRequested, ViolationSink report) {
     int preferred = group.members().indexOf(group.leader()) + 1;
     // The first heartbeat is sent at once, so one more is due; it may be about to be sent.
     int heartbeats = group.handBackTicks() / group.heartbeatTicks();

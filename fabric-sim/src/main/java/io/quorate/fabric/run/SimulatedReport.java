@@ -7,9 +7,9 @@ import static io.quorate.fabric.report.RunLines.ms;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.report.Line;
-import io.quorate.fabric.report.Outcome;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.sampling.SamplerResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,7 +43,7 @@ public final class SimulatedReport {
   /** The report of a repeated run, which also compares its digest with the recorded one. */
   public static Report ofReplay(RunDirectory.Recorded recorded, RunResult result) {
     boolean same = result.digestText().equals(recorded.digest());
-    Outcome compared = same ? Outcome.FINE : Outcome.ofDifference(recorded.version());
+    RunOutcome compared = same ? RunOutcome.FINE : RunOutcome.ofDifference(recorded.version());
     String differs = "the recorded digest is " + recorded.digest();
     Line replay =
         switch (compared) {
@@ -64,16 +64,16 @@ public final class SimulatedReport {
     return Line.of("replay", text).with("replay", word);
   }
 
-  public static Outcome outcome(RunResult.Outcome outcome) {
+  public static RunOutcome outcome(RunResult.Outcome outcome) {
     return switch (outcome) {
-      case FINE -> Outcome.FINE;
-      case VIOLATION -> Outcome.VIOLATION;
-      case UNKNOWN -> Outcome.UNKNOWN;
+      case FINE -> RunOutcome.FINE;
+      case VIOLATION -> RunOutcome.VIOLATION;
+      case UNKNOWN -> RunOutcome.UNKNOWN;
     };
   }
 
   private Report report() {
-    Outcome outcome = outcome(result.outcome());
+    RunOutcome outcome = outcome(result.outcome());
     double seconds = result.count(Figure.END_NS) / NS_PER_S;
     String how =
         String.format(Locale.ROOT, "seed %d, %.1f s of virtual time", scenario.seed(), seconds);

@@ -103,10 +103,10 @@ public final class Capabilities {
     }
     Held before = held();
     if (before.root()) {
-      Credentials.limitBoundingSet();
-      Credentials.change(user, group);
+      ProcessCredentials.limitBoundingSet();
+      ProcessCredentials.change(user, group);
     }
-    Credentials.forbidNewPrivileges();
+    ProcessCredentials.forbidNewPrivileges();
     Held after = held();
     if (after.root() || after.capabilities() != 0 || !after.noNewPrivileges()) {
       throw new PortException(
@@ -125,11 +125,11 @@ public final class Capabilities {
    */
   public static void withFilesOf(int user, int group, Runnable work) {
     Native.demandLinux("accessing files as another user", "run as that user");
-    Credentials.changeForFiles(user, group);
+    ProcessCredentials.changeForFiles(user, group);
     try {
       work.run();
     } finally {
-      Credentials.changeForFiles(0, 0);
+      ProcessCredentials.changeForFiles(0, 0);
     }
   }
 

@@ -2,7 +2,7 @@ package io.quorate.ovs.replay;
 
 import io.quorate.fabric.observe.Agreement;
 import io.quorate.fabric.observe.DeliveryOrder;
-import io.quorate.fabric.observe.Report;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.paxos.Effect;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class GroupObservers {
 
   private long undelivered;
 
-  GroupObservers(Report report, int group, SlotLog slots) {
+  GroupObservers(ViolationSink report, int group, SlotLog slots) {
     this.group = group;
     this.slots = slots;
     this.agreement = new Agreement(report);

@@ -6,9 +6,9 @@ import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.report.Line;
-import io.quorate.fabric.report.Outcome;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
@@ -46,7 +46,7 @@ public final class LiveReport {
 
   static Report of(LiveNetworkResult result) {
     Fabric fabric = result.fabric();
-    Outcome outcome = result.isFine() ? Outcome.FINE : Outcome.VIOLATION;
+    RunOutcome outcome = result.isFine() ? RunOutcome.FINE : RunOutcome.VIOLATION;
     String expect = result.violations().isEmpty() ? "holds" : "does NOT hold";
     return Report.compact(
             outcome, Line.each(null, result.reachability().matrix()), Line.each(null, List.of("")))
@@ -67,10 +67,12 @@ public final class LiveReport {
 
   /** {@code version} is that of the program that recorded the run. */
   public static Report ofReplay(ReplayedRun replayed, String version) {
-    Outcome outcome =
+    RunOutcome outcome =
         replayed.isFine()
-            ? Outcome.FINE
-            : replayed.violations().isEmpty() ? Outcome.ofDifference(version) : Outcome.VIOLATION;
+            ? RunOutcome.FINE
+            : replayed.violations().isEmpty()
+                ? RunOutcome.ofDifference(version)
+                : RunOutcome.VIOLATION;
     return Report.compact(
         outcome,
         Line.each(null, replayed.instances().stream().map(LiveReport::row).toList()),
@@ -79,7 +81,7 @@ public final class LiveReport {
         Line.field("logs", logs(replayed)));
   }
 
-  private static Report begin(Fabric fabric, String kind, long durationNs, Outcome outcome) {
+  private static Report begin(Fabric fabric, String kind, long durationNs, RunOutcome outcome) {
     return Report.compact(
         outcome,
         Line.field("format", FORMAT).with("version", ProgramVersion.current()),

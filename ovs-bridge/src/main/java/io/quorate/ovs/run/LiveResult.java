@@ -2,7 +2,7 @@ package io.quorate.ovs.run;
 
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Verdict;
-import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.ovs.replay.ReplayedRun;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -43,17 +43,17 @@ public record LiveResult(
     figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
   }
 
-  public Outcome outcome() {
+  public RunOutcome outcome() {
     boolean wrong =
         !problems.isEmpty()
             || !replayed.isFine()
             || services.stream().anyMatch(ServiceResult::isWrong);
     if (wrong) {
-      return Outcome.VIOLATION;
+      return RunOutcome.VIOLATION;
     }
     return !unchecked.isEmpty()
             || services.stream().anyMatch(each -> each.verdict() instanceof Verdict.Unknown)
-        ? Outcome.UNKNOWN
-        : Outcome.FINE;
+        ? RunOutcome.UNKNOWN
+        : RunOutcome.FINE;
   }
 }

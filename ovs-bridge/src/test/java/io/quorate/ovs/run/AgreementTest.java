@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
@@ -83,7 +83,7 @@ final class AgreementTest {
   private Comparison compare(String fabric) throws IOException {
     try (TestFabric standing = new TestFabric(fabric, LinkMode.EMULATED)) {
       LiveResult live = standing.run(DURATION, FaultSchedule.NONE, WORKLOAD);
-      assertThat(live.outcome()).isEqualTo(Outcome.FINE);
+      assertThat(live.outcome()).isEqualTo(RunOutcome.FINE);
       Path simulated = directory.resolve("simulated");
       Scenario scenario =
           new Scenario(

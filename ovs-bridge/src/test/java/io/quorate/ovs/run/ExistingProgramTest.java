@@ -8,7 +8,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.LinkMode;
@@ -50,7 +50,7 @@ final class ExistingProgramTest {
       assertThat(result.problems()).isEmpty();
       assertThat(LiveRunTest.hosts(result).differences()).isEmpty();
       assertThat(LiveRunTest.hosts(result).packets()).isGreaterThan(10);
-      assertThat(result.outcome()).isEqualTo(Outcome.FINE);
+      assertThat(result.outcome()).isEqualTo(RunOutcome.FINE);
       assertThat(contents(standing.live, LiveRunTest.hosts(result).givenUp()))
           .as("every memcached has the same values under the same versions")
           .hasSize(1)

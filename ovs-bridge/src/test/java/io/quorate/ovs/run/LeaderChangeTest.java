@@ -3,7 +3,7 @@ package io.quorate.ovs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
@@ -47,7 +47,7 @@ final class LeaderChangeTest {
       Wait.until("nobody leads", standing.processes::isLed);
       LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
       assertThat(result.problems()).isEmpty();
-      assertThat(result.outcome()).isEqualTo(Outcome.FINE);
+      assertThat(result.outcome()).isEqualTo(RunOutcome.FINE);
     }
   }
 

@@ -2,8 +2,8 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.report.Outcome;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
@@ -21,7 +21,7 @@ final class LiveReportTest {
     Report report =
         LiveReport.ofReplay(new ReplayedRun(DIFFERING, List.of()), ProgramVersion.current());
 
-    assertThat(report.outcome()).isEqualTo(Outcome.VIOLATION);
+    assertThat(report.outcome()).isEqualTo(RunOutcome.VIOLATION);
     assertThat(report.text())
         .endsWith(
             """
@@ -41,10 +41,10 @@ final class LiveReportTest {
   @Test
   void anotherVersionMayDifferButMustKeepTheInvariants() {
     assertThat(LiveReport.ofReplay(new ReplayedRun(DIFFERING, List.of()), "0.0.1").outcome())
-        .isEqualTo(Outcome.UNKNOWN);
+        .isEqualTo(RunOutcome.UNKNOWN);
     assertThat(
             LiveReport.ofReplay(new ReplayedRun(DIFFERING, List.of("agreement")), "0.0.1")
                 .outcome())
-        .isEqualTo(Outcome.VIOLATION);
+        .isEqualTo(RunOutcome.VIOLATION);
   }
 }

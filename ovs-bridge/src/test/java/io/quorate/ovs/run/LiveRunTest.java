@@ -9,7 +9,7 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.report.Outcome;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -217,6 +217,6 @@ final class LiveRunTest {
     assertThat(result.services()).allMatch(each -> each.hosts().differences().isEmpty());
     assertThat(result.replayed().violations()).isEmpty();
     assertThat(result.replayed().instances()).allMatch(ReplayReport::agrees);
-    assertThat(result.outcome()).isEqualTo(Outcome.FINE);
+    assertThat(result.outcome()).isEqualTo(RunOutcome.FINE);
   }
 }

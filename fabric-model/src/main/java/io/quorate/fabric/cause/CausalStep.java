@@ -10,33 +10,33 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What reaches a node, such as a message or a time-out, and what the node then does. */
-final class Step {
+final class CausalStep {
   /** A write and the sync that soon follows it are one step. */
   private static final long SYNC_NS_MAX = 10_000_000;
 
   final List<Occurrence> events = new ArrayList<>();
 
   /** The step that sent this one's message, or wrote what this one's sync covers. */
-  @Nullable Step parent;
+  @Nullable CausalStep parent;
 
   /** The number of later steps that do the same, and are not told. */
   int repeats;
 
-  private Step() {}
+  private CausalStep() {}
 
   /** Groups local events into steps, in the order in which they end. */
-  static List<Step> of(List<Occurrence> events) {
-    Map<Integer, Step> byLastEvent = new LinkedHashMap<>();
-    Map<Integer, Step> senders = new LinkedHashMap<>();
-    Map<String, Step> open = new LinkedHashMap<>();
-    Map<String, Step> acted = new LinkedHashMap<>();
+  static List<CausalStep> of(List<Occurrence> events) {
+    Map<Integer, CausalStep> byLastEvent = new LinkedHashMap<>();
+    Map<Integer, CausalStep> senders = new LinkedHashMap<>();
+    Map<String, CausalStep> open = new LinkedHashMap<>();
+    Map<String, CausalStep> acted = new LinkedHashMap<>();
     for (Occurrence each : withSyncsFirst(events)) {
-      Step step = open.get(each.node());
-      Step writer = each.isSync() ? acted.get(each.node()) : null;
+      CausalStep step = open.get(each.node());
+      CausalStep writer = each.isSync() ? acted.get(each.node()) : null;
       if (writer != null && writer.waitsFor(each)) {
         step = writer;
       } else if (step == null || !step.goesOnWith(each)) {
-        step = new Step();
+        step = new CausalStep();
         step.parent = each.origin == null ? writer : senders.get(each.origin.position);
       }
       if (!step.events.isEmpty()) {

@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /** System calls that change a process's credentials. */
-final class Credentials {
+final class ProcessCredentials {
 
   private static final MethodHandle SETGROUPS = Native.function("setgroups", INT, LONG, ADDRESS);
   private static final MethodHandle SETRESGID = Native.function("setresgid", INT, INT, INT, INT);
@@ -28,7 +28,7 @@ final class Credentials {
   private static final int SECCOMP_ALLOW = 0x7fff0000;
   private static final int RETURN = 0x06;
 
-  private Credentials() {}
+  private ProcessCredentials() {}
 
   /** No program that this thread starts can hold a capability; those that it lacks are skipped. */
   static void limitBoundingSet() {

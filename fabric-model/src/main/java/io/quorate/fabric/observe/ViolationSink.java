@@ -2,7 +2,7 @@ package io.quorate.fabric.observe;
 
 /** Receives the violations that observers find. */
 @FunctionalInterface
-public interface Report {
+public interface ViolationSink {
 
   /**
    * An invariant did not hold.

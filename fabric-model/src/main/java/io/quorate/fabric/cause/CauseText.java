@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A run's {@link Cause} as at most 40 lines of printable text. */
-public final class Explanation {
+public final class CauseText {
   private static final int LINE_CHARS_MAX = 600;
 
   private final SavedRun run;
   private final @Nullable Cause cause;
 
-  private Explanation(SavedRun run) {
+  private CauseText(SavedRun run) {
     this.run = run;
     this.cause = Cause.of(run);
   }
@@ -30,8 +30,8 @@ public final class Explanation {
    *
    * @throws io.quorate.fabric.file.BadFile if it is not a run directory, or a file is damaged
    */
-  public static Explanation of(Path directory) {
-    return new Explanation(SavedRun.open(directory));
+  public static CauseText of(Path directory) {
+    return new CauseText(SavedRun.open(directory));
   }
 
   /** The run's verdict and its cause, as {@code docs/explain.md} describes them. */
@@ -51,7 +51,7 @@ public final class Explanation {
     fields.put("history", cause.history());
     fields.put("operations", cause.operations());
     fields.put("events", cause.events());
-    fields.put("story", cause.story().stream().map(Explanation::fields).toList());
+    fields.put("story", cause.story().stream().map(CauseText::fields).toList());
     return fields;
   }
 
@@ -75,7 +75,7 @@ public final class Explanation {
     }
     lines.add("");
     lines.addAll(ending(Cause.SENTENCES_MAX));
-    return lines.stream().map(Explanation::printable).toList();
+    return lines.stream().map(CauseText::printable).toList();
   }
 
   /** The story's last sentences and the rule; nothing if the run did not fail. */
@@ -89,7 +89,7 @@ public final class Explanation {
       lines.add(seconds(each.timeNs()) + "  " + each.text());
     }
     lines.add("Broken rule: " + cause.rule());
-    return lines.stream().map(Explanation::printable).toList();
+    return lines.stream().map(CauseText::printable).toList();
   }
 
   private String legend(Cause failure) {

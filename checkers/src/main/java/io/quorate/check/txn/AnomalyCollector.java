@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Collects anomalies. All are counted, and the first few of each kind are kept. */
-final class Findings {
+final class AnomalyCollector {
   private static final int KEPT_MAX = 8;
 
   private final Map<AnomalyKind, List<Anomaly>> kept = new EnumMap<>(AnomalyKind.class);
@@ -19,7 +19,7 @@ final class Findings {
   private final List<String> remarks = new ArrayList<>();
   private final History history;
 
-  Findings(History history) {
+  AnomalyCollector(History history) {
     this.history = history;
   }
 
