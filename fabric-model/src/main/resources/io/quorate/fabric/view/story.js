@@ -53,7 +53,7 @@ export function causeTab() {
   const why = run.hasTimeline ? 'No event of the timeline is tied to this failure.' : 'The run has no timeline, so there is no story.';
   return [
     sentences.length ? element('ol', '', ...sentences) : element('p', 'faint', why),
-    element('p', 'bad', cause.rule),
+    element('p', 'bad', `Broken rule: ${cause.rule}`),
     facts([['Slot', slot], ['Key', cause.key]]),
     ...deadEnds('Cause'),
   ];
