@@ -63,7 +63,7 @@ final class BlockWriter {
     if (length > HEADER_BYTES && !refused) {
       block.putInt(LENGTH_AT, length).putLong(DURABLE_AT, disk.durable());
       block.putInt(0, checksum(disk.salt(), offset(), block.slice(0, length)));
-      refused = !disk.append(block.array(), length);
+      refused = !disk.appendAhead(block.array(), length);
     }
     block = reused.position(HEADER_BYTES);
   }

@@ -38,6 +38,14 @@ public interface Disk extends AutoCloseable {
   boolean append(byte[] bytes, int length);
 
   /**
+   * As {@link #append}, but never waits for the device: a lack of room may instead be reported
+   * later, as a failure. A log uses only one of the two methods.
+   */
+  default boolean appendAhead(byte[] bytes, int length) {
+    return append(bytes, length);
+  }
+
+  /**
    * Makes all appended bytes durable. Only one sync may run at a time.
    *
    * @param done called on success, never from within a call to this object

@@ -82,6 +82,11 @@ public final class FileDisk implements Disk {
 
   @Override
   public boolean append(byte[] bytes, int length) {
+    return log.append(bytes, length);
+  }
+
+  @Override
+  public boolean appendAhead(byte[] bytes, int length) {
     return log.appendAhead(bytes, length);
   }
 

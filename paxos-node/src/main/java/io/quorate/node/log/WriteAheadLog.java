@@ -257,22 +257,26 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
    */
   @Override
   public boolean append(byte[] more) {
+    return append(more, more.length);
+  }
+
+  boolean append(byte[] more, int length) {
     requireSound();
-    if (closed || writer.failure() != null || !allocator.isMadeUpTo(end() + more.length)) {
+    if (closed || writer.failure() != null || !allocator.isMadeUpTo(end() + length)) {
       counts.refused();
-      refusedBytes = more.length;
+      refusedBytes = length;
       return false;
     }
     refusedBytes = 0;
-    buffer.add(more, more.length);
-    counts.appended(more.length);
+    buffer.add(more, length);
+    counts.appended(length);
     return true;
   }
 
   /**
    * Appends without waiting for a segment, which a hung disk would never deliver. The writing
    * thread waits instead, and a lack of room fails the log. A log uses either this or {@link
-   * #append}.
+   * #append(byte[])}.
    */
   boolean appendAhead(byte[] more, int length) {
     requireSound();

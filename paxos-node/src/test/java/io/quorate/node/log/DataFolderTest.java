@@ -52,7 +52,7 @@ final class DataFolderTest {
   private void assertFails(FileDisk disk, String cause) {
     owner.runNext();
     assertThat(owner.failures).singleElement().asString().contains(cause);
-    disk.append(new byte[1], 1);
+    disk.appendAhead(new byte[1], 1);
     disk.sync(() -> {});
     disk.close();
     assertThat(disk.durable()).isZero();
@@ -177,7 +177,7 @@ final class DataFolderTest {
               return FileChannel.open(file, how);
             });
     exhausted.set(true);
-    disk.append(new byte[SEGMENT_BYTES], SEGMENT_BYTES);
+    disk.appendAhead(new byte[SEGMENT_BYTES], SEGMENT_BYTES);
     disk.sync(() -> {});
 
     assertFails(disk, "cannot create a segment: Too many open files");
@@ -188,7 +188,7 @@ final class DataFolderTest {
     ForgetfulDisk hung = new ForgetfulDisk();
     try (FileDisk disk = open(hung)) {
       hung.stall();
-      assertThat(disk.append(new byte[3 * SEGMENT_BYTES], 3 * SEGMENT_BYTES)).isTrue();
+      assertThat(disk.appendAhead(new byte[3 * SEGMENT_BYTES], 3 * SEGMENT_BYTES)).isTrue();
       hung.fail();
     }
   }
