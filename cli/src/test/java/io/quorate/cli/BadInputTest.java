@@ -92,7 +92,7 @@ final class BadInputTest {
           attach --mininet --switches s1 --faults random      | name a fault file
           attach --mininet --switches s1 --duration 1s --model kv | is for your own clients
           run WAN --workload sql                              | unknown kind "sql"
-          run WAN --workload kv:keys=0                        | keys out of range
+          run WAN --workload kv:keys=0                        | keys is out of range
           run WAN --duration 8                                | has no unit
           run WAN --duration 0s                               | --duration 0s: too short
           run WAN --duration 9999min                          | is out of range; write a value from 0s

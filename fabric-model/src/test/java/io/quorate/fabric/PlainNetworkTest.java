@@ -92,7 +92,7 @@ final class PlainNetworkTest {
           """
       10.0.2.1,    | 10.0.2.129,             | 5  | outside the host's subnet
       10.0.2.1,    | 10.0.2.8,               | 5  | is the host itself
-      10.0.2.8/25  | 10.0.2.255              | 5  | address of a network
+      10.0.2.8/25  | 10.0.2.255              | 5  | is a network or broadcast address
       [tcp/80]     | 80                      | 5  | not a protocol and a port
       [tcp/80]     | tcp/65536               | 5  | there is no port 65536
       [tcp/80]     | udp/80                  | 12 | web does not listen on tcp/80

@@ -270,14 +270,15 @@ public record Workload(
 
   private static void require(long value, long min, long max, String setting) {
     if (value < min || value > max) {
-      throw new IllegalArgumentException(setting + " out of range, which is " + min + " to " + max);
+      throw new IllegalArgumentException(
+          setting + " is out of range; write a value from " + min + " to " + max);
     }
   }
 
   private static void requireTime(long ns, long minNs, String setting) {
     if (ns < minNs || ns > TIME_NS_MAX) {
       throw new IllegalArgumentException(
-          setting + " out of range, which is " + Units.times(minNs, TIME_NS_MAX));
+          setting + " is out of range; write a value from " + Units.times(minNs, TIME_NS_MAX));
     }
   }
 
