@@ -43,7 +43,7 @@ final class AeronMember implements Member {
   private final CompletableFuture<Void> elected = new CompletableFuture<>();
   private volatile boolean connected;
 
-  private record Call(byte[] command, CompletableFuture<Long> result) {}
+  private record Call(DirectBuffer command, CompletableFuture<Long> result) {}
 
   AeronMember(Setup setup, Supplier<IdleStrategy> idle) {
     this.idle = idle;
@@ -135,12 +135,10 @@ final class AeronMember implements Member {
                         sent.remove().result().complete(reply.getLong(offset))));
     connected = true;
     IdleStrategy waiting = idle.get();
-    UnsafeBuffer command = new UnsafeBuffer();
     while (!client.isClosed()) {
       int work = client.pollEgress();
       for (Call next = submitted.peek(); next != null; next = submitted.peek(), work++) {
-        command.wrap(next.command());
-        if (client.offer(command, 0, command.capacity()) < 0) {
+        if (client.offer(next.command(), 0, next.command().capacity()) < 0) {
           break;
         }
         sent.add(submitted.remove());
@@ -152,7 +150,7 @@ final class AeronMember implements Member {
 
   @Override
   public CompletableFuture<?> submit(byte[] command) {
-    Call call = new Call(command, new CompletableFuture<>());
+    Call call = new Call(new UnsafeBuffer(command), new CompletableFuture<>());
     submitted.add(call);
     return call.result();
   }
