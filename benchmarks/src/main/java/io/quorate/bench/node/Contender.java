@@ -2,7 +2,6 @@ package io.quorate.bench.node;
 
 import java.io.IOException;
 import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** A system and its settings. */
@@ -10,7 +9,6 @@ enum Contender {
   QUORATE("Quorate"),
   AERON("Aeron, backing off"),
   AERON_YIELDING("Aeron, yielding"),
-  AERON_SLEEPING("Aeron, sleeping"),
   RATIS("Ratis, defaults"),
   RATIS_TUNED("Ratis, tuned"),
   JRAFT("SOFAJRaft, defaults"),
@@ -36,7 +34,6 @@ enum Contender {
       case QUORATE -> new QuorateMember(setup);
       case AERON -> new AeronMember(setup, BackoffIdleStrategy::new);
       case AERON_YIELDING -> new AeronMember(setup, YieldingIdleStrategy::new);
-      case AERON_SLEEPING -> new AeronMember(setup, () -> new SleepingIdleStrategy(20_000));
       case RATIS, RATIS_TUNED -> new RatisMember(setup, this == RATIS_TUNED);
       case JRAFT, JRAFT_TUNED -> new JRaftMember(setup, this == JRAFT_TUNED);
     };
