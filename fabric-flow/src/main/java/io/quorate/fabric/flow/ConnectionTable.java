@@ -23,6 +23,10 @@ final class ConnectionTable {
     connections.clear();
   }
 
+  void flush(int zone) {
+    connections.keySet().removeIf(key -> key.zone() == zone);
+  }
+
   /** Puts a frame through; the key's connection fields say afterwards what was found. */
   void track(Frame frame, FlowKey key, Action.Track action, int zone, long nowNs) {
     key.readPayload(frame.bytes());

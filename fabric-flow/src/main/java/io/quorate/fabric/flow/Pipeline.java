@@ -226,6 +226,12 @@ public final class Pipeline {
     flows = 0;
   }
 
+  /** Forgets the tracked connections of a zone, 0..65535, and their translations. */
+  public void flushConnections(int zone) {
+    begin();
+    connections.flush(zone);
+  }
+
   /**
    * Adds a group, or replaces the one with its id.
    *

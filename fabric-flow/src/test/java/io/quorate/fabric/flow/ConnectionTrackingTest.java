@@ -133,6 +133,23 @@ class ConnectionTrackingTest {
     assertThat(Udp.isIntact(back, IP, PORTS)).isTrue();
   }
 
+  @Test
+  void aFlushedZoneTranslatesAnewAndOtherZonesKeepTheirConnections() {
+    RecordingSwitch s1 =
+        RecordingSwitch.with(
+            "in_port=1,ip,actions=ct(commit,zone=1,nat(dst=10.0.0.2)),output:3",
+            "in_port=2,ip,actions=ct(commit,zone=2,nat(dst=10.0.0.2)),output:3");
+    byte[] stream = udp(CLIENT, Ipv4Address.parse("10.0.0.8"), 999, 53);
+    for (int port = 1; port <= 2; port++) {
+      s1.send(port, stream);
+      String moved = "in_port=%d,ip,actions=ct(commit,zone=%<d,nat(dst=10.0.0.3)),output:3";
+      s1.pipeline.add(FlowSyntax.flow(moved.formatted(port), Names.NONE), 0);
+    }
+    s1.pipeline.flushConnections(1);
+    assertThat(Ipv4.destination(only(s1.send(1, stream), 3), IP)).isEqualTo(SERVER + 1);
+    assertThat(Ipv4.destination(only(s1.send(2, stream), 3), IP)).isEqualTo(SERVER);
+  }
+
   private static byte[] only(Map<Integer, List<String>> out, int port) {
     return HexFormat.of()
         .parseHex(assertThat(out.getOrDefault(port, List.of())).singleElement().actual());

@@ -28,6 +28,7 @@ final class MessageCodec {
   private static final int FLOW_REMOVED = 14;
   private static final int FLOW_MOD_TABLE_ID = 15;
   private static final int SET_CONTROLLER_ID = 20;
+  private static final int CT_FLUSH_ZONE = 29;
 
   private final OpenFlowVersion version;
   private final FlowCodec flows;
@@ -102,11 +103,8 @@ final class MessageCodec {
         out.writeInt(format);
         yield type;
       }
-      case OpenFlowMessage.ControllerId(int id) -> {
-        int type = nicira(out, SET_CONTROLLER_ID);
-        out.writeZero(6).writeShort(id);
-        yield type;
-      }
+      case OpenFlowMessage.ControllerId(int id) -> nicira(out, SET_CONTROLLER_ID, id);
+      case OpenFlowMessage.FlushZone(int zone) -> nicira(out, CT_FLUSH_ZONE, zone);
       case OpenFlowMessage answer ->
           throw new IllegalArgumentException("only a switch can send " + answer);
     };
@@ -120,6 +118,13 @@ final class MessageCodec {
   private static int nicira(ByteBuf out, int subtype) {
     out.writeInt(ActionWriter.NICIRA).writeInt(subtype);
     return EXPERIMENTER;
+  }
+
+  /** A message whose body is one padded 16-bit number. */
+  private static int nicira(ByteBuf out, int subtype, int number) {
+    int type = nicira(out, subtype);
+    out.writeZero(6).writeShort(number);
+    return type;
   }
 
   private int bundle(ByteBuf out, int type, int bundle) {

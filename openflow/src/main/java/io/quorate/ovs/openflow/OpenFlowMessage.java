@@ -86,6 +86,9 @@ sealed interface OpenFlowMessage {
   /** Nicira: NXT_SET_CONTROLLER_ID. */
   record ControllerId(int id) implements OpenFlowMessage {}
 
+  /** Nicira: NXT_CT_FLUSH_ZONE. */
+  record FlushZone(int zone) implements OpenFlowMessage {}
+
   /** Nicira: selects the flow format of asynchronous messages. */
   record FlowFormat(int format) implements OpenFlowMessage {}
 

@@ -266,6 +266,19 @@ public final class OpenFlowSwitch implements AutoCloseable {
   }
 
   /**
+   * Removes the tracked connections of a zone and waits, like {@code ovs-ofctl ct-flush-zone}. All
+   * bridges of one datapath share their zones.
+   *
+   * @param zone 0..65535
+   */
+  public void flushConnections(int zone) {
+    if (zone < 0 || zone > 0xffff) {
+      throw new IllegalArgumentException("a conntrack zone must be in 0..65535, not " + zone);
+    }
+    send(new OpenFlowMessage.FlushZone(zone), "the flush of conntrack zone " + zone);
+  }
+
+  /**
    * Has the switch carry out actions on a frame.
    *
    * @param frame from the Ethernet destination on

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.FlowSyntax;
 import io.quorate.fabric.flow.Names;
+import io.quorate.fabric.packet.Udp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -255,6 +256,23 @@ class SwitchTest extends OneBridge {
         assertThat(connected.flowStatistics())
             .singleElement()
             .satisfies(seen -> assertThat(seen.flow()).isEqualTo(toController));
+      }
+    }
+  }
+
+  @Test
+  void flushingAZoneSparesTheOthers() throws IOException {
+    byte[] frame = Udp.frame(2, 1, 0x0a000001, 0x0a000002, 999, 53, new byte[4]);
+    for (OpenFlowVersion version : OpenFlowVersion.values()) {
+      try (OpenFlowSwitch connected = connect(version)) {
+        connected.synchronise(
+            tables(List.of(), "ip,actions=ct(commit,zone=7),ct(commit,zone=65535)"));
+        connected.packetOut(frame, 1, SwitchAction.of(List.of(new Action.Output(0xfff9))));
+        assertThat(ovs.control("dpctl/dump-conntrack")).contains("zone=7", "zone=65535");
+        connected.flushConnections(65535);
+        assertThat(ovs.control("dpctl/dump-conntrack")).contains("zone=7").hasLineCount(1);
+        assertThatThrownBy(() -> connected.flushConnections(65536))
+            .hasMessage("a conntrack zone must be in 0..65535, not 65536");
       }
     }
   }
