@@ -2,12 +2,15 @@ package io.quorate.node;
 
 /**
  * The format numbers of frames and stored data. A group uses a format only after all its members
- * support it. Format 1 keeps to version 1 of the Paxos messages; format 2 adds long commands.
+ * support it. Format 1 keeps to version 1 of the Paxos messages; format 2 adds long commands;
+ * format 3 adds further kinds of commands and frames, and logged time.
  */
 final class Formats {
 
   static final int OLDEST = 1;
-  static final int NEWEST = 2;
+  static final int SECOND = 2;
+  static final int THIRD = 3;
+  static final int NEWEST = THIRD;
 
   /** With its headers, this much fits the 16-bit length of a version 1 message. */
   static final int SHORT_BYTES_MAX = 63 << 10;

@@ -129,7 +129,7 @@ final class Proposals implements ReplicatedState.Observer {
         request.fail(
             Reason.TOO_LARGE,
             "commands are limited to %d bytes until all members support format %d"
-                .formatted(limit, Formats.NEWEST));
+                .formatted(limit, Formats.SECOND));
       } else if (!request.isDone()) {
         requests.add(request);
       }
