@@ -15,6 +15,8 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
   private static final int ADD = 3;
   private static final int REMOVE = 4;
   private static final int UPGRADE = 5;
+  private static final int ADD_LEARNER = 6;
+  private static final int PROMOTE = 7;
 
   private static final int ID_BYTES = 3 * Long.BYTES;
   private static final int COMMAND_HEADER_BYTES = 1 + Integer.BYTES;
@@ -27,7 +29,7 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
     return switch (command) {
       case Command.Apply apply -> COMMAND_HEADER_BYTES + apply.bytes().length;
       case Command.Retry retry -> COMMAND_HEADER_BYTES + ID_BYTES + retry.bytes().length;
-      case Command.Add _, Command.Remove _, Command.Upgrade _ -> CHANGE_BYTES_MAX;
+      case Command.Change _, Command.Upgrade _ -> CHANGE_BYTES_MAX;
     };
   }
 
@@ -51,8 +53,9 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
       case Command.Apply(byte[] bytes) -> out.putByte(APPLY).putBytes(bytes);
       case Command.Retry(RequestId id, byte[] bytes) ->
           write(id, out.putByte(RETRY)).putBytes(bytes);
-      case Command.Add(int node, PeerAddress address) ->
-          address.write(out.putByte(ADD).putInt(node));
+      case Command.Add(int node, PeerAddress address, boolean asLearner) ->
+          address.write(out.putByte(asLearner ? ADD_LEARNER : ADD).putInt(node));
+      case Command.Promote(int node) -> out.putByte(PROMOTE).putInt(node);
       case Command.Remove(int node) -> out.putByte(REMOVE).putInt(node);
       case Command.Upgrade(int format) -> out.putByte(UPGRADE).putByte(format);
     }
@@ -71,7 +74,9 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
     return switch (kind) {
       case APPLY -> new Command.Apply(in.getBytes());
       case RETRY -> new Command.Retry(readId(in), in.getBytes());
-      case ADD -> new Command.Add(in.getNodeId(), PeerAddress.read(in));
+      case ADD, ADD_LEARNER ->
+          new Command.Add(in.getNodeId(), PeerAddress.read(in), kind == ADD_LEARNER);
+      case PROMOTE -> new Command.Promote(in.getNodeId());
       case REMOVE -> new Command.Remove(in.getNodeId());
       case UPGRADE -> new Command.Upgrade(in.getByte());
       default -> throw new IllegalArgumentException("unknown command type " + kind);

@@ -10,11 +10,23 @@ sealed interface Command extends GroupOperation {
   /** Applies the bytes unless the original has been applied; has the original's result. */
   record Retry(RequestId original, byte[] bytes) implements Command {}
 
-  /** Puts a node on the roster. The result is empty, or the reason for a refusal. */
-  record Add(int node, PeerAddress address) implements Command {}
+  /** A change of the {@link Roster}. The result is empty, or the reason for a refusal. */
+  sealed interface Change extends Command {
+    int node();
+  }
 
-  /** Takes a node off the roster. The result is empty, or the reason for a refusal. */
-  record Remove(int node) implements Command {}
+  /** Puts a node on the roster, or gives it a new address. A learner needs format 3. */
+  record Add(int node, PeerAddress address, boolean asLearner) implements Change {
+    Add at(PeerAddress other) {
+      return new Add(node, other, asLearner);
+    }
+  }
+
+  /** Makes a learner a voter; needs format 3. */
+  record Promote(int node) implements Change {}
+
+  /** Takes a node off the roster. */
+  record Remove(int node) implements Change {}
 
   /** Raises the group's format. */
   record Upgrade(int format) implements Command {}

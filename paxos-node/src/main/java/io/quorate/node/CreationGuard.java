@@ -33,13 +33,13 @@ final class CreationGuard {
     this.founders = founders;
   }
 
-  /** Returns true if a node may be added here, and otherwise refuses the request. */
+  /** Returns true if a node may become a voter here, and otherwise refuses the request. */
   boolean admits(Request request, int newcomer, Roster roster) {
-    if (founders.size() > 1 || roster.contains(newcomer)) {
+    if (founders.size() > 1 || roster.isVoter(newcomer)) {
       return true;
     }
     admitted.values().removeIf(Request::isDone);
-    Set<Integer> members = new TreeSet<>(roster.nodes());
+    Set<Integer> members = new TreeSet<>(roster.voters());
     members.addAll(admitted.keySet());
     members.removeAll(group.peers().configured()); // Those that are coming may only count against.
     members.addAll(voters());

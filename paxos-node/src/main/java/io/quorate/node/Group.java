@@ -86,7 +86,7 @@ public final class Group {
   }
 
   /**
-   * Adds a member, or gives a member a new address. Completes when that node has joined the group,
+   * Adds a voter, or gives a voter a new address. Completes when that node has joined the group,
    * has caught up and votes. After an unknown outcome the group keeps waiting for the node, until
    * it is {@linkplain #remove removed}.
    *
@@ -98,8 +98,35 @@ public final class Group {
    * @throws IllegalArgumentException if the id is not 1 to 65535, or the address is malformed
    */
   public CompletableFuture<Void> add(int id, String address) {
+    return add(id, address, false);
+  }
+
+  /**
+   * Adds a member that does not vote until it is {@linkplain #promote promoted}, or gives such a
+   * learner a new address. A learner applies every command and takes requests, but counts in no
+   * majority. Completes when the group has accepted it, even if its node is not running yet.
+   *
+   * <p>Refused for a node that votes, and while a member does not support format 3.
+   *
+   * @param address {@code host:port}
+   * @throws IllegalArgumentException if the id is not 1 to 65535, or the address is malformed
+   */
+  public CompletableFuture<Void> addLearner(int id, String address) {
+    return add(id, address, true);
+  }
+
+  private CompletableFuture<Void> add(int id, String address, boolean asLearner) {
     PeerAddress parsed = PeerAddress.parse(address, 0);
-    return change(new Command.Add(Roster.requireId(id), parsed), config.changeTimeout());
+    return change(new Command.Add(Roster.requireId(id), parsed, asLearner), config.changeTimeout());
+  }
+
+  /**
+   * Makes a learner a voter, and completes when it has caught up and votes. After an unknown
+   * outcome the group keeps waiting for it. A sole founder may refuse this, as it does {@link
+   * #add}.
+   */
+  public CompletableFuture<Void> promote(int id) {
+    return change(new Command.Promote(Roster.requireId(id)), config.changeTimeout());
   }
 
   /**

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param self this node's id
  * @param leader the leader's id; 0 if none is known
  * @param voters the members that vote, ascending; empty until the group is found or created
- * @param learners the members that are catching up before they vote, ascending
+ * @param learners the members that do not vote, because they are catching up or have not been
+ *     promoted; ascending
  * @param format the format that the group uses; 0 until the group is found or created
  * @param problem what keeps this member from working or puts it at risk, for the operator
  */

@@ -27,6 +27,11 @@ record PeerAddress(Address address, int generation) {
     return new PeerAddress(address, generation);
   }
 
+  /** The next address, with a generation above this one's. */
+  PeerAddress succeededBy(PeerAddress next) {
+    return new PeerAddress(next.address, Math.max(next.generation, generation + 1));
+  }
+
   void write(ByteWriter out) {
     out.putBytes(address.toString().getBytes(UTF_8)).putInt(generation);
   }

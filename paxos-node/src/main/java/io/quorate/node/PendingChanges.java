@@ -40,8 +40,7 @@ final class PendingChanges {
    */
   void onVoting(int node, long slot) {
     for (Pending each : pending) {
-      if (each.request().operation() instanceof Command.Add add
-          && add.node() == node
+      if (givesVote(each.request().operation(), node)
           && slot > 0
           && slot >= each.slot()
           && isVoter(node)) {
@@ -50,12 +49,22 @@ final class PendingChanges {
     }
   }
 
+  private static boolean givesVote(GroupOperation operation, int node) {
+    return switch (operation) {
+      case Command.Add add -> add.node() == node && !add.asLearner();
+      case Command.Promote promote -> promote.node() == node;
+      default -> false;
+    };
+  }
+
   void tick() {
     pending.removeIf(each -> each.request().isDone());
     for (Pending each : pending) {
       Request request = each.request();
       switch (request.operation()) {
+        case Command.Add add when add.asLearner() -> request.answer();
         case Command.Add add -> checkAddition(request, add.node());
+        case Command.Promote(int node) -> checkAddition(request, node);
         case Command.Remove(int node) -> checkRemoval(request, node);
         case GroupOperation.TransferLeadership(int to) -> checkTransfer(request, to);
         default -> throw new AssertionError("not a change: " + request.operation());
@@ -64,7 +73,7 @@ final class PendingChanges {
   }
 
   private void checkAddition(Request request, int node) {
-    if (!state.roster().contains(node)) {
+    if (!state.roster().isVoter(node)) {
       request.fail(Reason.INVALID_CHANGE, "a later request has removed node " + node);
     } else if (node == group.self()) {
       onVoting(node, votingAt());
@@ -89,6 +98,8 @@ final class PendingChanges {
       request.answer();
     } else if (leader != 0 && !state.roster().contains(to)) {
       request.fail(Reason.INVALID_CHANGE, "node " + to + " is not a member");
+    } else if (leader != 0 && !state.roster().isVoter(to)) {
+      request.fail(Reason.INVALID_CHANGE, "node " + to + " is a learner; promote it first");
     } else if (leader != 0 && !group.peers().isReachable(to)) {
       request.fail(Reason.INVALID_CHANGE, "node " + to + " is not connected");
     } else if (leader == group.self()) {

@@ -138,8 +138,8 @@ final class Proposals implements ReplicatedState.Observer {
   }
 
   private Command command(Request request) {
-    return request.operation() instanceof Command.Add(int node, PeerAddress address)
-        ? new Command.Add(node, group.peers().superseding(node, address.address()))
+    return request.operation() instanceof Command.Add add
+        ? add.at(group.peers().superseding(add.node(), add.address().address()))
         : (Command) request.operation();
   }
 

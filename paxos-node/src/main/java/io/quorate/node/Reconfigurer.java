@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's part in membership: changes the Paxos configuration, one node at a time, until its
- * voters are the {@link Roster}. A new node is a learner until it has caught up. A voter that has
- * lost its disk becomes a learner too, and so gets a new vote that is independent of the old one.
+ * voters and learners are those of the {@link Roster}. A new voter is a learner until it has caught
+ * up. A voter that has lost its disk becomes a learner too, and so gets a new vote that is
+ * independent of the old one.
  */
 final class Reconfigurer {
 
@@ -69,8 +70,8 @@ final class Reconfigurer {
    * A leader that removed itself would stop hearing votes, and so stall the callers for a moment.
    */
   private boolean handOverIfLeaving() {
-    if (!state.roster().contains(group.self()) && group.now() >= nextHandOver) {
-      state.roster().nodes().stream()
+    if (!state.roster().isVoter(group.self()) && group.now() >= nextHandOver) {
+      state.roster().voters().stream()
           .filter(node -> replica.configuration().isAcceptor(node) && isFollowing(node))
           .max(Comparator.comparingLong(this::progress))
           .ifPresent(
@@ -98,18 +99,21 @@ final class Reconfigurer {
         return now.removing(node);
       }
       if (now.isAcceptor(node) && hasLostDisk(node) && now.acceptors().size() > 1) {
-        return now.next(now.removing(node).acceptors(), now.learners());
+        return demoting(now, node);
       }
     }
     for (int node : roster.nodes()) {
       if (!now.isMember(node) && now.learners().size() <= Roster.NODES_MAX) {
         return now.addingLearner(node);
       }
-      if (now.isMember(node) && !now.isAcceptor(node) && isFollowing(node)) {
+      if (roster.isVoter(node)
+          && now.isMember(node)
+          && !now.isAcceptor(node)
+          && isFollowing(node)) {
         return now.adding(node);
       }
     }
-    return now.acceptors().size() == 1 || now.acceptors().equals(roster.nodes())
+    return now.acceptors().size() == 1 || now.acceptors().equals(roster.voters())
         ? null
         : removal(now, roster);
   }
@@ -117,10 +121,14 @@ final class Reconfigurer {
   /** Silent voters go first, since the group may need the others to remove them. */
   private @Nullable Configuration removal(Configuration now, Roster roster) {
     return now.acceptors().stream()
-        .filter(node -> !roster.contains(node))
+        .filter(node -> !roster.isVoter(node))
         .min(Comparator.comparing(this::isFollowing))
-        .map(now::removing)
+        .map(node -> roster.contains(node) ? demoting(now, node) : now.removing(node))
         .orElse(null);
+  }
+
+  private static Configuration demoting(Configuration now, int node) {
+    return now.next(now.removing(node).acceptors(), now.learners());
   }
 
   private boolean hasLostDisk(int node) {

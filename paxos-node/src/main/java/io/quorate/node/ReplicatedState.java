@@ -91,8 +91,7 @@ final class ReplicatedState {
     return switch (command) {
       case Command.Apply(byte[] bytes) -> applyToMachine(bytes);
       case Command.Retry(RequestId original, byte[] bytes) -> retry(original, bytes);
-      case Command.Add(int node, PeerAddress address) -> change(roster.with(node, address));
-      case Command.Remove(int node) -> change(roster.without(node));
+      case Command.Change change -> change(change);
       case Command.Upgrade(int next) -> {
         format = Formats.require(Math.max(format, next), supportedFormat);
         yield ACCEPTED;
@@ -120,11 +119,12 @@ final class ReplicatedState {
     return result;
   }
 
-  private byte[] change(Roster next) {
-    if (next.nodes().isEmpty() || next.nodes().size() > Roster.NODES_MAX) {
-      return ("a group must have 1 to " + Roster.NODES_MAX + " members").getBytes(UTF_8);
+  private byte[] change(Command.Change change) {
+    String objection = roster.objection(change);
+    if (objection != null) {
+      return objection.getBytes(UTF_8);
     }
-    roster = next;
+    roster = roster.after(change);
     return ACCEPTED;
   }
 

@@ -10,9 +10,10 @@ import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A running member of a group. It routes requests, frames and the replica's effects to its parts.
@@ -39,6 +40,7 @@ final class RunningMember implements ReplicaDriver.Listener {
   private final PendingChanges changes;
   private final AddressBook addresses;
   private final CreationGuard guard;
+  private final FormatGate gate;
   private final Compaction snapshots;
   private final CatchUpServer catchUpServer;
   private final CatchUpClient catchUpClient;
@@ -68,6 +70,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     changes = new PendingChanges(group, driver, state);
     addresses = new AddressBook(group, replica, state, loaded.metadata());
     guard = new CreationGuard(group, replica, loaded.identity().founders());
+    gate = new FormatGate(group, state);
     snapshots = new Compaction(group, driver, loaded);
     catchUpServer = new CatchUpServer(group, replica, recent, snapshots);
     catchUpClient = new CatchUpClient(group, replica, snapshots, proposals::snapshotInstalled);
@@ -93,14 +96,25 @@ final class RunningMember implements ReplicaDriver.Listener {
       case GroupOperation.Snapshot _ -> snapshots.request(request);
       case GroupOperation _ when removed ->
           request.fail(Reason.NOT_A_MEMBER, MemberHealth.NOT_A_MEMBER);
-      case Command.Add add -> {
-        if (guard.admits(request, add.node(), state.roster())) {
-          proposals.add(request);
-        }
-      }
+      case Command.Change change -> submit(request, change);
       case Command _ -> proposals.add(request);
       case GroupOperation.Read _ -> reads.add(request, false);
       case GroupOperation.TransferLeadership _ -> changes.add(request);
+    }
+  }
+
+  private void submit(Request request, Command.Change change) {
+    switch (change) {
+      case Command.Add add when add.asLearner() -> gate.pass(request, proposals::add);
+      case Command.Add _ -> proposeVoter(request, change.node());
+      case Command.Promote _ -> gate.pass(request, _ -> proposeVoter(request, change.node()));
+      case Command.Remove _ -> proposals.add(request);
+    }
+  }
+
+  private void proposeVoter(Request request, int node) {
+    if (guard.admits(request, node, state.roster())) {
+      proposals.add(request);
     }
   }
 
@@ -192,6 +206,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     if (!roster.equals(state.roster())) {
       roster = state.roster();
       addresses.onMembersChanged();
+      statusChanged = true;
     }
     int leader = driver.reachableLeader();
     if (leader != 0 && replica.isNeeded(group.self())) {
@@ -222,6 +237,7 @@ final class RunningMember implements ReplicaDriver.Listener {
       publishStatus();
     }
     removed = !replica.isNeeded(group.self()) && !replica.isRecovering() && lagSlots() == 0;
+    gate.tick();
     changes.tick();
   }
 
@@ -286,8 +302,7 @@ final class RunningMember implements ReplicaDriver.Listener {
   }
 
   private void onResult(Request request, byte[] result) {
-    if (!(request.operation() instanceof Command.Add
-        || request.operation() instanceof Command.Remove)) {
+    if (!(request.operation() instanceof Command.Change)) {
       request.answer(result);
     } else if (result.length == 0) {
       changes.add(request);
@@ -338,14 +353,15 @@ final class RunningMember implements ReplicaDriver.Listener {
   private void publishStatus() {
     statusChanged = false;
     Configuration now = replica.configuration();
-    List<Integer> learners = new ArrayList<>(now.learners());
+    Set<Integer> learners = new TreeSet<>(now.learners());
+    learners.addAll(state.roster().learners());
     learners.removeAll(now.acceptors());
     status.publish(
         new GroupStatus(
             group.self(),
             replica.trusted(),
             now.acceptors(),
-            learners,
+            List.copyOf(learners),
             state.format(),
             health.report(guard.warning())));
   }

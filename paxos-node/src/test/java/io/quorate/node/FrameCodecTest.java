@@ -24,7 +24,7 @@ final class FrameCodecTest {
           List.of(
               new Command.Apply(new byte[] {1}),
               new Command.Retry(ID, new byte[] {2}),
-              new Command.Add(4, ADDRESS),
+              new Command.Add(4, ADDRESS, false),
               new Command.Remove(5),
               new Command.Upgrade(2)));
 
