@@ -62,11 +62,16 @@ public final class Pipeline {
    * @return how many frames left; 0 also if a limit cut the processing short
    */
   public int process(byte[] frame, int inPort, long nowNs) {
+    return process(frame, inPort, 0, nowNs);
+  }
+
+  /** Starts in the given table, as a packet-out with the action {@code resubmit} does. */
+  public int process(byte[] frame, int inPort, int firstTable, long nowNs) {
     begin();
     running = true;
     try {
       frames++;
-      int left = execution.run(frame, inPort, nowNs);
+      int left = execution.run(frame, inPort, firstTable, nowNs);
       if (left == 0) {
         silent++;
       } else if (left < 0) {
@@ -91,12 +96,24 @@ public final class Pipeline {
       Datapath outputs,
       Names names,
       Consumer<Lookup> lookups) {
+    return trace(frame, inPort, 0, nowNs, outputs, names, lookups);
+  }
+
+  /** Traces a frame from the given table on. */
+  public boolean trace(
+      byte[] frame,
+      int inPort,
+      int firstTable,
+      long nowNs,
+      Datapath outputs,
+      Names names,
+      Consumer<Lookup> lookups) {
     begin();
     PipelineExecution traced = new PipelineExecution(this, outputs);
     traced.traceTo(
         (number, found, key) ->
             lookups.accept(Lookup.of(number, found, table(number).entries(), key, names)));
-    return traced.run(frame, inPort, nowNs) >= 0;
+    return traced.run(frame, inPort, firstTable, nowNs) >= 0;
   }
 
   /**

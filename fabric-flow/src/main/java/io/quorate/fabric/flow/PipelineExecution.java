@@ -84,7 +84,7 @@ final class PipelineExecution {
   }
 
   /** Runs a frame through; the number of frames that left, or -1 if it went over a limit. */
-  int run(byte[] bytes, int inPort, long now) {
+  int run(byte[] bytes, int inPort, int firstTable, long now) {
     frame.replace(bytes);
     key.begin(bytes, inPort);
     state = State.RUNNING;
@@ -101,7 +101,7 @@ final class PipelineExecution {
       stack.clear();
       actionSet.clear();
     }
-    inTable(0, inPort);
+    inTable(firstTable, inPort);
     executeActionSet();
     if (observation != null) {
       observation.finish(bytes, inPort, outbox, state == State.CONSUMED, state == State.OVER_LIMIT);

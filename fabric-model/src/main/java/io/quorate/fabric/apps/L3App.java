@@ -254,7 +254,8 @@ public class L3App implements SwitchApp<L3App.Config> {
         errors.send(packet, Icmp.DESTINATION_UNREACHABLE, Icmp.CODE_NETWORK);
       } else if (Ipv4.ttl(frame, ip) <= 1) {
         errors.send(packet, Icmp.TIME_EXCEEDED, 0);
-      } else {
+      } else if (config.gateways().stream().anyMatch(each -> each.vlan() == packet.vlan())) {
+        // No entry routes a packet of another VLAN, so it would come back after each ARP reply.
         new Neighbours(now, config, reaction).resolve(nextHop.get(), packet);
       }
     }

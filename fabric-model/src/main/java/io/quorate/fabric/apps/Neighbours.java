@@ -3,7 +3,6 @@ package io.quorate.fabric.apps;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
-import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.switchapp.AddressLease;
@@ -86,14 +85,7 @@ record Neighbours(FabricView now, L3App.Config config, Reaction reaction) {
       return;
     }
     reaction.cancelTimer(ARP + ip).put(NEIGHBOUR + ip, mac.toString(), REFRESH);
-    for (Packet packet : release(ip)) {
-      byte[] frame = packet.frame();
-      int header = Ipv4.at(frame);
-      Ethernet.setSource(frame, FabricView.MAC.bits());
-      Ethernet.setDestination(frame, mac.bits());
-      Ipv4.setTtl(frame, header, Ipv4.ttl(frame, header) - 1);
-      reaction.reply(reply, frame);
-    }
+    release(ip).forEach(reaction::resubmit);
   }
 
   void expired(String key, String value) {

@@ -8,12 +8,15 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.plan.PaxosApps;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.switchapp.AppPipeline;
+import io.quorate.fabric.switchapp.Packet;
+import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.Snapshot;
 import io.quorate.fabric.switchapp.Table;
@@ -46,6 +49,8 @@ public final class Controller {
   private final List<PacketOut> packetOuts = new ArrayList<>();
   private final Set<String> problems = new LinkedHashSet<>();
   private final List<String> warnings = new ArrayList<>();
+  private final List<Command> commands = new ArrayList<>();
+  private boolean commandsEnabled;
   private AppPipeline pipeline;
   private NetworkState state;
   private Plan plan;
@@ -88,6 +93,22 @@ public final class Controller {
   /** True for an entry, learned or not, of an app other than the three of Paxos. */
   public static boolean isAppEntry(Flow flow) {
     return flow.cookie() == Table.COOKIE || isLearned(flow);
+  }
+
+  /**
+   * Tells the controller that the caller carries out {@link #takeCommands} after each event.
+   * Otherwise no zone is flushed, and the controller itself runs a resubmitted packet through a
+   * copy of the switch's tables, which is slow and knows nothing that the switch has learned.
+   */
+  public void enableCommands() {
+    commandsEnabled = true;
+  }
+
+  /** The commands since the last call. Send them after the updates and before the packet-outs. */
+  public List<Command> takeCommands() {
+    List<Command> taken = List.copyOf(commands);
+    commands.clear();
+    return taken;
   }
 
   /** All that a switch should hold, apart from what it learns. */
@@ -320,6 +341,17 @@ public final class Controller {
     for (Reaction.Send send : reaction.sends()) {
       packetOuts.add(new PacketOut(send.port().switchName(), send.port().number(), send.frame()));
     }
+    for (int zone : reaction.flushedZones()) {
+      plan.switches().keySet().forEach(name -> commands.add(new Command.FlushZone(name, zone)));
+    }
+    for (Packet packet : reaction.resubmits()) {
+      byte[] frame =
+          packet.vlan() == 0
+              ? packet.frame()
+              : Ethernet.pushTag(packet.frame(), Ethernet.TYPE_VLAN, packet.vlan());
+      Port port = packet.port();
+      commands.add(new Command.Resubmit(port.switchName(), port.number(), app.table(), frame));
+    }
   }
 
   private void attempt(App app, Runnable step) {
@@ -346,6 +378,13 @@ public final class Controller {
                   updates.add(now.since(sent.getOrDefault(name, DesiredSwitch.empty(name)))));
       updates.removeIf(Update::isEmpty);
       sent = plan.switches();
+    }
+    if (!commandsEnabled) {
+      for (Command command : takeCommands()) {
+        if (command instanceof Command.Resubmit resubmit) {
+          packetOuts.addAll(StandIn.run(state.fabric(), desired(command.switchName()), resubmit));
+        }
+      }
     }
     Output output = new Output(updates, packetOuts, List.copyOf(problems), warnings);
     warnings.clear();

@@ -44,6 +44,10 @@ record ConfiguredApp<C extends Record>(App app, SwitchApp<C> code, C config) {
     return AppErrors.guard(app, () -> List.copyOf(code.facts(now, config)));
   }
 
+  List<Record> factsOf(String key, String value) {
+    return AppErrors.guard(app, () -> List.copyOf(code.factsOf(key, value, config)));
+  }
+
   Reaction packetIn(Packet packet, SwitchView now) {
     return AppErrors.guard(
         app,

@@ -6,6 +6,7 @@ import io.quorate.fabric.Link;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
 
 /** The current state of the whole fabric, as one app sees it. Valid during one call. */
 public sealed class FabricView permits SwitchView {
@@ -77,5 +78,26 @@ public sealed class FabricView permits SwitchView {
   /** The {@linkplain SwitchApp#facts facts} of this type, from all apps in table order. */
   public <F extends Record> List<F> facts(Class<F> type) {
     return snapshot.facts(type);
+  }
+
+  /**
+   * The facts of this type that have a component equal to the value, as in {@code
+   * facts(AddressLease.class, ip)}. The caller does not depend on the other facts of the type.
+   */
+  public <F extends Record> List<F> facts(Class<F> type, Object component) {
+    return facts(type).stream()
+        .filter(fact -> Snapshot.components(fact).contains(component))
+        .toList();
+  }
+
+  /**
+   * A value that many switches or pieces need, such as a spanning tree. The controller computes it
+   * once for each argument, and again when something that it read has changed. Those who use it run
+   * again only if the new value is not equal to the old one.
+   *
+   * @param function pure; to be shared, it must capture nothing, like {@code Tree::of}
+   */
+  public <A, T> T shared(BiFunction<FabricView, A, T> function, A argument) {
+    return function.apply(new FabricView(snapshot, app), argument);
   }
 }

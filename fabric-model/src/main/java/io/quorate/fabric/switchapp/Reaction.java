@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What an app asks the controller to do. The controller saves the store, then updates the tables,
- * then sends the frames. If the store cannot be saved, it does none of this.
+ * then flushes zones and sends the frames. If the store cannot be saved, it does none of this.
  *
  * <p>Each method adds to this reaction and returns it.
  */
@@ -34,9 +34,13 @@ public final class Reaction {
   @SuppressWarnings("ArrayRecordComponent")
   public record Send(Port port, byte[] frame) {}
 
+  private static final int ZONE_MAX = 0xffff;
+
   private final List<Write> writes = new ArrayList<>();
   private final List<Write> timers = new ArrayList<>();
   private final List<Send> sends = new ArrayList<>();
+  private final List<Packet> resubmits = new ArrayList<>();
+  private final List<Integer> flushedZones = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
   /** Stores a value until it is removed. */
@@ -87,6 +91,25 @@ public final class Reaction {
     return send(packet.port(), packet.vlan(), frame);
   }
 
+  /**
+   * Hands a packet back to this app's table, on the switch and port where it arrived. It keeps its
+   * VLAN, and all registers are 0. From there it meets the same entries and links as any other
+   * packet. Store what makes the table forward it, or it comes to the controller again.
+   */
+  public Reaction resubmit(Packet packet) {
+    resubmits.add(packet);
+    return this;
+  }
+
+  /** Removes the tracked connections of a conntrack zone, 0 to 65535, on all connected switches. */
+  public Reaction flushZone(int zone) {
+    if (zone < 0 || zone > ZONE_MAX) {
+      throw AppErrors.refusal("there is no zone " + zone, "use 0 to " + ZONE_MAX);
+    }
+    flushedZones.add(zone);
+    return this;
+  }
+
   /** Reports one line to the operator. */
   public Reaction warn(String line) {
     warnings.add(line);
@@ -103,6 +126,14 @@ public final class Reaction {
 
   public List<Send> sends() {
     return List.copyOf(sends);
+  }
+
+  public List<Packet> resubmits() {
+    return List.copyOf(resubmits);
+  }
+
+  public List<Integer> flushedZones() {
+    return List.copyOf(flushedZones);
   }
 
   public List<String> warnings() {

@@ -77,7 +77,11 @@ public final class Snapshot {
     for (App app : pipeline.apps()) {
       try {
         FabricView view = new FabricView(bare, app.name());
-        next.factsByApp.put(app.name(), pipeline.named(app.name()).facts(view));
+        ConfiguredApp<?> code = pipeline.named(app.name());
+        List<Record> facts = new ArrayList<>();
+        view.store().forEach((key, value) -> facts.addAll(code.factsOf(key, value)));
+        facts.addAll(code.facts(view));
+        next.factsByApp.put(app.name(), facts);
       } catch (BadFile e) {
         failed.accept(app, e);
       }
@@ -161,6 +165,20 @@ public final class Snapshot {
         .filter(type::isInstance)
         .map(type::cast)
         .toList();
+  }
+
+  static List<Object> components(Record fact) {
+    List<Object> values = new ArrayList<>();
+    for (java.lang.reflect.RecordComponent each : fact.getClass().getRecordComponents()) {
+      try {
+        java.lang.reflect.Method accessor = each.getAccessor();
+        accessor.setAccessible(true);
+        values.add(accessor.invoke(fact));
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+    return values;
   }
 
   App app(String name) {

@@ -18,7 +18,8 @@ public interface SwitchApp<C extends Record> {
 
   /**
    * Adds all entries that the app's table should hold on one switch. The controller calls it again
-   * when a link, a store or the configuration changes, and installs the difference.
+   * when something that it read from the view has changed, and installs the difference. Divide a
+   * large table into {@linkplain Table#piece pieces}, which run again one by one.
    */
   void entries(Table own, SwitchView now, C config);
 
@@ -54,6 +55,14 @@ public interface SwitchApp<C extends Record> {
    * this method the view has none, and therefore shows no VLANs and no leased addresses.
    */
   default List<? extends Record> facts(FabricView now, C config) {
+    return List.of();
+  }
+
+  /**
+   * The facts that follow from one stored value. Unlike {@link #facts}, which runs whole when
+   * anything that it read has changed, this runs only for the values that changed.
+   */
+  default List<? extends Record> factsOf(String key, String value, C config) {
     return List.of();
   }
 

@@ -1,16 +1,21 @@
 package io.quorate.fabric.switchapp;
 
 import io.quorate.fabric.file.Entry;
+import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Meter;
 import io.quorate.fabric.flow.Pipeline;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.random.TextDigest;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Collects the entries of one app on one switch. Matches and actions are text in {@code ovs-ofctl}
@@ -21,8 +26,13 @@ public final class Table {
   /** The cookie of an app's entries. */
   public static final long COOKIE = 0xa990;
 
-  /** An app's meter has this id plus the number of its table. */
+  /** An app's first meter has this id plus the number of its table. */
   public static final int FIRST_METER = 1000;
+
+  /** The further meters of an app have this id, plus 100 for each table, plus their number. */
+  private static final int FURTHER_METERS = 40_000;
+
+  private static final int METERS_PER_APP = 100;
 
   /** The upper half of the cookie of a learned entry; the lower half is a digest. */
   private static final long LEARNED = 0xa991;
@@ -38,7 +48,7 @@ public final class Table {
   private final Set<Line> lines = new LinkedHashSet<>();
   private final List<String> groups = new ArrayList<>();
   private final Set<Long> learnedCookies = new LinkedHashSet<>();
-  private int packetsPerSecond;
+  private final Map<Long, Integer> ratesByMeter = new LinkedHashMap<>();
 
   Table(Snapshot snapshot, App app, String switchName) {
     this.snapshot = snapshot;
@@ -48,6 +58,11 @@ public final class Table {
 
   /**
    * Adds an entry.
+   *
+   * <p>Entries whose action is {@code drop} order the updates of different switches: the controller
+   * removes one only after the other switches have confirmed the new ones of this table. So an app
+   * that closes a link with such an entry at both ends, and stops sending on it, has closed the old
+   * link before a new one opens.
    *
    * @param priority up to 65535; the highest wins, and the gotos have 1 to 99
    * @param match empty for all packets
@@ -66,6 +81,36 @@ public final class Table {
     String head =
         "cookie=0x" + Long.toHexString(cookie) + ",table=" + app.table() + ",priority=" + priority;
     lines.add(new Line(cookie, join(head, match, "actions=" + join(actions))));
+  }
+
+  /**
+   * Runs code that adds entries, as a piece of the table. When something changes that only this
+   * piece has read from the view, the controller runs only this piece again. When the code around
+   * it runs again, so does the piece; it may therefore use that code's variables, but must not
+   * change them or what they refer to. Pieces may contain pieces.
+   */
+  public void piece(Runnable entries) {
+    entries.run();
+  }
+
+  /** A {@link #piece} for each port of this switch. The caller does not depend on the ports. */
+  public void forEachPort(Consumer<Port> entries) {
+    new SwitchView(snapshot, app.name(), switchName).ports().forEach(entries);
+  }
+
+  /** A {@link #piece} for each distinct fact of a type. The caller does not depend on the facts. */
+  public <F extends Record> void forEachFact(Class<F> type, Consumer<F> entries) {
+    snapshot.facts(type).stream().distinct().forEach(entries);
+  }
+
+  /**
+   * A {@link #piece} for each stored key with this prefix, which gets the whole key and its value.
+   * The caller does not depend on the store.
+   */
+  public void forEachStored(String prefix, BiConsumer<String, String> entries) {
+    snapshot.state().store(app.name()).tailMap(prefix).entrySet().stream()
+        .takeWhile(each -> each.getKey().startsWith(prefix))
+        .forEach(each -> entries.accept(each.getKey(), each.getValue()));
   }
 
   /** Adds a group in {@code ovs-ofctl add-group} syntax; its id must be unique on the switch. */
@@ -205,17 +250,36 @@ public final class Table {
     return cookie >>> Integer.SIZE == LEARNED;
   }
 
-  /**
-   * Drops the packets beyond a rate. Must be the first action. An app has one meter on each switch,
-   * which all its entries share.
-   */
+  /** As {@link #limit(int, int)} with the app's meter 0. */
   public String limit(int perSecond) {
-    if (perSecond < 1 || (packetsPerSecond != 0 && packetsPerSecond != perSecond)) {
-      throw AppErrors.refusal(
-          "a limit of " + perSecond + " packets a second", "use one positive rate in all entries");
+    return limit(0, perSecond);
+  }
+
+  /**
+   * Drops the packets beyond a rate. Must be the first action.
+   *
+   * @param meter 0 to 99; on each switch, the app's entries with the same number share the rate
+   */
+  public String limit(int meter, int perSecond) {
+    if (meter < 0 || meter >= METERS_PER_APP) {
+      throw AppErrors.refusal("there is no meter " + meter, "use 0 to " + (METERS_PER_APP - 1));
     }
-    packetsPerSecond = perSecond;
-    return "meter:" + (FIRST_METER + app.table());
+    long id =
+        meter == 0
+            ? FIRST_METER + app.table()
+            : FURTHER_METERS + METERS_PER_APP * app.table() + meter;
+    if (perSecond < 1 || ratesByMeter.computeIfAbsent(id, _ -> perSecond) != perSecond) {
+      throw AppErrors.refusal(
+          "a limit of " + perSecond + " packets a second",
+          "use one positive rate in all entries of a meter");
+    }
+    return "meter:" + id;
+  }
+
+  /** True for the ids that {@link #limit} gives to meters. */
+  public static boolean isAppMeter(long id) {
+    return (id >= FIRST_METER && id <= FIRST_METER + Flow.TABLE_MAX)
+        || (id > FURTHER_METERS && id < FURTHER_METERS + METERS_PER_APP * (Flow.TABLE_MAX + 1));
   }
 
   private App target(List<String> names, String name, String key) {
@@ -246,9 +310,11 @@ public final class Table {
   }
 
   List<Meter> meters() {
-    List<Meter.Band> bands = List.of(new Meter.Band(packetsPerSecond, 0));
-    return packetsPerSecond == 0
-        ? List.of()
-        : List.of(new Meter(FIRST_METER + app.table(), Meter.Unit.PKTPS, bands));
+    return ratesByMeter.entrySet().stream()
+        .map(
+            each ->
+                new Meter(
+                    each.getKey(), Meter.Unit.PKTPS, List.of(new Meter.Band(each.getValue(), 0))))
+        .toList();
   }
 }

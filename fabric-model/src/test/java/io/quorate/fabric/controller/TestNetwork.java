@@ -103,6 +103,7 @@ public final class TestNetwork {
   public TestNetwork(Fabric fabric, SwitchApps apps, Store store) {
     this.fabric = fabric;
     this.controller = new Controller(fabric, apps, store, 0);
+    controller.enableCommands();
     for (Switch each : fabric.switches()) {
       Pipeline pipeline = new Pipeline(new Wires(each.name()));
       pipelines.put(each.name(), pipeline);
@@ -224,9 +225,20 @@ public final class TestNetwork {
     output.updates().stream()
         .filter(each -> !cut.contains(each.switchName()))
         .forEach(each -> each.applyTo(pipeline(each.switchName()), nowNs));
+    controller.takeCommands().stream()
+        .filter(each -> !cut.contains(each.switchName()))
+        .forEach(each -> queue.add(() -> carryOut(each)));
     output.packetOuts().stream()
         .filter(each -> !cut.contains(each.switchName()))
         .forEach(each -> new Wires(each.switchName()).output(each.port(), each.frame()));
+  }
+
+  private void carryOut(Command command) {
+    switch (command) {
+      case Command.Resubmit(String name, int inPort, int table, byte[] frame) ->
+          pipeline(name).process(frame, inPort, table, nowNs);
+      case Command.FlushZone(String name, int zone) -> pipeline(name).flushConnections(zone);
+    }
   }
 
   private void cross(String from, String to, byte[] frame) {

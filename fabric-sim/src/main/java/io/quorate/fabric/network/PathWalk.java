@@ -1,11 +1,13 @@
 package io.quorate.fabric.network;
 
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.flow.Datapath;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Lookup;
+import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.PacketText;
 import io.quorate.fabric.flow.Verdict;
@@ -113,24 +115,46 @@ final class PathWalk {
     } else if (hops.size() >= HOPS_MAX) {
       results.add("not followed: more than " + HOPS_MAX + " hops");
     } else {
-      Outputs outputs = new Outputs(node, results);
-      boolean whole =
-          node.pipeline()
-              .trace(
-                  frame,
-                  lane.toPort(),
-                  network.simulator().nowNs(),
-                  outputs,
-                  network.controller().names(node.name()),
-                  lookups::add);
-      outputs.packetIns.forEach(Runnable::run);
-      if (results.isEmpty()) {
-        results.add(
-            "dropped: "
-                + (whole ? dropReason(lookups.getLast()) : "too many resubmits or outputs"));
-      }
+      process(node, frame, lane.toPort(), 0, lookups, results);
     }
     hops.add(new Hop(lane.to().name(), lane.from().name(), PacketText.of(frame), lookups, results));
+  }
+
+  private void resubmit(Command.Resubmit packet) {
+    List<Lookup> lookups = new ArrayList<>();
+    List<String> results = new ArrayList<>();
+    if (seen.add(packet.switchName() + HexFormat.of().formatHex(packet.frame()))) {
+      SwitchNode node = network.switchNode(packet.switchName());
+      process(node, packet.frame(), packet.inPort(), packet.table(), lookups, results);
+    } else {
+      results.add("not followed: the controller resubmitted the same frame before");
+    }
+    hops.add(
+        new Hop(
+            packet.switchName(),
+            "the controller",
+            PacketText.of(packet.frame()),
+            lookups,
+            results));
+  }
+
+  private void process(
+      SwitchNode node,
+      byte[] frame,
+      int inPort,
+      int table,
+      List<Lookup> lookups,
+      List<String> results) {
+    Outputs outputs = new Outputs(node, results);
+    long nowNs = network.simulator().nowNs();
+    Names names = network.controller().names(node.name());
+    boolean whole =
+        node.pipeline().trace(frame, inPort, table, nowNs, outputs, names, lookups::add);
+    outputs.packetIns.forEach(Runnable::run);
+    if (results.isEmpty()) {
+      results.add(
+          "dropped: " + (whole ? dropReason(lookups.getLast()) : "too many resubmits or outputs"));
+    }
   }
 
   private static String dropReason(Lookup last) {
@@ -234,15 +258,28 @@ final class PathWalk {
     private void packetIn(byte[] frame, PacketIn about) {
       Output output = network.channels().trace(node, frame, about);
       List<PacketOut> outs = output.packetOuts();
+      List<Command> commands = network.controller().takeCommands();
+      boolean silent =
+          outs.isEmpty() && commands.stream().noneMatch(Command.Resubmit.class::isInstance);
       results.add(
           "packet-in from table "
               + about.table()
-              + (outs.isEmpty() ? "; the controller sends no packet" : ""));
-      if (outs.isEmpty()) {
+              + (silent ? "; the controller sends no packet" : ""));
+      if (silent) {
         // Apps limit their warnings, so the reason may have been given for an earlier packet.
         network.channels().warnings().forEach(each -> results.add("warned so far: " + each));
       }
       results.addAll(output.problems());
+      for (Command command : commands) {
+        switch (command) {
+          case Command.Resubmit packet -> {
+            results.add("resubmit to table " + packet.table() + " of " + packet.switchName());
+            queue.add(() -> resubmit(packet));
+          }
+          case Command.FlushZone(String name, int zone) ->
+              network.switchNode(name).pipeline().flushConnections(zone);
+        }
+      }
       for (PacketOut out : outs) {
         results.add(
             "packet-out from "

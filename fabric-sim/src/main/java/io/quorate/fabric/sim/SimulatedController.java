@@ -2,6 +2,7 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Latency;
+import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.PacketOut;
@@ -70,6 +71,7 @@ public final class SimulatedController implements SwitchControl {
     this.latency = latency;
     this.controller = controller;
     this.problems = problems;
+    controller.enableCommands();
   }
 
   public void watch(ControllerListener watcher) {
@@ -126,7 +128,7 @@ public final class SimulatedController implements SwitchControl {
     }
   }
 
-  /** Handles a packet-in at once, and leaves the packet-outs to the caller. */
+  /** Handles a packet-in at once, and leaves the packet-outs and commands to the caller. */
   public Output trace(SwitchNode node, byte[] frame, PacketIn about) {
     Output output =
         controller.packetIn(node.name(), about.inPort(), about.table(), frame, simulator.nowNs());
@@ -235,6 +237,7 @@ public final class SimulatedController implements SwitchControl {
   private void send(Output output) {
     collectMessages(output);
     output.updates().forEach(this::send);
+    controller.takeCommands().forEach(this::send);
     output.packetOuts().forEach(this::send);
     setTimer();
   }
@@ -256,6 +259,24 @@ public final class SimulatedController implements SwitchControl {
                 out.switchName(), Message.PACKET_OUT, () -> PacketText.of(out.frame()));
             lane.send(out.frame());
           });
+    }
+  }
+
+  private void send(Command command) {
+    Session session = session(command.switchName());
+    if (session.synced) {
+      session.channel.toSwitch(() -> carryOut(session.node, command));
+    }
+  }
+
+  private void carryOut(SwitchNode node, Command command) {
+    switch (command) {
+      case Command.Resubmit(String name, int inPort, int table, byte[] frame) -> {
+        listener.arrived(name, Message.PACKET_OUT, () -> PacketText.of(frame));
+        node.pipeline().process(frame, inPort, table, simulator.nowNs());
+        node.drainEmitted();
+      }
+      case Command.FlushZone(String _, int zone) -> node.pipeline().flushConnections(zone);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.ovs.controller;
 
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.controller.Update;
 import io.quorate.fabric.flow.Action;
@@ -155,14 +156,25 @@ final class ManagedSwitch implements SwitchListener {
   }
 
   void send(PacketOut packet) {
+    packetOut(Ports.NONE, new Action.Output(packet.port()), packet.frame());
+  }
+
+  void send(Command command) {
+    switch (command) {
+      case Command.Resubmit(String _, int inPort, int table, byte[] frame) ->
+          packetOut(inPort, new Action.Resubmit(Ports.IN_PORT, table), frame);
+      case Command.FlushZone(String _, int zone) -> submit(() -> connection.flushConnections(zone));
+    }
+  }
+
+  private void packetOut(int inPort, Action action, byte[] frame) {
     if (!channel.isCongested()) {
-      List<SwitchAction> output = SwitchAction.of(List.of(new Action.Output(packet.port())));
-      OpenFlowSwitch.FrameOut frame =
-          new OpenFlowSwitch.FrameOut(Ports.NONE, output, Bytes.of(packet.frame()));
+      OpenFlowSwitch.FrameOut out =
+          new OpenFlowSwitch.FrameOut(inPort, SwitchAction.of(List.of(action)), Bytes.of(frame));
       // A lost packet-out is a lost frame, which hosts retry.
       submit(
           () -> {
-            var _ = connection.packetsOut(List.of(frame));
+            var _ = connection.packetsOut(List.of(out));
           });
     }
   }

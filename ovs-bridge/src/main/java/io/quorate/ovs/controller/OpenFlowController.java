@@ -33,14 +33,13 @@ import java.util.function.Function;
 
 /** Runs a fabric's apps against real switches. Thread-safe; the apps are called one at a time. */
 public final class OpenFlowController implements AutoCloseable {
-  private static final int TABLES = 254;
 
   /** The entries of apps on a switch that also runs Paxos. */
   public static final Scope APPS =
       Scope.of(
           cookie -> cookie == Table.COOKIE || Table.isLearned(cookie),
           _ -> false,
-          meter -> meter >= Table.FIRST_METER && meter < Table.FIRST_METER + TABLES);
+          Table::isAppMeter);
 
   private static final long TICK_MS = 20;
   private static final int PROBLEMS_MAX = 20;
@@ -72,6 +71,7 @@ public final class OpenFlowController implements AutoCloseable {
     this.fabric = fabric;
     this.logger = logger;
     this.apps = Controller.withSamplerEntries(fabric, store, nowNs());
+    apps.enableCommands();
     for (Switch each : fabric.switches()) {
       switches.put(each.name(), new ManagedSwitch(each, this, dial.apply(each.name())));
     }
@@ -191,6 +191,7 @@ public final class OpenFlowController implements AutoCloseable {
     output
         .updates()
         .forEach(each -> sent.put(each.switchName(), named(each.switchName()).install(each)));
+    apps.takeCommands().forEach(each -> named(each.switchName()).send(each));
     output.packetOuts().forEach(each -> named(each.switchName()).send(each));
     report(output);
     return sent;
