@@ -10,6 +10,7 @@ import io.quorate.trunk.wire.FrameType;
 import io.quorate.trunk.wire.Hello;
 import io.quorate.trunk.wire.TrunkFrame;
 import io.quorate.trunk.wire.VersionRange;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Writes this trunk's greetings and checks those of others. Runs on the event loop. */
@@ -41,7 +42,8 @@ final class Handshake {
         ++serial,
         port,
         limits.messageBytes(),
-        (int) limits.deadAfter().toMillis());
+        (int) limits.deadAfter().toMillis(),
+        Objects.requireNonNullElse(config.cluster(), ""));
   }
 
   /** Checks the first frame of a channel; throws if the connection must be refused. */
@@ -76,7 +78,19 @@ final class Handshake {
           hello.application() + " version " + hello.versions(),
           application + " version " + versions);
     }
+    checkCluster(peer, hello.cluster());
     return new Greeting(header, hello, versions.highestCommon(hello.versions()));
+  }
+
+  /** A trunk without a name connects to any, so that a running cluster can be given one. */
+  private void checkCluster(int peer, String theirs) {
+    String ours = config.cluster();
+    if (ours != null && !theirs.isEmpty() && !theirs.equals(ours)) {
+      throw new RefusalException(
+          Refusal.WRONG_CLUSTER,
+          "trunk %d is in cluster %s, but trunk %d is in cluster %s; check the peers' addresses"
+              .formatted(peer, theirs, config.id(), ours));
+    }
   }
 
   private RefusalException incompatible(int peer, String theirs, String ours) {

@@ -29,6 +29,7 @@ final class Peer implements Connection.Owner {
   private final Consumer<Peer> onDown;
   private final PeerCounters counters = new PeerCounters();
   private final Backoff backoff = new Backoff();
+  private final PeerIdentity identity;
   private volatile PeerConfig config;
   private volatile @Nullable Session session;
   private volatile String downReason = "not connected yet";
@@ -52,6 +53,7 @@ final class Peer implements Connection.Owner {
     this.sockets = sockets;
     this.config = config;
     this.onDown = onDown;
+    this.identity = new PeerIdentity(trunk, sockets, config.id(), this::takeOver);
   }
 
   int id() {
@@ -86,6 +88,7 @@ final class Peer implements Connection.Owner {
 
   void remove() {
     removed = true;
+    identity.cancel();
     Session current = session;
     if (current != null) {
       current.flush();
@@ -127,6 +130,7 @@ final class Peer implements Connection.Owner {
 
   /** Takes a connection that the peer opened, unless the existing one is to be preferred. */
   void accept(Connection incoming, Greeting greeting) {
+    identity.requireNotRejected(greeting);
     if (prefersExisting(greeting.hello())) {
       incoming.dismiss("both ends connected at once");
       return;
@@ -158,11 +162,31 @@ final class Peer implements Connection.Owner {
 
   @Override
   public void greeted(Connection outgoing, Greeting greeting) {
-    if (greeting.peer() != id()) {
-      throw new RefusalException(
-          Refusal.WRONG_ID, "trunk " + greeting.peer() + " answered instead of trunk " + id());
-    }
+    identity.answered(Objects.requireNonNull(dialed), greeting);
     establish(outgoing, greeting);
+  }
+
+  /** See {@link Trunk#verify}. */
+  boolean verify() {
+    Session current = session;
+    return current != null
+        && identity.verify(
+            current.greeting().hello(),
+            Objects.requireNonNull(connection).remote(),
+            config.address());
+  }
+
+  private void takeOver(Address address, Connection outgoing, Greeting greeting) {
+    disconnect("trunk " + id() + " has answered at " + address);
+    dialed = address;
+    establish(outgoing, greeting);
+  }
+
+  void reject(Session meant, String reason) {
+    if (meant.equals(session)) {
+      identity.reject(meant.greeting().hello(), reason);
+      Objects.requireNonNull(connection).refuse(Refusal.WRONG_CLUSTER, reason);
+    }
   }
 
   private void establish(Connection chosen, Greeting greeting) {

@@ -32,7 +32,9 @@ public enum Refusal {
   /** A message was for an endpoint that is not bound. The connection stays open. */
   UNKNOWN_ENDPOINT,
   /** A receiver or listener threw an exception. The connection stays open. */
-  CALLBACK_FAILED;
+  CALLBACK_FAILED,
+  /** The other end has another cluster's name, or was {@linkplain Trunk#reject rejected}. */
+  WRONG_CLUSTER;
 
   /** The name in lower-case words, as logs show it. */
   public String label() {

@@ -183,6 +183,34 @@ public final class Trunk implements AutoCloseable {
     peers.put(peer);
   }
 
+  /**
+   * Whether the connected peer is known to be the one that this trunk's settings mean: it has this
+   * cluster's name, listens at its configured address, or has none. If that is not known, the trunk
+   * dials the address, and a trunk that answers there takes over the connection; so ask again
+   * later.
+   *
+   * @throws IllegalStateException if it is not called on the event loop
+   */
+  public boolean verify(int peer) {
+    if (!inEventLoop()) {
+      throw new IllegalStateException("call verify on the trunk's thread");
+    }
+    Peer target = peers.get(peer);
+    return target != null && target.verify();
+  }
+
+  /**
+   * Ends the connection of a peer that has turned out to belong to another cluster, and refuses
+   * that process for 3 s, in which the right one can connect.
+   */
+  public void reject(int peer, String reason) {
+    Peer target = peers.get(peer);
+    Session meant = session(peer);
+    if (target != null && meant != null) {
+      context.threads().execute(() -> target.reject(meant, reason));
+    }
+  }
+
   /** Disconnects and forgets a peer; false if there is none with this id. */
   public boolean removePeer(int id) {
     return peers.remove(id);

@@ -37,7 +37,7 @@ final class ScriptedPeer implements AutoCloseable {
   }
 
   static Hello hello(VersionRange frames, long serial) {
-    return new Hello(frames, "trunk", ONE, 77, serial, 1, 1024, 60_000);
+    return new Hello(frames, "trunk", ONE, 77, serial, 1, 1024, 60_000, "");
   }
 
   /** Sends a greeting and returns the type of the answer. */

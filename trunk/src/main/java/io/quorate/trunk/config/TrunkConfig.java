@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits its bounds
  * @param tls its certificates; null for plain TCP
  * @param insecure whether it may listen beyond loopback without TLS
+ * @param cluster the name of its cluster, or null; trunks with different names do not connect
  */
 public record TrunkConfig(
     int id,
@@ -26,15 +27,20 @@ public record TrunkConfig(
     PeerOptions defaults,
     TrunkLimits limits,
     @Nullable TlsConfig tls,
-    boolean insecure) {
+    boolean insecure,
+    @Nullable String cluster) {
 
   /** The top-level keys that {@link #from} reads. */
   public static final List<String> KEYS =
-      List.of("id", "listen", "peers", "defaults", "limits", "tls", "insecure");
+      List.of("id", "listen", "peers", "defaults", "limits", "tls", "insecure", "cluster");
 
   public TrunkConfig {
     if (id < 0) {
       throw new IllegalArgumentException("id " + id + " is negative");
+    }
+    if (cluster != null && !cluster.matches("[\\w.-]{1,100}")) {
+      throw new IllegalArgumentException(
+          "a cluster's name must have 1 to 100 ASCII letters, digits, dots, hyphens and underscores");
     }
     peers = peers.stream().filter(peer -> peer.id() != id).toList();
     Set<Integer> ids = new HashSet<>();
@@ -47,6 +53,18 @@ public record TrunkConfig(
       throw new IllegalArgumentException(
           "there are " + peers.size() + " peers, but limits.peers is " + limits.peers());
     }
+  }
+
+  /** A trunk without the name of a cluster. */
+  public TrunkConfig(
+      int id,
+      Address listen,
+      List<PeerConfig> peers,
+      PeerOptions defaults,
+      TrunkLimits limits,
+      @Nullable TlsConfig tls,
+      boolean insecure) {
+    this(id, listen, peers, defaults, limits, tls, insecure, null);
   }
 
   /** A trunk without peers or TLS, and with default options and limits. */
@@ -91,22 +109,26 @@ public record TrunkConfig(
   }
 
   public TrunkConfig withPeers(List<PeerConfig> peers) {
-    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure);
+    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure, cluster);
   }
 
   public TrunkConfig withDefaults(PeerOptions defaults) {
-    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure);
+    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure, cluster);
   }
 
   public TrunkConfig withLimits(TrunkLimits limits) {
-    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure);
+    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure, cluster);
   }
 
   public TrunkConfig withTls(@Nullable TlsConfig tls) {
-    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure);
+    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure, cluster);
+  }
+
+  public TrunkConfig withCluster(@Nullable String cluster) {
+    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure, cluster);
   }
 
   public TrunkConfig withInsecure(boolean insecure) {
-    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure);
+    return new TrunkConfig(id, listen, peers, defaults, limits, tls, insecure, cluster);
   }
 }

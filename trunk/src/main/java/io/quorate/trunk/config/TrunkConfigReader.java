@@ -28,13 +28,17 @@ final class TrunkConfigReader {
         root.find("defaults")
             .map(value -> options(value.allowKeys(OPTION_KEYS), PeerOptions.DEFAULT))
             .orElse(PeerOptions.DEFAULT);
-    TrunkConfig config =
+    TrunkConfig unnamed =
         TrunkConfig.of(id, listen.address())
             .withDefaults(defaults)
             .withLimits(
                 root.find("limits").map(TrunkConfigReader::limits).orElse(TrunkLimits.DEFAULT))
             .withTls(root.find("tls").map(value -> tls(value, id)).orElse(null))
             .withInsecure(flag(root, "insecure", false));
+    TrunkConfig config =
+        root.find("cluster")
+            .map(name -> name.check(() -> unnamed.withCluster(name.text())))
+            .orElse(unnamed);
     if (config.tls() == null && !config.insecure()) {
       listen.check(config::resolveListen);
     }

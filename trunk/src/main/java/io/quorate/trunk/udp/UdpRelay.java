@@ -96,9 +96,10 @@ public final class UdpRelay implements AutoCloseable {
         || !next.listen().equals(initial.listen())
         || !next.limits().equals(initial.limits())
         || !Objects.equals(next.tls(), initial.tls())
+        || !Objects.equals(next.cluster(), initial.cluster())
         || next.insecure() != initial.insecure()) {
       throw new IllegalArgumentException(
-          "a change of id, listen, limits, tls or insecure needs a restart");
+          "a change of id, cluster, listen, limits, tls or insecure needs a restart");
     }
     try {
       CompletableFuture.runAsync(() -> apply(config), trunk.executor()).join();

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
  * @param port where the sender listens
  * @param messageBytes the longest payload that the sender accepts
  * @param deadAfterMillis after how much silence the sender closes the connection
+ * @param cluster the name of the sender's cluster; empty, and not sent, if it has none
  */
 public record Hello(
     VersionRange frames,
@@ -25,43 +26,56 @@ public record Hello(
     long serial,
     int port,
     int messageBytes,
-    int deadAfterMillis) {
+    int deadAfterMillis,
+    String cluster) {
 
   private static final int FIXED_BYTES = 43;
 
   public byte[] encode() {
     byte[] name = application.getBytes(StandardCharsets.UTF_8);
-    return ByteBuffer.allocate(FIXED_BYTES + name.length)
-        .putInt(frames.min())
-        .putInt(frames.max())
-        .put((byte) name.length)
-        .put(name)
-        .putInt(versions.min())
-        .putInt(versions.max())
-        .putLong(instance)
-        .putLong(serial)
-        .putChar((char) port)
-        .putInt(messageBytes)
-        .putInt(deadAfterMillis)
-        .array();
+    byte[] clusterName = cluster.getBytes(StandardCharsets.UTF_8);
+    int clusterBytes = cluster.isEmpty() ? 0 : 1 + clusterName.length;
+    ByteBuffer body =
+        ByteBuffer.allocate(FIXED_BYTES + name.length + clusterBytes)
+            .putInt(frames.min())
+            .putInt(frames.max())
+            .put((byte) name.length)
+            .put(name)
+            .putInt(versions.min())
+            .putInt(versions.max())
+            .putLong(instance)
+            .putLong(serial)
+            .putChar((char) port)
+            .putInt(messageBytes)
+            .putInt(deadAfterMillis);
+    if (body.hasRemaining()) {
+      body.put((byte) clusterName.length).put(clusterName);
+    }
+    return body.array();
   }
 
   public static Hello decode(ByteBuffer body) {
     try {
       VersionRange frames = new VersionRange(body.getInt(), body.getInt());
-      byte[] name = new byte[Byte.toUnsignedInt(body.get())];
-      body.get(name);
+
       return new Hello(
           frames,
-          new String(name, StandardCharsets.UTF_8),
+          readName(body),
           new VersionRange(body.getInt(), body.getInt()),
           body.getLong(),
           body.getLong(),
           body.getChar(),
           body.getInt(),
-          body.getInt());
+          body.getInt(),
+          body.hasRemaining() ? readName(body) : "");
     } catch (BufferUnderflowException e) {
       throw FrameException.malformed("a greeting is too short");
     }
+  }
+
+  private static String readName(ByteBuffer body) {
+    byte[] name = new byte[Byte.toUnsignedInt(body.get())];
+    body.get(name);
+    return new String(name, StandardCharsets.UTF_8);
   }
 }
