@@ -19,6 +19,11 @@ public interface Datapath {
    */
   void output(int port, byte[] frame);
 
+  /** As {@link #output(int, byte[])}, with the frame's tunnel fields, for a tunnel port. */
+  default void output(int port, byte[] frame, TunnelKey tunnel) {
+    output(port, frame);
+  }
+
   /**
    * A frame that a flow sends to the controllers. A switch without a controller drops it.
    *

@@ -148,6 +148,8 @@ public enum Field {
       Form.HEX,
       MASK_WRITE,
       "tun_id tunnel_id NXM_NX_TUN_ID OXM_OF_TUNNEL_ID"),
+  TUN_SRC(33, 32, 32, Prerequisite.NONE, Form.IPV4, MASK_WRITE, "tun_src NXM_NX_TUN_IPV4_SRC"),
+  TUN_DST(33, 0, 32, Prerequisite.NONE, Form.IPV4, MASK_WRITE, "tun_dst NXM_NX_TUN_IPV4_DST"),
   METADATA(7, 0, 64, Prerequisite.NONE, Form.HEX, MASK_WRITE, "metadata OXM_OF_METADATA"),
   REG0(8, 32, 32, Prerequisite.NONE, Form.HEX, MASK_WRITE, "reg0 NXM_NX_REG0"),
   REG1(8, 0, 32, Prerequisite.NONE, Form.HEX, MASK_WRITE, "reg1 NXM_NX_REG1"),

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   3  nw_src 32, nw_dst 32            22..26  connection tracking
  *   4  tp_src 16, tp_dst 16,           27  pkt_mark 32, conj_id 32
  *      tcp_flags 12, ipv6_label 20     28  tun_id   29..32  connection tracking
+ *                                      33  tun_src 32, tun_dst 32
  * </pre>
  *
  * <p>The headers after Ethernet are parsed only when a table needs them. A frame that is too short
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * and what follows it is the EtherType (OVS's {@code vlan-limit=1}).
  */
 final class FlowKey implements Prerequisite.Header {
-  static final int WORDS = 33;
+  static final int WORDS = 34;
   static final int FIRST_REGISTER_WORD = 8;
 
   private static final int FIRST_PAYLOAD_WORD = 3;
@@ -207,6 +208,18 @@ final class FlowKey implements Prerequisite.Header {
   /** DSCP and ECN together, which no field holds. */
   int trafficClass() {
     return (int) (words[2] >>> 32) & 0xff;
+  }
+
+  TunnelKey tunnel() {
+    long id = words[Field.TUN_ID.word];
+    long ends = words[Field.TUN_DST.word];
+    return (id | ends) == 0 ? TunnelKey.NONE : new TunnelKey(id, (int) (ends >>> 32), (int) ends);
+  }
+
+  void setTunnel(TunnelKey tunnel) {
+    put(Field.TUN_ID, tunnel.id());
+    put(Field.TUN_SRC, tunnel.source());
+    put(Field.TUN_DST, tunnel.destination());
   }
 
   int inPort() {

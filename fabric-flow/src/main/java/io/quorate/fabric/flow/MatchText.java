@@ -7,6 +7,8 @@ final class MatchText {
   private static final Field[] ANYWHERE = {
     Field.METADATA,
     Field.TUN_ID,
+    Field.TUN_SRC,
+    Field.TUN_DST,
     Field.PKT_MARK,
     Field.CONJ_ID,
     Field.CT_STATE,

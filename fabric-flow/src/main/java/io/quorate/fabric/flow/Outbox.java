@@ -16,6 +16,7 @@ final class Outbox {
   private final ArrayDeque<byte[]> told = new ArrayDeque<>();
   private int[] ports = new int[16];
   private byte[][] frames = new byte[16][];
+  private TunnelKey[] tunnels = new TunnelKey[16];
   private int outputs;
 
   Outbox(Datapath datapath) {
@@ -23,15 +24,17 @@ final class Outbox {
   }
 
   /** Queues a frame; false if the queue is full. */
-  boolean add(int port, byte[] frame) {
+  boolean add(int port, byte[] frame, TunnelKey tunnel) {
     if (outputs == OUTPUTS_MAX) {
       return false;
     }
     if (outputs == ports.length) {
       ports = Arrays.copyOf(ports, outputs * 2);
       frames = Arrays.copyOf(frames, outputs * 2);
+      tunnels = Arrays.copyOf(tunnels, outputs * 2);
     }
     ports[outputs] = port;
+    tunnels[outputs] = tunnel;
     frames[outputs++] = frame;
     return true;
   }
@@ -46,7 +49,7 @@ final class Outbox {
     for (int i = 0; i < outputs; i++) {
       byte[] out = frames[i];
       frames[i] = NOTHING;
-      datapath.output(ports[i], out);
+      datapath.output(ports[i], out, tunnels[i]);
     }
     while (!packetIns.isEmpty()) {
       datapath.toController(told.remove(), packetIns.remove());

@@ -9,9 +9,21 @@ package io.quorate.fabric.flow;
  * @param cookie of that flow
  * @param reason as OpenFlow numbers them: 1 = an action, 2 = invalid TTL
  * @param controller the controller's id
+ * @param tunnel the frame's tunnel fields
  */
 public record PacketIn(
-    int frameBytes, int inPort, int table, long cookie, int reason, int controller) {
+    int frameBytes,
+    int inPort,
+    int table,
+    long cookie,
+    int reason,
+    int controller,
+    TunnelKey tunnel) {
   public static final int ACTION = 1;
   public static final int INVALID_TTL = 2;
+
+  /** A packet-in without tunnel fields. */
+  public PacketIn(int frameBytes, int inPort, int table, long cookie, int reason, int controller) {
+    this(frameBytes, inPort, table, cookie, reason, controller, TunnelKey.NONE);
+  }
 }

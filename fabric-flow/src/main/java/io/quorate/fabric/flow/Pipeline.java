@@ -67,11 +67,16 @@ public final class Pipeline {
 
   /** Starts in the given table, as a packet-out with the action {@code resubmit} does. */
   public int process(byte[] frame, int inPort, int firstTable, long nowNs) {
+    return process(frame, inPort, TunnelKey.NONE, firstTable, nowNs);
+  }
+
+  /** For a frame with tunnel fields. */
+  public int process(byte[] frame, int inPort, TunnelKey tunnel, int firstTable, long nowNs) {
     begin();
     running = true;
     try {
       frames++;
-      int left = execution.run(frame, inPort, firstTable, nowNs);
+      int left = execution.run(frame, inPort, tunnel, firstTable, nowNs);
       if (left == 0) {
         silent++;
       } else if (left < 0) {
@@ -96,13 +101,14 @@ public final class Pipeline {
       Datapath outputs,
       Names names,
       Consumer<Lookup> lookups) {
-    return trace(frame, inPort, 0, nowNs, outputs, names, lookups);
+    return trace(frame, inPort, TunnelKey.NONE, 0, nowNs, outputs, names, lookups);
   }
 
-  /** Traces a frame from the given table on. */
+  /** Traces a frame with tunnel fields, from the given table on. */
   public boolean trace(
       byte[] frame,
       int inPort,
+      TunnelKey tunnel,
       int firstTable,
       long nowNs,
       Datapath outputs,
@@ -113,7 +119,7 @@ public final class Pipeline {
     traced.traceTo(
         (number, found, key) ->
             lookups.accept(Lookup.of(number, found, table(number).entries(), key, names)));
-    return traced.run(frame, inPort, firstTable, nowNs) >= 0;
+    return traced.run(frame, inPort, tunnel, firstTable, nowNs) >= 0;
   }
 
   /**

@@ -84,9 +84,10 @@ final class PipelineExecution {
   }
 
   /** Runs a frame through; the number of frames that left, or -1 if it went over a limit. */
-  int run(byte[] bytes, int inPort, int firstTable, long now) {
+  int run(byte[] bytes, int inPort, TunnelKey tunnel, int firstTable, long now) {
     frame.replace(bytes);
     key.begin(bytes, inPort);
+    key.setTunnel(tunnel);
     state = State.RUNNING;
     entryPort = inPort;
     entryBytes = bytes.length;
@@ -291,7 +292,7 @@ final class PipelineExecution {
   }
 
   private void emit(int port) {
-    if (Ports.isReal(port) && !stopped && !outbox.add(port, frame.share())) {
+    if (Ports.isReal(port) && !stopped && !outbox.add(port, frame.share(), key.tunnel())) {
       state = State.OVER_LIMIT;
     }
   }
@@ -310,7 +311,8 @@ final class PipelineExecution {
     byte[] whole = frame.share();
     byte[] sent = whole.length > bytesMax ? Arrays.copyOf(whole, bytesMax) : whole;
     long cookie = current == null ? -1 : current.flow().cookie();
-    PacketIn about = new PacketIn(whole.length, key.inPort(), table, cookie, reason, controller);
+    PacketIn about =
+        new PacketIn(whole.length, key.inPort(), table, cookie, reason, controller, key.tunnel());
     if (!outbox.add(sent, about)) {
       state = State.OVER_LIMIT;
     }

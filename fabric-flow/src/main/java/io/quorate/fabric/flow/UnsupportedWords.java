@@ -14,7 +14,7 @@ final class UnsupportedWords {
   static @Nullable String field(String name) {
     String plain = name.toLowerCase(Locale.ROOT).replaceFirst("^(nxm|oxm)_(of|nx)_", "");
     if (plain.startsWith("tun_") || plain.startsWith("tunnel_") || plain.startsWith("gtpu_")) {
-      return "tunnels are not supported (the only tunnel field is tun_id)";
+      return "the supported tunnel fields are tun_id, tun_src and tun_dst";
     }
     if (plain.startsWith("mpls")) {
       return "MPLS headers are not parsed; match dl_type=0x8847";
@@ -58,7 +58,7 @@ final class UnsupportedWords {
       case "bundle", "bundle_load" -> "write multipath(…) into a register, and output:reg0[…]";
       case "fin_timeout" -> "a FIN or RST cannot change a flow's timeouts; write idle_timeout=…";
       case "encap", "decap", "dec_nsh_ttl" -> "only Ethernet frames are supported";
-      case "delete_field" -> "there are no tunnel fields to delete";
+      case "delete_field" -> "Geneve options (tun_metadata) are not supported";
       case "debug_recirc", "debug_slow" -> "it is only for testing Open vSwitch; remove it";
       case "table" -> "it is valid only in a controller's packet-out; write resubmit(,0)";
       case "nat" -> "it belongs inside ct(…), as in ct(commit,nat(src=…))";

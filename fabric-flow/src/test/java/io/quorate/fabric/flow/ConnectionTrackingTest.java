@@ -142,8 +142,9 @@ class ConnectionTrackingTest {
     byte[] stream = udp(CLIENT, Ipv4Address.parse("10.0.0.8"), 999, 53);
     for (int port = 1; port <= 2; port++) {
       s1.send(port, stream);
-      String moved = "in_port=%d,ip,actions=ct(commit,zone=%<d,nat(dst=10.0.0.3)),output:3";
-      s1.pipeline.add(FlowSyntax.flow(moved.formatted(port), Names.NONE), 0);
+      String moved =
+          "in_port=%d,ip,actions=ct(commit,zone=%<d,nat(dst=10.0.0.3)),3".formatted(port);
+      s1.pipeline.add(FlowSyntax.flow(moved, Names.NONE), 0);
     }
     s1.pipeline.flushConnections(1);
     assertThat(Ipv4.destination(only(s1.send(1, stream), 3), IP)).isEqualTo(SERVER + 1);

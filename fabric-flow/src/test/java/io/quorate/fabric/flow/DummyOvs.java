@@ -2,6 +2,8 @@ package io.quorate.fabric.flow;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.packet.MacAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -63,7 +65,7 @@ final class DummyOvs implements AutoCloseable {
     Path socket = directory.resolve("vswitchd.ctl");
     daemon(
         "ovs-vswitchd",
-        "--enable-dummy=override",
+        "--enable-dummy", // With "=override", tunnel ports would be dummies too.
         "--disable-system",
         "--disable-system-route",
         "--unixctl=" + socket);
@@ -150,6 +152,31 @@ final class DummyOvs implements AutoCloseable {
       }
     }
     return out;
+  }
+
+  /**
+   * Adds a VXLAN port to br0. Its underlay is a second bridge, which takes over port 4.
+   *
+   * @param neighbours the Ethernet addresses of other endpoints
+   */
+  void addTunnel(int number, VxlanPort port, Map<String, String> neighbours) throws IOException {
+    String remote =
+        port.remote() == VxlanPort.ANY_REMOTE ? "flow" : Ipv4Address.format(port.remote());
+    String key = port.vni() == VxlanPort.ANY_VNI ? "flow" : Integer.toString(port.vni());
+    command("ovs-vsctl", "del-port", "p4");
+    command(
+        ("ovs-vsctl add-br phy -- set bridge phy datapath-type=dummy other-config:hwaddr=%s"
+                + " -- add-port phy p4 -- set interface p4 type=dummy options:tx_pcap=%s"
+                + " -- add-port br0 vx -- set interface vx type=vxlan ofport_request=%d"
+                + " options:remote_ip=%s options:key=%s")
+            .formatted(MacAddress.format(port.mac()), capture(4), number, remote, key)
+            .split(" ", -1));
+    String address = port.ip() + "/" + port.prefixLength();
+    call("netdev-dummy/ip4addr", "phy", address);
+    call("ovs/route/add", address, "phy");
+    for (Map.Entry<String, String> neighbour : neighbours.entrySet()) {
+      call("tnl/neigh/set", "phy", neighbour.getKey(), neighbour.getValue());
+    }
   }
 
   @Override

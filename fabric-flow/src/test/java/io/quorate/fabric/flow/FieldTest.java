@@ -20,6 +20,8 @@ class FieldTest {
       """
       conj_id | 32 | whole | none | read | NXM_NX_CONJ_ID
       tun_id tunnel_id | 64 | masked | none | written | OXM_OF_TUNNEL_ID NXM_NX_TUN_ID
+      tun_src | 32 | masked | none | written | NXM_NX_TUN_IPV4_SRC
+      tun_dst | 32 | masked | none | written | NXM_NX_TUN_IPV4_DST
       in_port | 16 | whole | none | written | NXM_OF_IN_PORT
       in_port_oxm | 32 | whole | none | written | OXM_OF_IN_PORT
       pkt_mark | 32 | masked | none | written | NXM_NX_PKT_MARK
@@ -137,7 +139,7 @@ class FieldTest {
   @Test
   void fieldsThatOurSwitchesLackAreRefusedWithTheirReason() {
     for (String name :
-        "tun_src tun_dst tun_ipv6_src tun_gbp_id tun_metadata0 tun_flags skb_priority actset_output packet_type mpls_label mpls_bos nsh_flags nsh_spi nsp nsh_c1 nd_reserved nd_options_type"
+        "tun_ipv6_src tun_gbp_id tun_metadata0 tun_flags skb_priority actset_output packet_type mpls_label mpls_bos nsh_flags nsh_spi nsp nsh_c1 nd_reserved nd_options_type"
             .split(" ", -1)) {
       assertThat(UnsupportedWords.field(name)).as(name).isNotNull();
       assertThat(Field.named(name)).as(name).isNull();

@@ -53,7 +53,7 @@ final class UnsupportedWordsTest {
         "unroll_xlate(table=1,cookie=2)",
         "debug_recirc",
         "debug_slow",
-        "set_field:1.2.3.4->tun_dst",
+        "set_field:::1->tun_ipv6_dst",
         "load:1->NXM_NX_TUN_FLAGS[]",
         "move:skb_priority[]->reg0[]",
       })
@@ -67,8 +67,6 @@ final class UnsupportedWordsTest {
         "dp_hash=1",
         "recirc_id=1",
         "packet_type=(1,0x800)",
-        "tun_src=1.2.3.4",
-        "tun_dst=1.2.3.4",
         "tun_ipv6_src=::1",
         "tun_ipv6_dst=::1",
         "tun_flags=+oam",

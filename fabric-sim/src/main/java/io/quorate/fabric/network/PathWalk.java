@@ -10,6 +10,7 @@ import io.quorate.fabric.flow.Lookup;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.PacketText;
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.network.PacketPath.Hop;
 import io.quorate.fabric.packet.Arp;
@@ -149,7 +150,8 @@ final class PathWalk {
     long nowNs = network.simulator().nowNs();
     Names names = network.controller().names(node.name());
     boolean whole =
-        node.pipeline().trace(frame, inPort, table, nowNs, outputs, names, lookups::add);
+        node.pipeline()
+            .trace(frame, inPort, TunnelKey.NONE, table, nowNs, outputs, names, lookups::add);
     outputs.packetIns.forEach(Runnable::run);
     if (results.isEmpty()) {
       results.add(

@@ -27,6 +27,8 @@ final class MatchCodec {
       List.of(
           Field.CONJ_ID,
           Field.TUN_ID,
+          Field.TUN_SRC,
+          Field.TUN_DST,
           Field.IN_PORT,
           Field.METADATA,
           Field.PKT_MARK,

@@ -4,7 +4,9 @@ import static io.quorate.ovs.openflow.OpenFlowVersion.V10;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.fabric.flow.Field;
+import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.flow.Ports;
+import io.quorate.fabric.flow.TunnelKey;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -276,10 +278,16 @@ final class MessageCodec {
     int reason = in.readUnsignedByte();
     int table = in.readUnsignedByte();
     long cookie = in.readLong();
-    int port = (int) flows.readMatch(in).match().value(Field.IN_PORT);
+    Match fields = flows.readMatch(in).match();
+    int port = (int) fields.value(Field.IN_PORT);
+    TunnelKey tunnel =
+        new TunnelKey(
+            fields.value(Field.TUN_ID),
+            (int) fields.value(Field.TUN_SRC),
+            (int) fields.value(Field.TUN_DST));
     Bytes frame = Bytes.rest(in.skipBytes(2));
     return new OpenFlowMessage.PacketIn(
-        new SwitchListener.PacketIn(port, reason, table, cookie, frame));
+        new SwitchListener.PacketIn(port, reason, table, cookie, frame, tunnel));
   }
 
   private OpenFlowMessage portStatus(ByteBuf in) {

@@ -1,5 +1,6 @@
 package io.quorate.ovs.openflow;
 
+import io.quorate.fabric.flow.TunnelKey;
 import java.util.List;
 
 /** Receives a switch's events in order on a dedicated thread. It may block and call the switch. */
@@ -19,8 +20,14 @@ public interface SwitchListener {
    * @param table of the flow
    * @param cookie of the flow; 0 in 1.0
    * @param frame from the Ethernet destination on; perhaps its beginning only
+   * @param tunnel its tunnel fields; none in 1.0
    */
-  record PacketIn(int inPort, int reason, int table, long cookie, Bytes frame) {}
+  record PacketIn(int inPort, int reason, int table, long cookie, Bytes frame, TunnelKey tunnel) {
+    /** A packet-in without tunnel fields. */
+    public PacketIn(int inPort, int reason, int table, long cookie, Bytes frame) {
+      this(inPort, reason, table, cookie, frame, TunnelKey.NONE);
+    }
+  }
 
   /**
    * A flow that was removed.

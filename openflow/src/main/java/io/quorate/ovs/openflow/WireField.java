@@ -50,6 +50,8 @@ record WireField(int vendorClass, int number, int bytes, Field field) {
     only(OXM, 18, 2, Field.SCTP_DST);
     only(NXM_NX, 26, 1, Field.IP_FRAG);
     only(NXM_NX, 29, 1, Field.IP_TTL);
+    only(NXM_NX, 31, 4, Field.TUN_SRC);
+    only(NXM_NX, 32, 4, Field.TUN_DST);
     only(NXM_NX, 33, 4, Field.PKT_MARK);
     only(NXM_NX, 34, 2, Field.TCP_FLAGS);
     only(NXM_NX, 37, 4, Field.CONJ_ID);

@@ -80,6 +80,9 @@ class ReadBackTest {
               + "actions=set_field:fd00::/ffff::->nd_target,output:1",
           "rarp,arp_op=3,actions=set_field:4->arp_op,output:1",
           "ct_state=+trk+est-new,ct_zone=3,ct_mark=0x5/0xf,ct_label=0x1/0x3,ip,actions=output:1",
+          "tun_src=10.0.0.0/8,tun_dst=10.0.0.1,actions=set_field:10.0.0.2->tun_dst,output:1",
+          "tun_id=0x9,actions=move:NXM_NX_TUN_IPV4_SRC[]->NXM_NX_TUN_IPV4_DST[],IN_PORT",
+          "tun_id=0xa,actions=learn(table=2,tun_id,load:tun_src->tun_dst,output:in_port)",
           "conj_id=5,tun_id=0x7,pkt_mark=0x9,actions=set_field:0x8->xxreg1,set_tunnel:5,output:1",
           "actions=pop_vlan,clone(mod_vlan_vid:3,pop_vlan,output:1),output:2",
           "actions=NORMAL,CONTROLLER,CONTROLLER:64,controller(reason=invalid_ttl,id=3,max_len=100)",
@@ -151,7 +154,7 @@ class ReadBackTest {
             "ipv6,nw_proto=58,nw_frag=later,ipv6_label=3,actions=drop",
             "ip,ct_state=+trk+est,ct_nw_proto=17,ct_tp_dst=5,actions=drop",
             "ipv6,ct_state=+trk+est,ct_ipv6_src=fd00::1,actions=drop",
-            "tun_id=5,tun_src=10.0.0.1,actions=drop");
+            "tun_id=5,tun_ipv6_src=fd00::1,actions=drop");
     for (OpenFlowVersion version : OpenFlowVersion.values()) {
       try (OpenFlowSwitch real = connect(version)) {
         for (String flow : foreign) {
