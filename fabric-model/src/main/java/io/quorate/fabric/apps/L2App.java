@@ -29,6 +29,11 @@ public class L2App implements SwitchApp<L2App.Config> {
       @Range(min = 1, max = 50_000) @Default("1000") int addresses,
       @Range(min = 1, max = 65_535) @Default("300s") Duration forget) {}
 
+  /**
+   * The bit of {@code metadata} that tells an app, after its lookup, that the frame was flooded.
+   */
+  static final String FLOODED = "0x8000000000000000/0x8000000000000000";
+
   // A frame passes the table several times; a register holds the stage.
   private static final int LEARN = 0;
   private static final int DISPATCH = 1;
@@ -132,7 +137,11 @@ public class L2App implements SwitchApp<L2App.Config> {
         210,
         stage.is(OUTPUT) + inVlan + ",arp",
         outputs(own, all.stream().filter(Port::edge).toList(), vlan));
-    own.add(200, stage.is(OUTPUT) + inVlan, outputs(own, all, vlan));
+    own.add(
+        200,
+        stage.is(OUTPUT) + inVlan,
+        outputs(own, all, vlan),
+        "set_field:" + FLOODED + "->metadata");
   }
 
   private static String outputs(Table own, List<Port> ports, int vlan) {

@@ -37,6 +37,15 @@ public record App(
     lookups = List.copyOf(lookups);
   }
 
+  /** True for its name, and for its kind in any case. */
+  public boolean isCalled(String nameOrKind) {
+    return name.equals(nameOrKind) || kind.equalsIgnoreCase(nameOrKind);
+  }
+
+  public App withLookups(List<String> changed) {
+    return new App(name, kind, jar, table, terminates, gotos, changed, settings, place);
+  }
+
   /** The app as one line of YAML, with all defaults written out. */
   public String yaml() {
     return "%s: {kind: \"%s\", %stable: %d, terminates: %s, config: %s, goto: %s, lookup: %s}"

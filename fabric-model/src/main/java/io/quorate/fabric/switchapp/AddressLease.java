@@ -1,4 +1,15 @@
 package io.quorate.fabric.switchapp;
 
-/** A fact: this Ethernet address has leased this IP address. {@link FabricView#hosts} shows it. */
-public record AddressLease(Ip ip, Mac mac) {}
+import java.util.OptionalInt;
+
+/**
+ * A fact: this Ethernet address has leased this IP address. {@link FabricView#hosts} shows it.
+ *
+ * @param vlan where the lease is valid; empty for all VLANs
+ */
+public record AddressLease(Ip ip, Mac mac, OptionalInt vlan) {
+
+  public AddressLease(Ip ip, Mac mac) {
+    this(ip, mac, OptionalInt.empty());
+  }
+}

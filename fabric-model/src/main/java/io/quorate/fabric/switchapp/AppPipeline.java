@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The apps of a pipeline, loaded and configured, and the registers given to them. */
@@ -32,8 +33,26 @@ public final class AppPipeline {
       Function<App, SwitchApp<?>> code,
       Map<String, BiConsumer<Table, SwitchView>> gotos) {
     design.apps().forEach(app -> apps.put(app.name(), ConfiguredApp.of(app, code.apply(app))));
+    apps.replaceAll((_, each) -> withImpliedLookups(each));
     gotos.keySet().forEach(this::named);
     this.gotos = new LinkedHashMap<>(gotos);
+  }
+
+  private <C extends Record> ConfiguredApp<C> withImpliedLookups(ConfiguredApp<C> of) {
+    Stream<String> implied =
+        apps().stream()
+            .filter(other -> of.code().impliedLookups().stream().anyMatch(other::isCalled))
+            .map(App::name);
+    List<String> lookups = Stream.concat(of.app().lookups().stream(), implied).distinct().toList();
+    return new ConfiguredApp<>(of.app().withLookups(lookups), of.code(), of.config());
+  }
+
+  <C extends Record> List<C> configs(Class<C> type) {
+    return apps.values().stream()
+        .map(ConfiguredApp::config)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
   /** In table order. */

@@ -22,12 +22,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Fills a record from an app's {@code config:}, by the names and types of its components. */
 final class ConfigReader {
 
   private static final long NS_PER_S = 1_000_000_000L;
+
+  private static final int SPAN_MAX = 0xffff;
 
   /** What examples write in the place of a setting. */
   private static final Pattern PLACEHOLDER = Pattern.compile("(?i)key\\d*|\\.\\.\\.");
@@ -141,7 +144,7 @@ final class ConfigReader {
       return Optional.of(value(arguments.getFirst(), entry, of));
     } else if (raw == List.class) {
       List<Entry> items = entry.isTable() ? List.of(entry) : entry.oneOrMore("a list");
-      return items.stream().map(item -> value(arguments.getFirst(), item, of)).toList();
+      return items.stream().flatMap(item -> items(arguments.getFirst(), item, of)).toList();
     } else if (raw == Map.class) {
       Map<Object, Object> map = new LinkedHashMap<>();
       for (Entry.Keyed each : entry.table(key(of) + " as \"key: value\"").values()) {
@@ -153,6 +156,18 @@ final class ConfigReader {
       return Collections.unmodifiableMap(map);
     }
     return single(raw, entry, of);
+  }
+
+  /** In a list of numbers with a narrow {@link Range}, an item may be a range, like 10-19. */
+  private static Stream<?> items(Type type, Entry item, RecordComponent of) {
+    Units.Span allowed = range(of, Integer.MAX_VALUE);
+    if (type != Integer.class
+        || allowed.max() - allowed.min() > SPAN_MAX
+        || !Units.isSpan(item.text("a number"))) {
+      return Stream.of(value(type, item, of));
+    }
+    Units.Span span = Units.counts(item, key(of), allowed.min(), allowed.max());
+    return LongStream.rangeClosed(span.min(), span.max()).mapToObj(Math::toIntExact);
   }
 
   private static Object single(Class<?> type, Entry entry, RecordComponent of) {

@@ -65,6 +65,11 @@ public sealed class FabricView permits SwitchView {
     return snapshot.topology().hosts(names);
   }
 
+  /** The configurations of this type, of all apps in table order. Facts may depend on them. */
+  public <C extends Record> List<C> configs(Class<C> type) {
+    return snapshot.configs(type);
+  }
+
   /** The app's stored values, shared by all switches. Read-only. */
   public SortedMap<String, String> store() {
     return snapshot.state().store(app);

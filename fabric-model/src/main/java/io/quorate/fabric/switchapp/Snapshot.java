@@ -181,6 +181,10 @@ public final class Snapshot {
     return values;
   }
 
+  <C extends Record> List<C> configs(Class<C> type) {
+    return pipeline.configs(type);
+  }
+
   App app(String name) {
     return pipeline.named(name).app();
   }

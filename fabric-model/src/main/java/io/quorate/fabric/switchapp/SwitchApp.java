@@ -76,6 +76,11 @@ public interface SwitchApp<C extends Record> {
     return "";
   }
 
+  /** The kinds of apps that it may look up even if the file does not list them under lookup. */
+  default List<String> impliedLookups() {
+    return List.of();
+  }
+
   /** False if the app is useless without a {@code goto}. */
   default boolean canTerminate() {
     return true;

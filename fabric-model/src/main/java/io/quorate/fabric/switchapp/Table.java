@@ -149,6 +149,16 @@ public final class Table {
     return "resubmit(," + target(app.lookups(), name, "lookup").table() + ")";
   }
 
+  /** True if {@link #lookUp} accepts the name. */
+  public boolean canLookUp(String name) {
+    return find(app.lookups(), name).isPresent();
+  }
+
+  /** The number of this table, for an action such as {@code ct(table=…)}. */
+  public int number() {
+    return app.table();
+  }
+
   /** Searches this table again and comes back. Change a {@link #register} first, or it loops. */
   public String resubmit() {
     return "resubmit(," + app.table() + ")";

@@ -41,6 +41,13 @@ final class AppConfigTest {
                 true));
   }
 
+  @Test
+  void aListOfNumbersMayHoldRanges() {
+    assertThat(configs(TestNetwork.parse(campusWith("[20]", "[20-22, 7, 30..31]")).apps()))
+        .isEqualTo(
+            configs(TestNetwork.parse(campusWith("[20]", "[20, 21, 22, 7, 30, 31]")).apps()));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -70,6 +77,8 @@ final class AppConfigTest {
       guest: 30 | guest: 4095 | 19 | from 1 to 4094
       guest: 30 | guets: 30 | 15 | there is no port "guets"; did you mean "guest"?
       {trunk: [20]} | {guest: [20]} | 15 | port A:guest is listed twice
+      [20] | [20-4095] | 20 | from 1 to 4094
+      [20] | [29-20] | 20 | descending order
       lease: 600s | lease: 600 | 25 | has no unit
       lease: 600s | laese: 600s | 25 | did you mean "lease"?
       -10.0.1.102 | -10.0.1.255 | 27 | 10.0.1.255 is not a host's address in 10.0.1.0/24
