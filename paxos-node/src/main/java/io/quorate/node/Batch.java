@@ -17,6 +17,10 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
   private static final int UPGRADE = 5;
   private static final int ADD_LEARNER = 6;
   private static final int PROMOTE = 7;
+  private static final int CLAIM = 8;
+  private static final int APPLY_IN_TERM = 9;
+  private static final int CLOCK = 10;
+  private static final int COMPARE = 11;
 
   private static final int ID_BYTES = 3 * Long.BYTES;
   private static final int COMMAND_HEADER_BYTES = 1 + Integer.BYTES;
@@ -29,8 +33,19 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
     return switch (command) {
       case Command.Apply apply -> COMMAND_HEADER_BYTES + apply.bytes().length;
       case Command.Retry retry -> COMMAND_HEADER_BYTES + ID_BYTES + retry.bytes().length;
+      case Command.ApplyInTerm apply -> COMMAND_HEADER_BYTES + Long.BYTES + apply.bytes().length;
+      case Command.Claim _, Command.Note _ -> 1 + 2 * Long.BYTES;
       case Command.Change _, Command.Upgrade _ -> CHANGE_BYTES_MAX;
     };
+  }
+
+  /** A note is a batch of its own, and belongs to no session. */
+  static byte[] encode(Command.Note note) {
+    return new Batch(new RequestId(0, 0, 0), List.of(), List.of(note)).encode();
+  }
+
+  boolean isNote() {
+    return commands.size() == 1 && commands.getFirst() instanceof Command.Note;
   }
 
   byte[] encode() {
@@ -58,6 +73,12 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
       case Command.Promote(int node) -> out.putByte(PROMOTE).putInt(node);
       case Command.Remove(int node) -> out.putByte(REMOVE).putInt(node);
       case Command.Upgrade(int format) -> out.putByte(UPGRADE).putByte(format);
+      case Command.Claim(long session) -> out.putByte(CLAIM).putLong(session);
+      case Command.ApplyInTerm(long term, byte[] bytes) ->
+          out.putByte(APPLY_IN_TERM).putLong(term).putBytes(bytes);
+      case Command.Clock(long term, long elapsedMs) ->
+          out.putByte(CLOCK).putLong(term).putLong(elapsedMs);
+      case Command.Compare _ -> out.putByte(COMPARE);
     }
   }
 
@@ -79,6 +100,10 @@ record Batch(RequestId first, List<Long> answered, List<Command> commands) {
       case PROMOTE -> new Command.Promote(in.getNodeId());
       case REMOVE -> new Command.Remove(in.getNodeId());
       case UPGRADE -> new Command.Upgrade(in.getByte());
+      case CLAIM -> new Command.Claim(in.getLong());
+      case APPLY_IN_TERM -> new Command.ApplyInTerm(in.getLong(), in.getBytes());
+      case CLOCK -> new Command.Clock(in.getLong(), in.getNonNegativeLong());
+      case COMPARE -> new Command.Compare();
       default -> throw new IllegalArgumentException("unknown command type " + kind);
     };
   }

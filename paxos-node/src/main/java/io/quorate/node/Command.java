@@ -30,4 +30,22 @@ sealed interface Command extends GroupOperation {
 
   /** Raises the group's format. */
   record Upgrade(int format) implements Command {}
+
+  /** A command of format 3 that depends on the {@link LeaderTerm}. An empty result refuses it. */
+  sealed interface Conditional extends Command {}
+
+  /** The result is the present term, if the {@link Sequencer} with this session leads it. */
+  record Claim(long session) implements Conditional {}
+
+  /** As {@link Apply}, but only within this term. The result follows one byte. */
+  record ApplyInTerm(long term, byte[] bytes) implements Conditional {}
+
+  /** What a leader writes into the log by itself, in format 3. It has no number and no result. */
+  sealed interface Note extends Command {}
+
+  /** The leader's clock: the time since it has applied the first slot of this term. */
+  record Clock(long term, long elapsedMs) implements Note {}
+
+  /** Has every member compare its state after this slot with that of the others. */
+  record Compare() implements Note {}
 }

@@ -1,9 +1,12 @@
 package io.quorate.node;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * A replicated state machine, as one of its members sees it. Thread-safe; no method blocks.
@@ -67,6 +70,38 @@ public final class Group {
         new Command.Retry(Objects.requireNonNull(id), copy(command)),
         command.length,
         config.requestTimeout());
+  }
+
+  /**
+   * At the leader, returns its term for {@link #proposeInTerm}, once its machine has every command
+   * of earlier terms. Elsewhere it is refused with {@code NOT_LEADER}. A term ends when another
+   * leader writes to the log, if only by this call, and later terms have higher numbers. Needs
+   * format 3.
+   */
+  public CompletableFuture<Long> claimTerm() {
+    return submit(new Command.Claim(0), 0, config.requestTimeout())
+        .thenApply(term -> new ByteReader(term).getLong());
+  }
+
+  /**
+   * As {@link #propose(byte[])}, but the command is applied only if the term has not ended by its
+   * place in the log; otherwise it is refused with {@code NOT_LEADER}. Use it for what a leader has
+   * decided from its own memory or timers. An unknown outcome has no request id.
+   *
+   * @param term from {@link #claimTerm}
+   */
+  public CompletableFuture<byte[]> proposeInTerm(long term, byte[] command) {
+    return submit(
+            new Command.ApplyInTerm(term, copy(command)), command.length, config.requestTimeout())
+        .thenApply(result -> Arrays.copyOfRange(result, 1, result.length));
+  }
+
+  /**
+   * Completes when this member's machine has every command that was answered anywhere before this
+   * call. It costs as much as a {@link #read}, and writes nothing.
+   */
+  public CompletableFuture<Void> barrier() {
+    return change(new GroupOperation.Barrier(), config.requestTimeout());
   }
 
   /** A linearizable query: it sees every command that was answered anywhere before this call. */
@@ -166,7 +201,28 @@ public final class Group {
    * share one thread, which is not the event loop, so they may wait for requests.
    */
   public void onChange(Consumer<GroupStatus> listener) {
-    host.status().addListener(Objects.requireNonNull(listener));
+    var _ = listen(listener);
+  }
+
+  /** As {@link #onChange}, for a listener that can be removed. */
+  public Registration listen(Consumer<GroupStatus> listener) {
+    return host.status().addListener(Objects.requireNonNull(listener));
+  }
+
+  /**
+   * Calls the listener with the slot below which this member has applied everything: at once, and
+   * whenever commands or an installed snapshot have raised it. A slow listener skips to the latest
+   * slot. It runs on the thread of {@link #onChange}, while the machine goes on.
+   */
+  public Registration onApplied(LongConsumer listener) {
+    return host.status().addAppliedListener(Objects.requireNonNull(listener));
+  }
+
+  /** This member's view in detail. It needs no majority, but the group must exist at this node. */
+  public CompletableFuture<GroupReport> report() {
+    AtomicReference<GroupReport> result = new AtomicReference<>();
+    return submit(new GroupOperation.Report(result), 0, config.requestTimeout())
+        .thenApply(_ -> Objects.requireNonNull(result.get()));
   }
 
   /** An array that is too long will be refused, and is not worth a copy. */

@@ -1,10 +1,14 @@
 package io.quorate.node;
 
+import java.util.concurrent.atomic.AtomicReference;
+
 /** An operation that a caller requests from a group. */
 @SuppressWarnings("ArrayRecordComponent") // Operations are never compared.
 sealed interface GroupOperation
     permits Command,
+        GroupOperation.Barrier,
         GroupOperation.Create,
+        GroupOperation.Report,
         GroupOperation.Read,
         GroupOperation.Snapshot,
         GroupOperation.TransferLeadership {
@@ -12,6 +16,12 @@ sealed interface GroupOperation
   record Create() implements GroupOperation {}
 
   record Read(byte[] question, boolean local) implements GroupOperation {}
+
+  /** A linearizable read without a question. */
+  record Barrier() implements GroupOperation {}
+
+  /** The report is set before the request is answered. */
+  record Report(AtomicReference<GroupReport> result) implements GroupOperation {}
 
   record Snapshot() implements GroupOperation {}
 

@@ -6,6 +6,8 @@ import io.quorate.paxos.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Answers queries from this node's own state machine. For linearizable ones it requests a read
@@ -109,11 +111,42 @@ final class LocalQueries {
 
   /** A query changes nothing, so one that throws fails only its own request. */
   private void query(Request request) {
-    try {
-      byte[] answer = group.machine().query(((GroupOperation.Read) request.operation()).question());
-      request.answer(Objects.requireNonNull(answer, "StateMachine.query returned null"));
-    } catch (Throwable e) {
-      request.refuse(Reason.FAILED, "the query threw " + e, e);
+    if (!(request.operation() instanceof GroupOperation.Read read)) {
+      request.answer();
+      return;
     }
+    try {
+      Optional<Supplier<byte[]>> frozen =
+          group.machine() instanceof FrozenQueryMachine machine
+              ? machine.freezeQuery(read.question())
+              : Optional.empty();
+      if (frozen.isPresent()) {
+        group.node().environment().queries().execute(() -> queryView(request, frozen.get()));
+      } else {
+        request.answer(requireAnswer(group.machine().query(read.question())));
+      }
+    } catch (Throwable e) {
+      refuse(request, e);
+    }
+  }
+
+  /** Runs on a thread for queries. */
+  private void queryView(Request request, Supplier<byte[]> view) {
+    try {
+      if (!request.future().isDone()) {
+        byte[] answer = requireAnswer(view.get()).clone();
+        group.later(() -> request.answerWithOwn(answer));
+      }
+    } catch (Throwable e) {
+      group.later(() -> refuse(request, e));
+    }
+  }
+
+  private static byte[] requireAnswer(byte[] answer) {
+    return Objects.requireNonNull(answer, "StateMachine.query returned null");
+  }
+
+  private static void refuse(Request request, Throwable thrown) {
+    request.refuse(Reason.FAILED, "the query threw " + thrown, thrown);
   }
 }

@@ -138,6 +138,9 @@ final class Proposals implements ReplicatedState.Observer {
   }
 
   private Command command(Request request) {
+    if (request.operation() instanceof Command.Claim) {
+      return new Command.Claim(sequencer.session());
+    }
     return request.operation() instanceof Command.Add add
         ? add.at(group.peers().superseding(add.node(), add.address().address()))
         : (Command) request.operation();

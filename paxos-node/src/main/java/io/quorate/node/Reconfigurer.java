@@ -155,7 +155,8 @@ final class Reconfigurer {
         : Collections.max(candidates, Comparator.comparingLong(this::progress));
   }
 
-  private long progress(int node) {
+  /** At the leader: the slot that the node has last reported as its next; -1 if it is silent. */
+  long progress(int node) {
     Report report = reports.get(node);
     return report == null ? -1 : report.deliveredBelow();
   }

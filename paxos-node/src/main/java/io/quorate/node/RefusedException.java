@@ -22,7 +22,9 @@ public final class RefusedException extends RuntimeException {
     /** The node is closed, or the group was deleted here. */
     CLOSED,
     /** The state machine or the disk has failed. */
-    FAILED
+    FAILED,
+    /** This node does not lead, or the term of a proposal has ended. */
+    NOT_LEADER
   }
 
   private final Reason reason;

@@ -23,6 +23,10 @@ final class ReplicaSession {
     id = random.nextLong() | Long.MIN_VALUE;
   }
 
+  long id() {
+    return id;
+  }
+
   Event propose(byte[] batches) {
     answer = null;
     return new Event.Proposed(Value.of(id, ++sequence, batches));

@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.StateMachine;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that the log determines: the user's machine, sessions, results, roster and format. */
+/**
+ * Everything that the log determines: the user's machine, sessions, results, roster, format and
+ * term.
+ */
 final class ReplicatedState {
 
   /** Is told of each batch that is executed. A null result is one that is no longer known. */
@@ -20,14 +24,17 @@ final class ReplicatedState {
   }
 
   private static final byte[] ACCEPTED = new byte[0];
+  private static final byte[] WRONG_TERM = new byte[0];
 
   private final StateMachine machine;
   private final int supportedFormat;
   private ExecutedCommands sessions = new ExecutedCommands();
   private ResultCache results = new ResultCache();
   private Roster roster;
+  private LeaderTerm term = new LeaderTerm();
   private int format;
   private long nextSlot;
+  private boolean asksToCompare;
 
   ReplicatedState(StateMachine machine, GroupIdentity identity, int supportedFormat) {
     this.machine = machine;
@@ -49,6 +56,15 @@ final class ReplicatedState {
     return format;
   }
 
+  LeaderTerm term() {
+    return term;
+  }
+
+  /** True if the slot that was applied last holds a {@link Command.Compare}. */
+  boolean asksToCompare() {
+    return asksToCompare;
+  }
+
   ExecutedCommands sessions() {
     return sessions;
   }
@@ -59,10 +75,19 @@ final class ReplicatedState {
 
   /** Applies the value of the next slot. */
   void apply(Value value, Observer observer) {
-    if (!value.isChange()) {
+    asksToCompare = false;
+    if (!value.isChange() && value.length() > 0) {
+      if (format >= Formats.THIRD) {
+        term.enter(nextSlot, value.session());
+      }
       ByteReader in = new ByteReader(value.bytes());
       while (in.hasRemaining()) {
-        execute(Batch.read(in), observer);
+        Batch batch = Batch.read(in);
+        if (batch.isNote()) {
+          execute(batch.commands().getFirst());
+        } else {
+          execute(batch, observer);
+        }
       }
       sessions.evict();
     }
@@ -96,13 +121,34 @@ final class ReplicatedState {
         format = Formats.require(Math.max(format, next), supportedFormat);
         yield ACCEPTED;
       }
+      case Command.Claim(long session) ->
+          term.isLedBy(session)
+              ? new ByteWriter().putLong(term.firstSlot()).toByteArray()
+              : WRONG_TERM;
+      case Command.ApplyInTerm(long expected, byte[] bytes) ->
+          expected == term.firstSlot() ? afterOneByte(applyToMachine(bytes)) : WRONG_TERM;
+      case Command.Clock reading -> {
+        term.advance(reading);
+        yield ACCEPTED;
+      }
+      case Command.Compare _ -> {
+        asksToCompare = true;
+        yield ACCEPTED;
+      }
     };
   }
 
   /** Results are kept, and a machine may reuse its array. */
   private byte[] applyToMachine(byte[] command) {
-    return Objects.requireNonNull(machine.apply(command), "StateMachine.apply returned null")
-        .clone();
+    byte[] result =
+        machine instanceof StampedStateMachine stamped
+            ? stamped.apply(command, new Stamp(nextSlot, term.timeMs()))
+            : machine.apply(command);
+    return Objects.requireNonNull(result, "StateMachine.apply returned null").clone();
+  }
+
+  private static byte[] afterOneByte(byte[] result) {
+    return ByteBuffer.allocate(1 + result.length).put(1, result).array();
   }
 
   private byte @Nullable [] retry(RequestId original, byte[] command) {
@@ -134,6 +180,9 @@ final class ReplicatedState {
     roster.write(out);
     sessions.write(out);
     results.write(out);
+    if (format >= Formats.THIRD) {
+      term.write(out);
+    }
     return out.toByteArray();
   }
 
@@ -144,6 +193,7 @@ final class ReplicatedState {
     roster = Roster.read(in);
     sessions = ExecutedCommands.read(in);
     results = ResultCache.read(in);
+    term = format >= Formats.THIRD ? LeaderTerm.read(in) : new LeaderTerm();
     in.requireEnd();
     nextSlot = slot;
   }

@@ -75,8 +75,13 @@ final class Request {
   }
 
   void answer(byte[] result) {
+    answerWithOwn(result.clone());
+  }
+
+  /** Answers with an array that nobody else holds. */
+  void answerWithOwn(byte[] result) {
     if (finish(NodeCounters.Outcome.ANSWERED)) {
-      future.complete(result.clone());
+      future.complete(result);
     }
   }
 
@@ -110,6 +115,8 @@ final class Request {
   void abandon(String message) {
     future.completeExceptionally(
         operation instanceof GroupOperation.Read
+                || operation instanceof GroupOperation.Barrier
+                || operation instanceof GroupOperation.Report
             ? new RefusedException(Reason.CLOSED, owner.describe(message))
             : new UnknownOutcomeException(owner.describe(message), id));
   }

@@ -45,6 +45,7 @@ final class RunningMember implements ReplicaDriver.Listener {
   private final CatchUpServer catchUpServer;
   private final CatchUpClient catchUpClient;
   private final MemberHealth health;
+  private final Reporter reporter;
   private Roster roster;
   private boolean statusChanged = true;
   private boolean removed;
@@ -63,7 +64,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     ReplicaConfig config = loaded.identity().replicaConfig(group.self(), group.name());
     driver = new ReplicaDriver(group, config, loaded.records(), this);
     replica = driver.replica();
-    sequencer = new Sequencer(group, driver);
+    sequencer = new Sequencer(group, driver, state);
     proposals = new Proposals(group, state, sequencer, this::onResult);
     reads = new LocalQueries(group, driver, state);
     reconfigurer = new Reconfigurer(group, driver, state);
@@ -75,6 +76,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     catchUpServer = new CatchUpServer(group, replica, recent, snapshots);
     catchUpClient = new CatchUpClient(group, replica, snapshots, proposals::snapshotInstalled);
     health = new MemberHealth(group, driver, reconfigurer, addresses, catchUpClient, snapshots);
+    reporter = new Reporter(group, replica, state, reconfigurer, addresses, snapshots);
   }
 
   void start(Loader.Loaded loaded) {
@@ -94,11 +96,18 @@ final class RunningMember implements ReplicaDriver.Listener {
       case GroupOperation.Read read when read.local() -> reads.add(request, true);
       case GroupOperation.Create _ -> request.answer();
       case GroupOperation.Snapshot _ -> snapshots.request(request);
+      case GroupOperation.Report report -> {
+        report.result().set(reporter.report(lagSlots()));
+        request.answer();
+      }
       case GroupOperation _ when removed ->
           request.fail(Reason.NOT_A_MEMBER, MemberHealth.NOT_A_MEMBER);
       case Command.Change change -> submit(request, change);
+      case Command.Claim _ when !replica.isLeader() ->
+          request.refuse(Reason.NOT_LEADER, "this node does not lead", null);
+      case Command.Conditional _ -> gate.pass(request, proposals::add);
       case Command _ -> proposals.add(request);
-      case GroupOperation.Read _ -> reads.add(request, false);
+      case GroupOperation.Read _, GroupOperation.Barrier _ -> reads.add(request, false);
       case GroupOperation.TransferLeadership _ -> changes.add(request);
     }
   }
@@ -199,6 +208,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     }
     driver.release();
     reads.answer();
+    status.publishApplied(state.nextSlot());
   }
 
   void flush() {
@@ -302,7 +312,9 @@ final class RunningMember implements ReplicaDriver.Listener {
   }
 
   private void onResult(Request request, byte[] result) {
-    if (!(request.operation() instanceof Command.Change)) {
+    if (request.operation() instanceof Command.Conditional && result.length == 0) {
+      request.refuse(Reason.NOT_LEADER, "another leader has taken over", null);
+    } else if (!(request.operation() instanceof Command.Change)) {
       request.answer(result);
     } else if (result.length == 0) {
       changes.add(request);

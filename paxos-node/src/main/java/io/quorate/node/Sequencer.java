@@ -29,18 +29,25 @@ final class Sequencer {
   private final ReplicaDriver driver;
   private final Replica replica;
   private final ReplicaSession session;
+  private final LeaderClock clock;
   private final Deque<byte[]> queue = new ArrayDeque<>();
   private long queuedBytes;
   private long proposedNs;
   private int slotsSinceHeartbeat;
   private long bytesSinceHeartbeat;
 
-  Sequencer(GroupContext group, ReplicaDriver driver) {
+  Sequencer(GroupContext group, ReplicaDriver driver, ReplicatedState state) {
     this.loop = group.node().environment().loop();
     this.proposedNs = loop.nanoTime();
     this.driver = driver;
     this.replica = driver.replica();
     this.session = new ReplicaSession(group.random());
+    this.clock = new LeaderClock(group, state, session.id());
+  }
+
+  /** Marks the slots that this start of the member fills. */
+  long session() {
+    return session.id();
   }
 
   /** Queues a batch or drops it; its sender repeats it until it is executed. */
@@ -64,9 +71,10 @@ final class Sequencer {
       queue.clear();
       queuedBytes = 0;
     }
+    clock.update(replica.isLeader(), this::add);
     while (!queue.isEmpty() && mayPropose()) {
       byte[] value = takeSlot();
-      driver.step(session.propose(value));
+      driver.step(session.propose(clock.stamp(value)));
       if (session.isRefused()) {
         queue.addFirst(value);
         return;

@@ -1,9 +1,8 @@
 package io.quorate.node;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,12 +13,16 @@ final class StatusPublisher {
   private static final Logger LOG = LoggerFactory.getLogger(Group.class);
 
   private final GroupContext group;
-  private final List<Consumer<GroupStatus>> listeners = new ArrayList<>();
+  private final Listeners<GroupStatus> listeners;
+  private final Listeners<Long> appliedListeners;
+  private long appliedSlot;
   private volatile GroupStatus current;
   private volatile boolean ended;
 
   StatusPublisher(GroupContext group) {
     this.group = group;
+    this.listeners = new Listeners<>(group, false);
+    this.appliedListeners = new Listeners<>(group, true);
     this.current = GroupStatus.inactive(group.self(), null);
   }
 
@@ -28,9 +31,22 @@ final class StatusPublisher {
     return blocked.isEmpty() ? current : with(current, current.leader(), blocked);
   }
 
-  synchronized void addListener(Consumer<GroupStatus> listener) {
-    listeners.add(listener);
-    tell(listener, current);
+  synchronized Registration addListener(Consumer<GroupStatus> listener) {
+    return listeners.add(listener, current);
+  }
+
+  synchronized Registration addAppliedListener(LongConsumer listener) {
+    return appliedListeners.add(listener::accept, appliedSlot);
+  }
+
+  /** Publishes that every slot below this one is applied. */
+  void publishApplied(long slot) {
+    if (slot != appliedSlot) {
+      synchronized (this) {
+        appliedSlot = slot;
+        appliedListeners.tell(slot);
+      }
+    }
   }
 
   void publish(GroupStatus next) {
@@ -53,22 +69,7 @@ final class StatusPublisher {
 
   private synchronized void set(GroupStatus next) {
     current = next;
-    listeners.forEach(listener -> tell(listener, next));
-  }
-
-  private void tell(Consumer<GroupStatus> listener, GroupStatus status) {
-    group
-        .node()
-        .environment()
-        .listeners()
-        .execute(
-            () -> {
-              try {
-                listener.accept(status);
-              } catch (Throwable e) {
-                LOG.warn("{}: a listener threw an exception", group, e);
-              }
-            });
+    listeners.tell(next);
   }
 
   private void report(GroupStatus before, GroupStatus next) {

@@ -21,10 +21,12 @@ import java.util.random.RandomGenerator;
 final class SystemEnvironment implements Environment {
 
   private static final int BACKGROUND_THREADS = 4;
+  private static final int QUERY_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
   private final TrunkTransport transport;
   private final Disk disk;
   private final WorkerPool background;
+  private final WorkerPool queries;
   private final WorkerPool listeners;
   private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
@@ -32,6 +34,7 @@ final class SystemEnvironment implements Environment {
     this.transport = transport;
     this.disk = disk;
     this.background = new WorkerPool("quorate-node-" + id + "-snapshots", BACKGROUND_THREADS);
+    this.queries = new WorkerPool("quorate-node-" + id + "-queries", QUERY_THREADS);
     this.listeners = new WorkerPool("quorate-node-" + id + "-listeners", 1);
   }
 
@@ -79,6 +82,11 @@ final class SystemEnvironment implements Environment {
   }
 
   @Override
+  public Executor queries() {
+    return queries;
+  }
+
+  @Override
   public void pause(long delayNs) throws InterruptedIOException {
     try {
       Thread.sleep(Duration.ofNanos(delayNs));
@@ -101,6 +109,7 @@ final class SystemEnvironment implements Environment {
   @Override
   public void close() {
     transport.close();
+    queries.abort();
     background.abort();
     listeners.finish();
   }

@@ -18,6 +18,11 @@ public interface Environment extends AutoCloseable {
   /** Runs snapshot I/O, in any order. No task waits for another task or for the loop. */
   Executor background();
 
+  /** Runs queries on frozen views, in any order. */
+  default Executor queries() {
+    return background();
+  }
+
   /** Delays the calling background task, to limit its rate. A simulator may return at once. */
   void pause(long delayNs) throws InterruptedIOException;
 
