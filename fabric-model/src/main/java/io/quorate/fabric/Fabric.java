@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param flows user-defined flow entries, added to the generated ones; as written
  * @param others further services on the same switches, each with a group of its own
  * @param pipeline the apps of the switches' tables; null for the default
- * @param expect which hosts of a plain network must reach which, in file order
+ * @param expect which ordinary hosts must reach which, in file order
  * @param controllerLatency one-way delay between a switch and the controller, in the simulator
  * @param sampling which flows the switches sample; null for none
  */
@@ -54,8 +54,8 @@ public record Fabric(
     if (group == null && pipeline == null) {
       pipeline = learningSwitch();
     }
-    if (sampling != null && pipeline != null && group != null) {
-      throw new IllegalArgumentException(SamplingReader.NOT_WITH_APPS);
+    if (pipeline == null && hasPlainHost(hosts)) {
+      pipeline = paxosBesideLearningSwitch();
     }
     expect = List.copyOf(expect);
     switches = List.copyOf(switches);
@@ -87,6 +87,20 @@ public record Fabric(
         .app("classifier", app -> app.table(0).goTo("L2"))
         .app("L2", app -> app.table(10))
         .design();
+  }
+
+  private static PipelineDesign paxosBesideLearningSwitch() {
+    return PipelineDesign.builder()
+        .app("admission", app -> app.table(0).goTo("ordering", "forwarding", "classifier"))
+        .app("ordering", app -> app.table(1).goTo("forwarding"))
+        .app("forwarding", app -> app.table(2))
+        .app("classifier", app -> app.table(10).goTo("L2"))
+        .app("L2", app -> app.table(20))
+        .design();
+  }
+
+  private static boolean hasPlainHost(List<Host> hosts) {
+    return hosts.stream().anyMatch(host -> host.role() == Host.Role.PLAIN);
   }
 
   private static void declare(Set<String> nodes, String name) {
@@ -176,6 +190,18 @@ public record Fabric(
   /** False for a plain network, which has no service, no group and no {@link #tenants}. */
   public boolean hasPaxos() {
     return group != null;
+  }
+
+  /** True if apps forward the traffic of ordinary hosts, with or without Paxos beside them. */
+  public boolean hasNetwork() {
+    return !hasPaxos() || hasPlainHost(hosts);
+  }
+
+  /** The hosts that apps see: all, except the service hosts of a fabric with ordinary hosts. */
+  public List<Host> networkHosts() {
+    return hasPaxos() && hasNetwork()
+        ? hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()
+        : hosts;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.quorate.fabric.Nodes.SwitchDraft;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.PipelineFile;
 import java.util.ArrayList;
@@ -28,12 +29,14 @@ final class FabricReader {
   private final Wiring wiring;
 
   private final boolean clientsOnMembers;
+  private final boolean plainHosts;
 
   private FabricReader(Fields top, boolean clientsOnMembers) {
     this.top = top;
     this.clientsOnMembers = clientsOnMembers;
     this.nodes = new Nodes(top.need("switches", NODES_EXAMPLE), top.get("hosts"), top.has("paxos"));
-    this.wiring = new Wiring(nodes, top.get("links"));
+    this.plainHosts = nodes.hosts().stream().anyMatch(host -> host.role() == Host.Role.PLAIN);
+    this.wiring = new Wiring(nodes, top.get("links"), top.get("bfd"));
   }
 
   static Fabric read(Entry root, boolean clientsOnMembers) {
@@ -46,6 +49,7 @@ final class FabricReader {
             "switches",
             "hosts",
             "links",
+            "bfd",
             "flows",
             PipelineFile.KEY,
             "controller",
@@ -63,9 +67,7 @@ final class FabricReader {
     for (SwitchDraft draft : nodes.switches()) {
       switches.add(wiring.numbered(draft));
     }
-    if (top.has("paxos") && top.has(PipelineFile.KEY)) {
-      refuseKey("sampling", SamplingReader.NOT_WITH_APPS, "remove it");
-    }
+
     return top.has("paxos") ? withPaxos(name, mtuBytes, switches) : plain(name, mtuBytes, switches);
   }
 
@@ -78,8 +80,7 @@ final class FabricReader {
               "add one to hosts, like {host: h1, on: " + switches.getFirst().name() + "}");
     }
     wiring.requireAllReachableFrom(switches.getFirst().name());
-    List<Host> hosts = PlainHostReader.read(nodes.hosts());
-    Entry expect = top.get("expect");
+    List<Host> hosts = nodes.hosts().stream().map(new HostReader(nodes.hosts())::inSubnet).toList();
     return new Fabric(
         name,
         mtuBytes,
@@ -91,26 +92,29 @@ final class FabricReader {
         flows(),
         List.of(),
         pipeline(),
-        expect == null ? List.of() : new ExpectReader(hosts).read(expect),
+        expect(hosts),
         controllerLatency(),
         SamplingReader.read(top.get("sampling"), switches));
   }
 
   private Fabric withPaxos(String name, int mtuBytes, List<Switch> switches) {
-    refuseKey(
-        "expect", "\"expect\" is for a plain network, and this fabric has \"paxos\"", "remove it");
+    if (!plainHosts) {
+      refuseKey(
+          "expect",
+          "\"expect\" is about ordinary hosts, and this fabric has none",
+          "remove it, or add one, like {host: pc, on: " + switches.getFirst().name() + "}");
+    }
     ServiceListReader services =
         new ServiceListReader(
             nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"));
     List<PaxosGroup> groups = services.groups();
     groups.forEach(group -> wiring.requireAllReachableFrom(group.leader()));
-    Addresses addresses = new Addresses();
-    List<HostDraft> drafts = nodes.hosts();
-    int[] ipv4 = new int[drafts.size()];
-    long[] mac = new long[drafts.size()];
-    takeGiven(addresses, ipv4, mac);
-    List<Tenant> all = services.withServices(addresses);
-    List<Host> hosts = hosts(addresses, ipv4, mac, services);
+    HostReader reader = new HostReader(nodes.hosts());
+    List<Tenant> all = services.withServices(reader.addresses());
+    List<Host> hosts =
+        nodes.hosts().stream()
+            .map(each -> host(reader, each, services.groupOf(each), all))
+            .toList();
     List<FlowLine> lines = flows();
     refuseMisplacedHosts(all, services);
     all.forEach(each -> ReadsReader.refuseForPackets(top.need("paxos", ""), each));
@@ -126,7 +130,7 @@ final class FabricReader {
         lines,
         all.subList(1, all.size()),
         pipeline(),
-        List.of(),
+        expect(hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()),
         controllerLatency(),
         SamplingReader.read(top.get("sampling"), switches));
   }
@@ -158,27 +162,42 @@ final class FabricReader {
                 .need("latency", "latency: 1ms"));
   }
 
-  /** Reserves explicit addresses first, so that no default collides with one; 0 = not given. */
-  private void takeGiven(Addresses addresses, int[] ipv4, long[] mac) {
-    for (int i = 0; i < ipv4.length; i++) {
-      Entry givenIp = nodes.hosts().get(i).fields().get("ip");
-      Entry givenMac = nodes.hosts().get(i).fields().get("mac");
-      ipv4[i] = givenIp == null ? 0 : addresses.ipv4(givenIp);
-      mac[i] = givenMac == null ? 0 : addresses.mac(givenMac);
-    }
+  private List<Expectation> expect(List<Host> hosts) {
+    Entry expect = top.get("expect");
+    return expect == null ? List.of() : new ExpectReader(hosts).read(expect);
   }
 
-  private List<Host> hosts(
-      Addresses addresses, int[] ipv4, long[] mac, ServiceListReader services) {
-    List<Host> hosts = new ArrayList<>();
-    for (int i = 0; i < ipv4.length; i++) {
-      HostDraft draft = nodes.hosts().get(i);
-      int ip = ipv4[i] == 0 ? addresses.nextIpv4() : ipv4[i];
-      long hardware = mac[i] == 0 ? addresses.freeMac(ip) : mac[i];
-      int group = services.groupOf(draft);
-      hosts.add(new Host(draft.name(), draft.role(), draft.on(), ip, hardware, group));
+  /** Beside ordinary hosts, a client is one of them too. */
+  private Host host(HostReader reader, HostDraft draft, int group, List<Tenant> services) {
+    Entry ip = draft.fields().get("ip");
+    if (ip != null && draft.role() != Host.Role.PLAIN && HostReader.isDhcp(ip)) {
+      throw ip.bad(
+          "clients and service hosts need a fixed address",
+          "write one, like 10.0.1.7, or leave \"ip\" out");
     }
-    return hosts;
+    if (draft.role() == Host.Role.SERVICE || !plainHosts) {
+      return reader.withoutSubnet(draft, group);
+    }
+    Host host = reader.inSubnet(draft);
+    if (draft.role() == Host.Role.CLIENT && host.gateway() == 0) {
+      services.forEach(each -> requireOnLink(draft, host, each.service()));
+    }
+    return host;
+  }
+
+  private static void requireOnLink(HostDraft draft, Host client, Service service) {
+    if (service.delivery() == Service.Delivery.PACKETS
+        && ((client.ipv4() ^ service.ipv4()) & Ipv4Address.prefixMask(client.prefixLength()))
+            != 0) {
+      throw draft
+          .where()
+          .bad(
+              "client "
+                  + Entry.quoted(client.name())
+                  + " has no route to the service at "
+                  + Ipv4Address.format(service.ipv4()),
+              "give it a gateway, or an address in the service's subnet");
+    }
   }
 
   /**
@@ -206,6 +225,7 @@ final class FabricReader {
           served.add(own.group().id());
           refuseUnserved(host, place, own);
         }
+        case PLAIN -> {}
       }
     }
     Entry where = Objects.requireNonNullElse(top.key("hosts"), top.whole());

@@ -5,6 +5,7 @@ import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.paxos.Durability;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -28,12 +29,7 @@ final class FabricWriter {
     writer.line("%nswitches:");
     fabric.switches().forEach(writer::node);
     writer.line("%nhosts:");
-    fabric
-        .hosts()
-        .forEach(
-            fabric.hasPaxos()
-                ? host -> writer.host(host, !fabric.others().isEmpty())
-                : writer::plainHost);
+    fabric.hosts().forEach(host -> writer.host(fabric, host));
     writer.line("%nlinks:");
     fabric.links().forEach(writer::link);
     if (!fabric.flows().isEmpty()) {
@@ -69,15 +65,24 @@ final class FabricWriter {
         rule.reach() ? "yes" : "no");
   }
 
-  private void plainHost(Host host) {
+  private void host(Fabric fabric, Host host) {
     line(
-        "  - {host: %s, on: %s, ip: %s, mac: \"%s\"%s%s}",
+        "  - {%s: %s, on: %s, ip: %s, mac: \"%s\"%s%s%s}",
+        switch (host.role()) {
+          case CLIENT -> fabric.hasPaxos() ? "client" : "host";
+          case SERVICE -> "service-host";
+          case PLAIN -> "host";
+        },
         host.name(),
-        host.attachedTo(),
+        switchesOf(fabric, host),
         host.usesDhcp()
-            ? PlainHostReader.DHCP
-            : Ipv4Address.format(host.ipv4()) + "/" + host.prefixLength(),
+            ? HostReader.DHCP
+            : host.ip()
+                + (fabric.hasPaxos() && host.prefixLength() == 0 ? "" : "/" + host.prefixLength()),
         MacAddress.format(host.mac()),
+        host.role() == Host.Role.SERVICE && !fabric.others().isEmpty()
+            ? ", group: " + host.group()
+            : "",
         host.gateway() == 0 ? "" : ", gateway: " + Ipv4Address.format(host.gateway()),
         host.listens().isEmpty() ? "" : ", listen: " + host.listens());
   }
@@ -168,18 +173,16 @@ final class FabricWriter {
     line("  - {name: %s, ports: {%s}}", node.name(), ports);
   }
 
-  private void host(Host host, boolean ofMany) {
-    line(
-        "  - {%s: %s, on: %s, ip: %s, mac: \"%s\"%s}",
-        switch (host.role()) {
-          case CLIENT -> "client";
-          case SERVICE -> "service-host";
-        },
-        host.name(),
-        host.attachedTo(),
-        Ipv4Address.format(host.ipv4()),
-        MacAddress.format(host.mac()),
-        ofMany && host.role() == Host.Role.SERVICE ? ", group: " + host.group() : "");
+  private static String switchesOf(Fabric fabric, Host host) {
+    List<String> all = new ArrayList<>();
+    for (Link link : fabric.links()) {
+      if (link.a().equals(host.name()) || link.b().equals(host.name())) {
+        all.add(link.a().equals(host.name()) ? link.b() : link.a());
+      }
+    }
+    all.remove(host.attachedTo());
+    all.addFirst(host.attachedTo());
+    return all.size() == 1 ? host.attachedTo() : all.toString();
   }
 
   private void link(Link link) {
@@ -191,6 +194,9 @@ final class FabricWriter {
     line("    loss: %s", Units.probability(link.loss()));
     if (link.backup()) {
       line("    backup: yes");
+    }
+    if (link.bfdIntervalNs() > 0) {
+      line("    bfd: %s", Units.time(link.bfdIntervalNs()));
     }
   }
 

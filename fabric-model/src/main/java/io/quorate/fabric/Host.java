@@ -7,8 +7,8 @@ import java.util.List;
  * A host with one network interface.
  *
  * @param name unique among switches and hosts
- * @param role every host of a plain network is a {@link Role#CLIENT}
- * @param attachedTo name of its switch
+ * @param role every host of a fabric without Paxos is a {@link Role#CLIENT}
+ * @param attachedTo name of its switch; of two, the one that it prefers
  * @param ipv4 address; 0 for a host that gets it by DHCP
  * @param mac address, in the low 48 bits
  * @param group id of the Paxos group that orders what a service host is sent; a client may use all
@@ -64,9 +64,13 @@ public record Host(
     return new Host(name, role, attachedTo, ipv4, mac, otherGroup, prefixLength, gateway, listens);
   }
 
-  /** Clients send requests to the service address; service hosts run the replicated service. */
+  /** What a host has to do with the replicated services. */
   public enum Role {
+    /** Sends requests to the service address. */
     CLIENT,
-    SERVICE
+    /** Runs the replicated service. */
+    SERVICE,
+    /** An ordinary host in a fabric with Paxos, which neither uses nor runs a service. */
+    PLAIN
   }
 }

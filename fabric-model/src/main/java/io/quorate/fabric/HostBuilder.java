@@ -5,7 +5,10 @@ import java.util.List;
 /** A host and its link, for {@link FabricBuilder}. */
 public final class HostBuilder extends WireBuilder<HostBuilder> {
 
+  private final String on;
+
   HostBuilder(String on, String key, String name) {
+    this.on = on;
     put(key, name);
     put("on", on);
   }
@@ -23,7 +26,7 @@ public final class HostBuilder extends WireBuilder<HostBuilder> {
 
   /** In a plain network: the host gets its address, prefix and gateway by DHCP. */
   public HostBuilder dhcp() {
-    return ip(PlainHostReader.DHCP);
+    return ip(HostReader.DHCP);
   }
 
   /** In a plain network: the default router, which must be in the host's subnet. */
@@ -35,6 +38,12 @@ public final class HostBuilder extends WireBuilder<HostBuilder> {
   /** In a plain network: ports on which the host answers, like {@code tcp/80}. */
   public HostBuilder listen(String... ports) {
     put("listen", List.of(ports));
+    return this;
+  }
+
+  /** For an ordinary host: a second link, to its own switch or to another. */
+  public HostBuilder secondLink(String to) {
+    put("on", List.of(on, to));
     return this;
   }
 

@@ -12,6 +12,8 @@ package io.quorate.fabric;
  *     dropped
  * @param loss probability that a frame is lost, 0..1, without any fault injected
  * @param backup true if routes use it only where no other path exists
+ * @param bfdIntervalNs time between the BFD packets (RFC 5880) by which two switches notice that
+ *     the link has stopped carrying frames; 0 for none
  */
 public record Link(
     String name,
@@ -21,13 +23,28 @@ public record Link(
     long bitsPerSecond,
     int queueFrames,
     double loss,
-    boolean backup) {
+    boolean backup,
+    long bfdIntervalNs) {
 
   public Link {
+    Checks.within("BFD interval of link " + name, bfdIntervalNs, 0, Long.MAX_VALUE);
     Checks.within("bits per second of link " + name, bitsPerSecond, 0, Long.MAX_VALUE);
     Checks.within("frames in the queue of link " + name, queueFrames, 1, Integer.MAX_VALUE);
     if (!(loss >= 0 && loss <= 1)) {
       throw new IllegalArgumentException("loss of link " + name + ": " + loss + " is not in 0..1");
     }
+  }
+
+  /** A link without BFD. */
+  public Link(
+      String name,
+      String a,
+      String b,
+      Latency latency,
+      long bitsPerSecond,
+      int queueFrames,
+      double loss,
+      boolean backup) {
+    this(name, a, b, latency, bitsPerSecond, queueFrames, loss, backup, 0);
   }
 }

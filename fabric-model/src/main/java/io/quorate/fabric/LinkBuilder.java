@@ -1,5 +1,6 @@
 package io.quorate.fabric;
 
+import java.time.Duration;
 import java.util.List;
 
 /** A link, for {@link FabricBuilder#link}. */
@@ -23,6 +24,12 @@ public final class LinkBuilder extends WireBuilder<LinkBuilder> {
   /** Used only where no other path exists. */
   public LinkBuilder backup() {
     put("backup", "yes");
+    return this;
+  }
+
+  /** Between switches: both ends send BFD packets at this interval, to notice a silent failure. */
+  public LinkBuilder bfd(Duration interval) {
+    put("bfd", interval);
     return this;
   }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The switches and hosts that a fabric file declares, in file order. */
@@ -25,15 +26,23 @@ final class Nodes {
   /**
    * A host as declared.
    *
+   * @param switches one for each of its links
    * @param where its name in the file
    * @param fields the entry that declares it, perhaps with others
    */
-  record HostDraft(String name, Host.Role role, String on, Entry where, Fields fields) {}
+  record HostDraft(String name, Host.Role role, List<String> switches, Entry where, Fields fields) {
+    String on() {
+      return switches.getFirst();
+    }
+  }
 
   private static final List<String> PAXOS_KINDS =
       List.of("client", "clients", "service-host", "service-hosts");
   private static final List<String> PLAIN_KINDS = List.of("host", "hosts");
+  private static final List<String> ALL_KINDS =
+      Stream.concat(PAXOS_KINDS.stream(), PLAIN_KINDS.stream()).toList();
   private static final List<String> PAXOS_KEYS = hostKeys(PAXOS_KINDS, "group");
+  private static final List<String> ALL_KEYS = hostKeys(ALL_KINDS, "group", "gateway", "listen");
   private static final List<String> PLAIN_KEYS = hostKeys(PLAIN_KINDS, "gateway", "listen");
 
   private final boolean hasPaxos;
@@ -52,9 +61,9 @@ final class Nodes {
       throw switchList.bad("the list of switches is empty", "name at least one, like [S1, S2, S3]");
     }
     if (hostList != null) {
-      for (Entry entry : hostList.list("a list of hosts")) {
-        readHosts(entry);
-      }
+      List<Entry> entries = hostList.list("a list of hosts");
+      boolean anyPlain = entries.stream().anyMatch(Nodes::isPlain);
+      entries.forEach(entry -> readHosts(entry, anyPlain));
       refuseMore(hostList, hosts.size(), HOSTS_MAX, "hosts");
     }
   }
@@ -110,14 +119,23 @@ final class Nodes {
     switchNames.add(declared.name());
   }
 
-  private void readHosts(Entry entry) {
-    refuseKeysOfOtherKind(entry);
-    Fields fields = entry.fields("a host", hasPaxos ? PAXOS_KEYS : PLAIN_KEYS);
+  private static boolean isPlain(Entry host) {
+    return host.table("a host as \"key: value\"").values().stream()
+        .anyMatch(keyed -> PLAIN_KINDS.contains(keyed.key().word("a key")));
+  }
+
+  private void readHosts(Entry entry, boolean anyPlain) {
+    if (!hasPaxos) {
+      refusePaxosKinds(entry);
+    }
+    Fields fields =
+        entry.fields("a host", !hasPaxos ? PLAIN_KEYS : anyPlain ? ALL_KEYS : PAXOS_KEYS);
     String example = hasPaxos ? "clients: [c1, c2, c3]" : "hosts: [h1, h2, h3]";
-    String key = fields.exactlyOne(hasPaxos ? PAXOS_KINDS : PLAIN_KINDS, example);
+    String key =
+        fields.exactlyOne(!hasPaxos ? PLAIN_KINDS : anyPlain ? ALL_KINDS : PAXOS_KINDS, example);
     Entry value = fields.need(key, example);
-    String on = useSwitch(fields.need("on", "on: S1"));
-    Host.Role role = key.startsWith("service") ? Host.Role.SERVICE : Host.Role.CLIENT;
+    List<String> on = switchesOfHost(fields.need("on", "on: S1"), key);
+    Host.Role role = role(key);
     boolean many = key.endsWith("s");
     List<Entry> named =
         many ? value.oneOrMore("a list of names, like [h1, h2, h3]") : List.of(value);
@@ -129,7 +147,7 @@ final class Nodes {
     }
     for (String own : List.of("ip", "mac")) {
       Entry given = fields.key(own);
-      if (many && given != null && !PlainHostReader.isDhcp(fields.get(own))) {
+      if (many && given != null && !HostReader.isDhcp(fields.get(own))) {
         throw given.bad(
             "several hosts cannot share one " + own,
             "declare each host separately with \"" + key.substring(0, key.length() - 1) + "\"");
@@ -137,17 +155,28 @@ final class Nodes {
     }
   }
 
-  private void refuseKeysOfOtherKind(Entry host) {
+  private Host.Role role(String kind) {
+    if (kind.startsWith("service")) {
+      return Host.Role.SERVICE;
+    }
+    return hasPaxos && PLAIN_KINDS.contains(kind) ? Host.Role.PLAIN : Host.Role.CLIENT;
+  }
+
+  private List<String> switchesOfHost(Entry on, String kind) {
+    if (!PLAIN_KINDS.contains(kind)) {
+      return List.of(useSwitch(on));
+    }
+    List<Entry> named = on.oneOrMore("a switch, or two like [S1, S2]");
+    if (named.isEmpty() || named.size() > 2) {
+      throw on.bad("a list of " + named.size(), "a host has one link, or two like [S1, S2]");
+    }
+    return named.stream().map(this::useSwitch).toList();
+  }
+
+  private static void refusePaxosKinds(Entry host) {
     for (Entry.Keyed keyed : host.table("a host as \"key: value\"").values()) {
       String key = keyed.key().word("a key").replace(' ', '-');
-      if (hasPaxos && PLAIN_KEYS.contains(key) && !PAXOS_KEYS.contains(key)) {
-        throw keyed
-            .key()
-            .bad(
-                Entry.quoted(key) + " is for a plain network, and this fabric has \"paxos\"",
-                PLAIN_KINDS.contains(key) ? "write client or service-host" : "remove it");
-      }
-      if (!hasPaxos && PAXOS_KINDS.contains(key)) {
+      if (PAXOS_KINDS.contains(key)) {
         throw keyed
             .key()
             .bad(

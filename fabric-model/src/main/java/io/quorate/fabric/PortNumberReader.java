@@ -5,11 +5,15 @@ import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.Units;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the ports that a switch's entry numbers by hand: {@code ports: {1: WAN0, 2: S2}}. */
+/** Numbers and names a switch's ports. Its entry may do so by hand: {@code ports: {1: WAN0}}. */
 final class PortNumberReader {
 
   /** The port by which frames that a program emits come back in; no link takes it. */
@@ -19,40 +23,70 @@ final class PortNumberReader {
   static final int MAX = 0xfeff;
 
   private final String node;
-  private final SequencedMap<String, Entry> peers;
+  private final List<String> peers;
+  private final List<String> unnumbered;
+  private final Set<String> takenNames = new LinkedHashSet<>();
   private final SequencedMap<String, Entry> seen = new LinkedHashMap<>();
   private final SequencedMap<Integer, Entry> numbers = new LinkedHashMap<>();
   private final DeclaredNames names = new DeclaredNames("a port");
 
   /**
-   * @param peers the switch's neighbours
+   * @param peers the other end of each of the switch's links
    */
-  PortNumberReader(String node, SequencedMap<String, Entry> peers) {
+  PortNumberReader(String node, List<String> peers) {
     this.node = node;
+    this.unnumbered = new ArrayList<>(peers);
     this.peers = peers;
   }
 
-  List<Switch.Port> read(Entry table) {
+  /** All ports, ascending. Those that the table leaves out get the lowest free numbers. */
+  List<Switch.Port> read(@Nullable Entry table) {
     List<Switch.Port> ports = new ArrayList<>();
-    table
-        .table("port numbers and neighbours, like {1: S2, 2: S3}")
-        .values()
-        .forEach(keyed -> ports.add(port(keyed.key(), keyed.value())));
+    if (table != null) {
+      table
+          .table("port numbers and neighbours, like {1: S2, 2: S3}")
+          .values()
+          .forEach(keyed -> ports.add(port(keyed.key(), keyed.value())));
+    }
+    int next = 0;
+    for (String peer : unnumbered) {
+      Entry other = seen.get(peer);
+      if (other != null) {
+        throw other.bad(
+            node + " has a further link to " + peer,
+            "number all its ports to " + peer + ", or none");
+      }
+      do {
+        next++;
+      } while (numbers.containsKey(next) || next == PAXOS);
+      ports.add(new Switch.Port(next, defaultName(peer), peer));
+    }
+    ports.sort(Comparator.comparingInt(Switch.Port::number));
     return ports;
+  }
+
+  /** The neighbour's name; further ports to it are {@code NAME.2} and so on. */
+  private String defaultName(String peer) {
+    String name = peer;
+    for (int i = 2; (i > 2 && peers.contains(name)) || !takenNames.add(name); i++) {
+      name = peer + "." + i;
+    }
+    return name;
   }
 
   private Switch.Port port(Entry key, Entry value) {
     int number = number(key);
     if (!value.isTable()) {
       String peer = peer(value);
-      return new Switch.Port(number, names.declare(value, peer), peer);
+      return new Switch.Port(number, names.declare(value, defaultName(peer)), peer);
     }
     Fields fields = value.fields("a port", List.of("to", "name"));
     Entry to = fields.need("to", "to: S2");
     String peer = peer(to);
     Entry given = fields.get("name");
-    String name = given == null ? names.declare(to, peer) : names.declare(given);
-    for (String other : peers.sequencedKeySet()) {
+    String name = given == null ? names.declare(to, defaultName(peer)) : names.declare(given);
+    takenNames.add(name);
+    for (String other : peers) {
       if (given != null && !other.equals(peer) && other.equalsIgnoreCase(name)) {
         throw given.bad(
             "the port to " + peer + " has the same name as the neighbour " + other,
@@ -77,15 +111,19 @@ final class PortNumberReader {
 
   private String peer(Entry entry) {
     String peer = entry.text("a neighbour's name");
-    if (!peers.containsKey(peer)) {
+    if (!peers.contains(peer)) {
       throw entry.bad(
           node + " has no link to " + Entry.quoted(peer),
-          Nearest.advice(peer, peers.sequencedKeySet(), "its neighbours are"));
+          Nearest.advice(peer, new LinkedHashSet<>(peers), "its neighbours are"));
     }
     Entry earlier = seen.putIfAbsent(peer, entry);
-    if (earlier != null) {
+    if (!unnumbered.remove(peer) && earlier != null) {
       throw entry.bad(
-          node + " has a second port to " + peer + "; the first is on " + entry.lineOf(earlier),
+          node
+              + " has more ports than links to "
+              + peer
+              + "; the first is on "
+              + entry.lineOf(earlier),
           "remove one");
     }
     return peer;

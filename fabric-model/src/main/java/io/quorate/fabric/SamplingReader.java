@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code sampling} key. Matches are parsed later, with each switch's names. */
 final class SamplingReader {
-  static final String NOT_WITH_APPS =
-      "sampling is not supported in a fabric that has both Paxos and a pipeline";
 
   private static final int HEADER_BYTES_DEFAULT = 128;
   private static final int HEADER_BYTES_MAX = 256;

@@ -81,9 +81,13 @@ final class ServiceListReader {
   /** The host's {@code group}, or else the first group of its switch. */
   int groupOf(HostDraft host) {
     Entry given = host.fields().get("group");
-    if (host.role() == Host.Role.CLIENT) {
+    if (host.role() != Host.Role.SERVICE) {
       if (given != null) {
-        throw given.bad("a client sends requests to every service", "leave \"group\" out");
+        String why =
+            host.role() == Host.Role.CLIENT
+                ? "a client sends requests to every service"
+                : "an ordinary host runs no service";
+        throw given.bad(why, "leave \"group\" out");
       }
       return Host.EVERY;
     }

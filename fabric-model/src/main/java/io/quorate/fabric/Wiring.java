@@ -4,15 +4,15 @@ import io.quorate.fabric.Nodes.HostDraft;
 import io.quorate.fabric.Nodes.SwitchDraft;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
+import io.quorate.fabric.file.Units;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.SequencedMap;
+import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +24,26 @@ final class Wiring {
 
   private static final List<String> LINK_KEYS = linkKeys();
 
+  /** Open vSwitch sends BFD packets at most this often. */
+  private static final long BFD_NS_MIN = 100_000_000;
+
+  private static final long BFD_NS_MAX = 60_000_000_000L;
+
   private final Nodes nodes;
+  private final long bfdDefaultNs;
   private final DeclaredNames linkNames = new DeclaredNames("a link");
   private final List<Link> links = new ArrayList<>();
 
-  /** For each node, its neighbours in link order, with the link's location in the file. */
-  private final SequencedMap<String, SequencedMap<String, Entry>> neighbours =
-      new LinkedHashMap<>();
+  /** For each node, the other end of each of its links, in link order. */
+  private final Map<String, List<String>> neighbours = new LinkedHashMap<>();
 
-  Wiring(Nodes nodes, @Nullable Entry linkList) {
+  /** Where the last link of each host is written. */
+  private final Map<String, Entry> written = new LinkedHashMap<>();
+
+  /** {@code bfd} is the default of the links between switches. */
+  Wiring(Nodes nodes, @Nullable Entry linkList, @Nullable Entry bfd) {
     this.nodes = nodes;
+    this.bfdDefaultNs = bfd == null ? 0 : bfdIntervalNs(bfd);
     if (linkList != null) {
       for (Entry entry : linkList.list("a list of links")) {
         readLink(entry);
@@ -50,27 +60,8 @@ final class Wiring {
 
   /** The switch with its ports numbered. */
   Switch numbered(SwitchDraft draft) {
-    SequencedMap<String, Entry> peers = of(draft.name());
-    SequencedMap<Integer, Switch.Port> ports = new LinkedHashMap<>();
-    Entry given = draft.ports();
-    if (given != null) {
-      new PortNumberReader(draft.name(), peers).read(given).forEach(p -> ports.put(p.number(), p));
-    }
-    SequencedSet<String> done = new LinkedHashSet<>();
-    ports.values().forEach(port -> done.add(port.peer()));
-    int next = 1;
-    for (String peer : peers.sequencedKeySet()) {
-      if (done.contains(peer)) {
-        continue;
-      }
-      while (ports.containsKey(next) || next == PortNumberReader.PAXOS) {
-        next++;
-      }
-      ports.put(next, new Switch.Port(next, peer, peer));
-    }
-    List<Switch.Port> ascending = new ArrayList<>(ports.values());
-    ascending.sort(Comparator.comparingInt(Switch.Port::number));
-    return new Switch(draft.name(), ascending);
+    return new Switch(
+        draft.name(), new PortNumberReader(draft.name(), of(draft.name())).read(draft.ports()));
   }
 
   /** Refuses the first switch that has no path to the given one. */
@@ -78,7 +69,7 @@ final class Wiring {
     SequencedSet<String> reached = new LinkedHashSet<>(List.of(start));
     Deque<String> border = new ArrayDeque<>(reached);
     while (!border.isEmpty()) {
-      for (String peer : of(border.remove()).sequencedKeySet()) {
+      for (String peer : of(border.remove())) {
         if (nodes.isSwitch(peer) && reached.add(peer)) {
           border.add(peer);
         }
@@ -109,10 +100,29 @@ final class Wiring {
     LinkFields properties =
         LinkFields.read(fields, ofHost ? LinkFields.OF_HOST : LinkFields.BETWEEN_SWITCHES);
     Entry given = fields.get("name");
-    String name = given == null ? a + "-" + b : DeclaredNames.plain(given, 65);
+    String name = given == null ? defaultName(a, b) : DeclaredNames.plain(given, 65);
     Entry backup = fields.get("backup");
     boolean spare = backup != null && backup.yesOrNo();
-    add(link(name, a, b, properties, spare), given == null ? ends.get(0) : given);
+    Entry bfd = fields.get("bfd");
+    if (ofHost && bfd != null) {
+      throw bfd.bad("hosts do not speak BFD", "remove it: it is for links between switches");
+    }
+    long bfdNs = bfd != null ? bfdIntervalNs(bfd) : ofHost ? 0 : bfdDefaultNs;
+    Entry where = given == null ? ends.get(0) : given;
+    add(link(name, a, b, properties, spare, bfdNs), where);
+    written.put(nodes.isSwitch(a) ? b : a, where);
+  }
+
+  private static long bfdIntervalNs(Entry entry) {
+    return entry.word("an interval, like 100ms, or no").equals("no")
+        ? 0
+        : Units.timeNs(entry, BFD_NS_MIN, BFD_NS_MAX);
+  }
+
+  /** {@code A-B}; further links between the same nodes are {@code A-B.2} and so on. */
+  private String defaultName(String a, String b) {
+    int earlier = Collections.frequency(of(a), b);
+    return a + "-" + b + (earlier == 0 ? "" : "." + (earlier + 1));
   }
 
   private void refuseWrongEnds(Entry second, String a, String b) {
@@ -122,66 +132,71 @@ final class Wiring {
     if (!nodes.isSwitch(a) && !nodes.isSwitch(b)) {
       throw second.bad("two hosts cannot be linked directly", "attach each to a switch");
     }
-    Entry earlier = of(a).get(b);
-    if (earlier != null) {
-      throw second.bad(
-          a + " and " + b + " are already linked on " + second.lineOf(earlier),
-          "only one link is allowed between two nodes; remove one");
-    }
     for (HostDraft host : nodes.hosts()) {
-      boolean isEnd = host.name().equals(a) || host.name().equals(b);
-      String other = host.name().equals(a) ? b : a;
-      if (isEnd && !host.on().equals(other)) {
-        throw second.bad(
-            "host "
-                + Entry.quoted(host.name())
-                + " is on "
-                + host.on()
-                + " and can have only one link",
-            "link it to " + host.on() + ", or remove this link");
+      if (host.name().equals(a) || host.name().equals(b)) {
+        requireUnwired(second, host, host.name().equals(a) ? b : a);
       }
     }
   }
 
-  /** The host's own link, unless it is written out. */
-  private void wire(HostDraft host) {
-    boolean written = !of(host.name()).isEmpty();
-    if (!written) {
-      LinkFields properties = LinkFields.read(host.fields(), LinkFields.OF_HOST);
-      String name = host.name() + "-" + host.on();
-      add(link(name, host.name(), host.on(), properties, false), host.where());
+  private void requireUnwired(Entry where, HostDraft host, String to) {
+    if (unwired(host).contains(to)) {
       return;
     }
+    String what =
+        host.switches().contains(to)
+            ? " has no further link to " + to
+            : " is on " + String.join(" and ", host.switches());
+    throw where.bad(
+        "host " + Entry.quoted(host.name()) + what,
+        "remove this link: only an ordinary host can have two, like {host: pc, on: [%s, %s]}"
+            .formatted(host.on(), to));
+  }
+
+  /** The switches under a host's {@code on} to which it has no link yet. */
+  private List<String> unwired(HostDraft host) {
+    List<String> rest = new ArrayList<>(host.switches());
+    of(host.name()).forEach(rest::remove);
+    return rest;
+  }
+
+  /** The host's own links, unless they are written out. */
+  private void wire(HostDraft host) {
+    Entry link = written.get(host.name());
     for (String key : LinkFields.KEYS) {
-      if (host.fields().has(key)) {
-        Entry link = Objects.requireNonNull(of(host.name()).get(host.on()));
-        Entry needless = Objects.requireNonNull(host.fields().key(key));
+      Entry needless = host.fields().key(key);
+      if (link != null && needless != null) {
         throw needless.bad(
             "the link of %s is described on %s"
                 .formatted(Entry.quoted(host.name()), needless.lineOf(link)),
             "put its " + key + " there");
       }
     }
+    LinkFields properties = LinkFields.read(host.fields(), LinkFields.OF_HOST);
+    for (String to : unwired(host)) {
+      add(link(defaultName(host.name(), to), host.name(), to, properties, false, 0), host.where());
+    }
   }
 
   private void add(Link link, Entry where) {
     linkNames.declare(where, link.name());
     links.add(link);
-    neighbours.computeIfAbsent(link.a(), _ -> new LinkedHashMap<>()).put(link.b(), where);
-    neighbours.computeIfAbsent(link.b(), _ -> new LinkedHashMap<>()).put(link.a(), where);
+    neighbours.computeIfAbsent(link.a(), _ -> new ArrayList<>()).add(link.b());
+    neighbours.computeIfAbsent(link.b(), _ -> new ArrayList<>()).add(link.a());
   }
 
-  private SequencedMap<String, Entry> of(String node) {
-    return neighbours.getOrDefault(node, new LinkedHashMap<>());
+  private List<String> of(String node) {
+    return neighbours.getOrDefault(node, List.of());
   }
 
-  private static Link link(String name, String a, String b, LinkFields of, boolean backup) {
+  private static Link link(
+      String name, String a, String b, LinkFields of, boolean backup, long bfdNs) {
     return new Link(
-        name, a, b, of.latency(), of.bitsPerSecond(), of.queueFrames(), of.loss(), backup);
+        name, a, b, of.latency(), of.bitsPerSecond(), of.queueFrames(), of.loss(), backup, bfdNs);
   }
 
   private static List<String> linkKeys() {
-    List<String> keys = new ArrayList<>(List.of("between", "name", "backup"));
+    List<String> keys = new ArrayList<>(List.of("between", "name", "backup", "bfd"));
     keys.addAll(LinkFields.KEYS);
     return List.copyOf(keys);
   }

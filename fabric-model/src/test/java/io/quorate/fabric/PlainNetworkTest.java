@@ -101,7 +101,7 @@ final class PlainNetworkTest {
       to: web      | to: wep                 | 11 | did you mean "web"
       to: web      | to: b                   | 11 | tests nothing
       controller   | service                 | 3  | needs a Paxos group
-      controller   | paxos                   | 5  | is for a plain network
+      on: S2       | on: [S1, S2, S1]        | 6  | a host has one link, or two
       """)
   void aMistakeIsReportedWithItsLine(String right, String wrong, int line, String message) {
     assertThatThrownBy(() -> parse(OFFICE.replace(right, wrong)))

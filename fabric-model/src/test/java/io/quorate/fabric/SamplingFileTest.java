@@ -73,10 +73,7 @@ final class SamplingFileTest {
         .isInstanceOf(BadFile.class)
         .hasMessageContaining(
             "\"L3\" has table 240, but tables 238 and above are reserved for sampling");
-    assertThatThrownBy(
-            () -> TestFabrics.parse(TestFabrics.text("wan-three-sampled"), "pipeline: {}"))
-        .isInstanceOf(BadFile.class)
-        .hasMessageContaining("both Paxos and a pipeline");
+
     assertThatThrownBy(
             () ->
                 new FlowBook(

@@ -11,7 +11,7 @@ import java.util.List;
 record StaticHost(Ip ip, Mac mac, Port port) {
 
   static List<StaticHost> all(FabricView now) {
-    return now.fabric().hosts().stream()
+    return now.fabric().networkHosts().stream()
         .filter(host -> !host.usesDhcp())
         .map(
             host -> new StaticHost(new Ip(host.ipv4()), new Mac(host.mac()), now.port(host.name())))

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * IEEE 802.1Q ingress: tags untagged frames with their port's VLAN, and drops frames of VLANs that
@@ -51,12 +52,13 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
     config.trunk().forEach((name, vlans) -> assign(ports, now.port(name), config.native_(), vlans));
     List<Integer> all = new ArrayList<>(config.access().values());
     config.trunk().values().forEach(all::addAll);
+    Map<List<String>, Port> listed = new LinkedHashMap<>();
+    ports.values().forEach(port -> listed.putIfAbsent(ends(port), port));
     for (Port port : now.allPorts()) {
       if (ports.containsKey(port)) {
         continue;
       }
-      Port otherEnd =
-          port.edge() ? null : ports.get(now.port(port.peer() + ":" + port.switchName()));
+      Port otherEnd = listed.get(ends(port));
       if (otherEnd == null) {
         assign(ports, port, config.native_(), port.edge() ? List.of() : all);
       } else {
@@ -64,6 +66,13 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
       }
     }
     return List.copyOf(ports.values());
+  }
+
+  /** Equal for the ports of one host, and for both ends of all links between two switches. */
+  private static List<String> ends(Port port) {
+    return port.edge()
+        ? List.of(port.peer())
+        : Stream.of(port.switchName(), port.peer()).sorted().toList();
   }
 
   private static void assign(Map<Port, Port> ports, Port port, int untagged, List<Integer> vlans) {

@@ -2,6 +2,7 @@ package io.quorate.fabric.controller;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Snapshot;
 import java.util.ArrayList;
@@ -18,9 +19,10 @@ import java.util.SortedMap;
 /** What the controller knows besides the configuration: port states, stores and timers. */
 final class NetworkState implements Snapshot.State {
 
-  private record End(String node, String peer) {}
+  private record End(String node, String link) {}
 
   private final Fabric fabric;
+  private final LinkPorts plugs;
   private final Store store;
   private final Set<End> down = new LinkedHashSet<>();
 
@@ -32,6 +34,7 @@ final class NetworkState implements Snapshot.State {
 
   NetworkState(Fabric fabric, Store store) {
     this.fabric = fabric;
+    this.plugs = new LinkPorts(fabric);
     this.store = store;
   }
 
@@ -53,20 +56,16 @@ final class NetworkState implements Snapshot.State {
 
   /** Returns false if the state is not new or the fabric has no such port. */
   boolean setPort(String switchName, int number, boolean up) {
-    End end =
-        fabric.switches().stream()
-            .filter(each -> each.name().equals(switchName))
-            .flatMap(each -> each.ports().stream())
-            .filter(port -> port.number() == number)
-            .map(port -> new End(switchName, port.peer()))
-            .findFirst()
-            .orElse(null);
-    if (end == null || !(up ? down.remove(end) : down.add(end))) {
+    Link link = plugs.link(switchName, number);
+    if (link == null) {
       return false;
     }
-    String link = link(end).orElseThrow().name();
-    changedLinks.remove(link);
-    changedLinks.add(link);
+    End end = new End(switchName, link.name());
+    if (!(up ? down.remove(end) : down.add(end))) {
+      return false;
+    }
+    changedLinks.remove(link.name());
+    changedLinks.add(link.name());
     return true;
   }
 
@@ -75,7 +74,7 @@ final class NetworkState implements Snapshot.State {
   }
 
   private static List<End> ends(Link link) {
-    return List.of(new End(link.a(), link.b()), new End(link.b(), link.a()));
+    return List.of(new End(link.a(), link.name()), new End(link.b(), link.name()));
   }
 
   @Override

@@ -1,18 +1,28 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
+import io.quorate.paxos.wire.EtherType;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Decides what may enter by which port. Hosts cannot speak Paxos, and only the fabric can send to a
  * service host's service port.
+ *
+ * <p>In a fabric with ordinary hosts it takes only the services' traffic. The rest goes to the
+ * <em>network</em>: the app under {@code goto:} that does not lead to forwarding.
  */
 final class AdmissionApp extends PaxosApp {
 
@@ -32,22 +42,65 @@ final class AdmissionApp extends PaxosApp {
   void addGroupEntries(Table own, SwitchView now, Switch at, GroupState group) {
     Map<String, Host> hosts = new LinkedHashMap<>();
     group.fabric().hosts().forEach(host -> hosts.put(host.name(), host));
-    String onward = onward(own);
+    List<String> gotos = new ArrayList<>(own.gotos());
+    String network = "";
+    if (group.fabric().hasNetwork()) {
+      String app = networkApp(group.fabric(), gotos);
+      gotos.remove(app);
+      network = own.goTo(app);
+    }
+    String onward = onward(own, gotos);
     for (Switch.Port port : at.ports()) {
       Host host = hosts.get(port.peer());
       String in = "in_port=" + port.number();
-      if (host == null) {
+      if (!network.isEmpty() && (host == null || host.role() != Host.Role.SERVICE)) {
+        admit(own, 100, in, network);
+      }
+      if (host == null && network.isEmpty()) {
         admit(own, 100, in, onward);
+      } else if (host == null) {
+        admitMessages(own, in, onward);
       } else if (host.role() == Host.Role.CLIENT || group.fabric().serves(host)) {
         admitHost(own, in, host, group, onward);
       }
     }
-    admit(own, 100, "in_port=" + FlowPlan.PAXOS_PORT, onward);
+    admit(own, network.isEmpty() ? 100 : 150, "in_port=" + FlowPlan.PAXOS_PORT, onward);
+  }
+
+  private static String networkApp(Fabric fabric, List<String> gotos) {
+    Set<String> ofPaxos = new LinkedHashSet<>();
+    for (App app : fabric.apps().apps().reversed()) {
+      if (app.kind().equalsIgnoreCase(ForwardingApp.NAME)
+          || !Collections.disjoint(app.gotos(), ofPaxos)) {
+        ofPaxos.add(app.name());
+      }
+    }
+    return gotos.stream()
+        .filter(name -> !ofPaxos.contains(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "no app gets the frames of ordinary hosts; add one to its gotos, like \"goto: [ordering, forwarding, classifier]\""));
+  }
+
+  /** Only another switch may send Paxos messages, or the network would carry forged ones. */
+  private static void admitMessages(Table own, String in, String onward) {
+    for (EtherType each : EtherType.values()) {
+      String type = "dl_type=0x" + Integer.toHexString(each.code());
+      admit(own, 150, in + ",vlan_tci=0x0000/0x1fff," + type, onward);
+      admit(own, 140, type, "drop");
+    }
   }
 
   private static void admitHost(Table own, String in, Host host, GroupState group, String onward) {
     Service service = group.fabric().service();
-    admit(own, 300, in + ",arp", run(Programs.PROXY_ARP), "IN_PORT");
+    boolean alone = !group.fabric().hasNetwork();
+    String asked =
+        alone || host.role() == Host.Role.SERVICE
+            ? ""
+            : ",arp_tpa=" + Ipv4Address.format(service.ipv4());
+    admit(own, 300, in + ",arp" + asked, run(Programs.PROXY_ARP), "IN_PORT");
     if (host.role() == Host.Role.SERVICE) {
       if (group.participants().learns(host.attachedTo())) {
         admit(own, 200, in + ",udp,tp_src=" + service.udpPort(), run(Programs.ON_REPLY), onward);
@@ -64,11 +117,13 @@ final class AdmissionApp extends PaxosApp {
           .requests()
           .forEach(type -> admit(own, 300, in + "," + message(type, group.leaderMac()), onward));
     }
-    admit(
-        own,
-        100,
-        in + ",icmp",
-        own.canGoTo(ForwardingApp.NAME) ? own.goTo(ForwardingApp.NAME) : onward);
+    if (alone) {
+      admit(
+          own,
+          100,
+          in + ",icmp",
+          own.canGoTo(ForwardingApp.NAME) ? own.goTo(ForwardingApp.NAME) : onward);
+    }
   }
 
   private static void admit(Table own, int priority, String match, String... actions) {

@@ -49,8 +49,10 @@ final class ForwardingApp extends PaxosApp {
       forward(own, group.leaderMac(), towards.get(nearest));
     }
     for (Host host : group.fabric().hosts()) {
-      String next = host.attachedTo().equals(at.name()) ? host.name() : host.attachedTo();
-      forward(own, MacAddress.format(host.mac()), towards.get(next));
+      if (host.role() != Host.Role.PLAIN) {
+        String next = host.attachedTo().equals(at.name()) ? host.name() : host.attachedTo();
+        forward(own, MacAddress.format(host.mac()), towards.get(next));
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import io.quorate.paxos.wire.EtherType;
+import java.util.List;
 
 /**
  * What admission, ordering and forwarding share: their entries follow from a {@link GroupState}.
@@ -37,8 +38,13 @@ abstract sealed class PaxosApp implements SwitchApp<SwitchApp.NoConfig>
 
   /** Goes to the first app under {@code goto:} other than forwarding, or else to forwarding. */
   static String onward(Table own) {
+    return onward(own, own.gotos());
+  }
+
+  /** As above, among some of the gotos. */
+  static String onward(Table own, List<String> gotos) {
     String forwarding = own.canGoTo(ForwardingApp.NAME) ? own.goTo(ForwardingApp.NAME) : "";
-    return own.gotos().stream()
+    return gotos.stream()
         .map(own::goTo)
         .filter(action -> !action.equals(forwarding))
         .findFirst()

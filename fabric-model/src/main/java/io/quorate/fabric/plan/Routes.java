@@ -3,12 +3,15 @@ package io.quorate.fabric.plan;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.link.LinkPorts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -40,32 +43,21 @@ public final class Routes {
     for (Switch each : fabric.switches()) {
       indexes.put(each.name(), indexes.size());
     }
-    Map<String, Map<String, Link>> links = linksThatAreUp(fabric, isUp);
+    LinkPorts plugs = new LinkPorts(fabric);
+    Set<String> up =
+        new LinkedHashSet<>(fabric.links().stream().filter(isUp).map(Link::name).toList());
     for (Switch each : fabric.switches()) {
-      hops.add(neighbours(each, links.getOrDefault(each.name(), new LinkedHashMap<>())));
+      hops.add(neighbours(each, plugs, up));
     }
     distances = distances();
   }
 
-  /** For each node its links by the other end; there is one at most between two nodes. */
-  private static Map<String, Map<String, Link>> linksThatAreUp(
-      Fabric fabric, Predicate<Link> isUp) {
-    Map<String, Map<String, Link>> links = new LinkedHashMap<>();
-    for (Link link : fabric.links()) {
-      if (isUp.test(link)) {
-        links.computeIfAbsent(link.a(), _ -> new LinkedHashMap<>()).put(link.b(), link);
-        links.computeIfAbsent(link.b(), _ -> new LinkedHashMap<>()).put(link.a(), link);
-      }
-    }
-    return links;
-  }
-
-  private List<Hop> neighbours(Switch of, Map<String, Link> links) {
+  private List<Hop> neighbours(Switch of, LinkPorts plugs, Set<String> up) {
     List<Hop> found = new ArrayList<>();
     for (Switch.Port port : of.ports()) {
       Integer neighbour = indexes.get(port.peer());
-      Link link = links.get(port.peer());
-      if (neighbour != null && link != null) {
+      Link link = plugs.link(of.name(), port.number());
+      if (neighbour != null && link != null && up.contains(link.name())) {
         found.add(new Hop(port.number(), neighbour, cost(link)));
       }
     }

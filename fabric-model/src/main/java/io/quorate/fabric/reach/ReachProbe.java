@@ -38,9 +38,10 @@ public record ReachProbe(String from, String to, @Nullable TransportPort port) {
    * @throws BadFile if these are more than {@link #COUNT_MAX}
    */
   public static List<ReachProbe> all(Fabric fabric) {
+    List<Host> hosts = fabric.networkHosts();
     Set<Target> targets = new LinkedHashSet<>();
-    fabric.hosts().forEach(host -> targets.add(new Target(host.name(), null)));
-    for (Host host : fabric.hosts()) {
+    hosts.forEach(host -> targets.add(new Target(host.name(), null)));
+    for (Host host : hosts) {
       host.listens().forEach(port -> targets.add(new Target(host.name(), port)));
     }
     for (Expectation rule : fabric.expect()) {
@@ -48,16 +49,16 @@ public record ReachProbe(String from, String to, @Nullable TransportPort port) {
           .filter(ReachProbe::isAddress)
           .forEach(to -> targets.add(new Target(to, rule.port())));
     }
-    if ((long) targets.size() * fabric.hosts().size() > COUNT_MAX) {
+    if ((long) targets.size() * hosts.size() > COUNT_MAX) {
       throw BadFile.whole(
           fabric.name(),
           "%d hosts and %d destinations make more than %d probes"
-              .formatted(fabric.hosts().size(), targets.size(), COUNT_MAX),
+              .formatted(hosts.size(), targets.size(), COUNT_MAX),
           "keep a few hosts of each kind");
     }
     List<ReachProbe> probes = new ArrayList<>();
     for (Target target : targets) {
-      for (Host host : fabric.hosts()) {
+      for (Host host : hosts) {
         if (!target.to().equals(host.name())
             && !target.to().equals(Ipv4Address.format(host.ipv4()))) {
           probes.add(new ReachProbe(host.name(), target.to(), target.port()));

@@ -6,6 +6,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Nearest;
+import io.quorate.fabric.link.LinkPorts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,17 +26,17 @@ final class Topology {
   private final Map<String, List<Host>> hosts = new LinkedHashMap<>();
 
   Topology(Fabric fabric, List<Link> liveLinks, List<Port> published, List<AddressLease> leases) {
-    fabric.hosts().forEach(host -> hosts.put(host.name(), new ArrayList<>()));
+    fabric.networkHosts().forEach(host -> hosts.put(host.name(), new ArrayList<>()));
     ports = readPorts(fabric, liveLinks, published);
     for (Port port : ports) {
       if (port.edge()) {
-        portsByName.put(port.peer(), port);
+        portsByName.merge(port.peer(), port, (one, other) -> inUse(fabric, one, other));
       }
       portsByName.putIfAbsent(port.switchName() + ":" + port.peer(), port);
       portsByName.put(port.switchName() + ":" + port.name(), port);
       portsByName.put(port.switchName() + ":" + port.number(), port);
     }
-    for (Host host : fabric.hosts()) {
+    for (Host host : fabric.networkHosts()) {
       Stream<Host> leased =
           leases.stream()
               .filter(lease -> lease.mac().bits() == host.mac())
@@ -44,36 +45,39 @@ final class Topology {
     }
   }
 
-  private List<Port> readPorts(Fabric fabric, List<Link> liveLinks, List<Port> published) {
-    Set<List<String>> live = new LinkedHashSet<>();
-    for (Link link : liveLinks) {
-      live.add(List.of(link.a(), link.b()));
-      live.add(List.of(link.b(), link.a()));
+  /** Of a host's two ports, one that is up; if both are, that of its first switch. */
+  private static Port inUse(Fabric fabric, Port one, Port other) {
+    if (one.up() != other.up()) {
+      return one.up() ? one : other;
     }
-    Map<List<String>, Port> byEnds = new LinkedHashMap<>();
+    return fabric.host(one.peer()).attachedTo().equals(one.switchName()) ? one : other;
+  }
+
+  private List<Port> readPorts(Fabric fabric, List<Link> liveLinks, List<Port> published) {
+    LinkPorts plugs = new LinkPorts(fabric);
+    Set<String> live = new LinkedHashSet<>(liveLinks.stream().map(Link::name).toList());
+    Set<String> hidden = new LinkedHashSet<>(fabric.hosts().stream().map(Host::name).toList());
+    hidden.removeAll(hosts.keySet());
+    Map<String, Port> byNumber = new LinkedHashMap<>();
     for (Switch each : fabric.switches()) {
       for (Switch.Port port : each.ports()) {
-        List<String> ends = List.of(each.name(), port.peer());
         boolean edge = hosts.containsKey(port.peer());
-        byEnds.put(
-            ends,
-            new Port(
-                each.name(),
-                port.number(),
-                port.name(),
-                port.peer(),
-                edge,
-                live.contains(ends),
-                0,
-                List.of()));
+        Link link = plugs.link(each.name(), port.number());
+        boolean up = link != null && live.contains(link.name());
+        if (!hidden.contains(port.peer())) {
+          byNumber.put(
+              each.name() + ":" + port.number(),
+              new Port(
+                  each.name(), port.number(), port.name(), port.peer(), edge, up, 0, List.of()));
+        }
       }
     }
     for (Port fact : published) {
-      byEnds.computeIfPresent(
-          List.of(fact.switchName(), fact.peer()),
+      byNumber.computeIfPresent(
+          fact.switchName() + ":" + fact.number(),
           (_, port) -> port.withVlans(fact.untagged(), fact.tagged()));
     }
-    return List.copyOf(byEnds.values());
+    return List.copyOf(byNumber.values());
   }
 
   List<Port> ports() {

@@ -90,7 +90,8 @@ final class RunContext {
             scenario.fabric(),
             watches,
             scenario.application()::machine,
-            protocols);
+            protocols,
+            null);
     this.tallies = new FlowTallies(fabric);
     this.classifier = new Classifier(scenario.fabric());
     watchLanes(outputs);

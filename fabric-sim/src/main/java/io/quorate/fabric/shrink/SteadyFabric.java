@@ -49,7 +49,8 @@ final class SteadyFabric {
         link.bitsPerSecond(),
         link.queueFrames(),
         0,
-        link.backup());
+        link.backup(),
+        link.bfdIntervalNs());
   }
 
   private static Latency steady(Latency latency) {

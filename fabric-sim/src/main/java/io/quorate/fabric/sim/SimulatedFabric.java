@@ -8,6 +8,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Classifier;
@@ -69,7 +70,7 @@ public final class SimulatedFabric {
       SeededRandom random,
       Fabric fabric,
       List<? extends SwitchWatcher> watchers) {
-    this(simulator, random, fabric, watchers, KeyValueMachine::new, null);
+    this(simulator, random, fabric, watchers, KeyValueMachine::new, null, null);
   }
 
   /**
@@ -77,6 +78,7 @@ public final class SimulatedFabric {
    *
    * @param machines makes the state machines of replicas that have one
    * @param protocols makes what members run in place of replicas; null for Paxos
+   * @param apps the controller of the pipeline; null for one that throws when an app fails
    */
   public SimulatedFabric(
       Simulator simulator,
@@ -84,14 +86,18 @@ public final class SimulatedFabric {
       Fabric fabric,
       List<? extends SwitchWatcher> watchers,
       Supplier<StateMachine> machines,
-      @Nullable Supplier<? extends OrderingProtocol> protocols) {
+      @Nullable Supplier<? extends OrderingProtocol> protocols,
+      @Nullable SimulatedController apps) {
     this.machines = machines;
     this.protocols = protocols;
     this.simulator = simulator;
     this.random = random;
     this.fabric = fabric;
     ControlPlane plane = new ControlPlane(simulator, fabric);
-    this.control = fabric.pipeline() == null ? plane : new CombinedControl(plane, appController());
+    this.control =
+        fabric.pipeline() == null
+            ? plane
+            : new CombinedControl(plane, apps == null ? appController() : apps);
     Classifier classifier = new Classifier(fabric);
     List<Fabric> serviceFabrics = fabric.perService();
     List<Directory> directories = serviceFabrics.stream().map(Directory::new).toList();
@@ -151,7 +157,8 @@ public final class SimulatedFabric {
     for (Host each : fabric.hosts()) {
       hosts.put(each.name(), new HostNode(simulator, random, each, fabric.mtuBytes()));
     }
-    fabric.links().forEach(this::lay);
+    LinkPorts plugs = new LinkPorts(fabric);
+    fabric.links().forEach(link -> lay(link, plugs));
   }
 
   private SimulatedInstance.Assignment assignment(
@@ -212,9 +219,9 @@ public final class SimulatedFabric {
         : null;
   }
 
-  private void lay(Link link) {
-    int portA = port(link.a(), link.b());
-    int portB = port(link.b(), link.a());
+  private void lay(Link link, LinkPorts plugs) {
+    int portA = plugs.port(link, link.a());
+    int portB = plugs.port(link, link.b());
     FabricNode a = node(link.a());
     FabricNode b = node(link.b());
     Cable cable = new Cable(simulator, random, link, fabric.mtuBytes(), a, portA, b, portB);
@@ -229,20 +236,6 @@ public final class SimulatedFabric {
       case HostNode each -> each.attach(cable.from(each));
       default -> throw new AssertionError("a node is a switch or a host");
     }
-  }
-
-  /** A host has one port, number 1; a switch's ports are numbered by the description. */
-  private int port(String of, String peer) {
-    SwitchNode node = switches.get(of);
-    if (node == null) {
-      return 1;
-    }
-    for (Switch.Port port : node.description().ports()) {
-      if (port.peer().equals(peer)) {
-        return port.number();
-      }
-    }
-    throw new IllegalArgumentException("switch " + of + " has no port to " + peer);
   }
 
   private FabricNode node(String name) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the addresses, gateways and listening ports of a plain network's hosts. */
-final class PlainHostReader {
+/** Reads the addresses, gateways and listening ports of hosts. */
+final class HostReader {
 
   static final String DHCP = "dhcp";
 
@@ -24,12 +24,13 @@ final class PlainHostReader {
   private final Map<String, Long> givenMacs = new LinkedHashMap<>();
   private int dhcpHosts;
 
-  private PlainHostReader() {}
+  /** Reserves the addresses that the file gives, so that no default collides with one. */
+  HostReader(List<Nodes.HostDraft> drafts) {
+    drafts.forEach(this::reserveGiven);
+  }
 
-  static List<Host> read(List<Nodes.HostDraft> drafts) {
-    PlainHostReader reader = new PlainHostReader();
-    drafts.forEach(reader::reserveGiven);
-    return drafts.stream().map(reader::host).toList();
+  Addresses addresses() {
+    return addresses;
   }
 
   static boolean isDhcp(@Nullable Entry ip) {
@@ -47,11 +48,33 @@ final class PlainHostReader {
     }
   }
 
-  private Host host(Nodes.HostDraft draft) {
+  /** A client or service host for which the fabric answers ARP, so that it needs no subnet. */
+  Host withoutSubnet(Nodes.HostDraft draft, int group) {
+    for (String key : List.of("gateway", "listen")) {
+      Entry given = draft.fields().key(key);
+      if (given != null) {
+        throw given.bad(
+            Entry.quoted(key) + " is not for service hosts, which only the service reaches",
+            "remove it");
+      }
+    }
+    return new Host(draft.name(), draft.role(), draft.on(), ipv4(draft), mac(draft), group);
+  }
+
+  private int ipv4(Nodes.HostDraft draft) {
+    return givenIps.computeIfAbsent(draft.name(), _ -> addresses.nextIpv4());
+  }
+
+  private long mac(Nodes.HostDraft draft) {
+    int ip = ipv4(draft);
+    return givenMacs.computeIfAbsent(
+        draft.name(), _ -> addresses.freeMac(ip == 0 ? ++dhcpHosts : ip));
+  }
+
+  Host inSubnet(Nodes.HostDraft draft) {
     Fields fields = draft.fields();
-    int ip = givenIps.computeIfAbsent(draft.name(), _ -> addresses.nextIpv4());
-    long mac =
-        givenMacs.computeIfAbsent(draft.name(), _ -> addresses.freeMac(ip == 0 ? ++dhcpHosts : ip));
+    int ip = ipv4(draft);
+    long mac = mac(draft);
     int prefix = ip == 0 ? 0 : prefixLength(fields.get("ip"), ip);
     return new Host(
         draft.name(),
