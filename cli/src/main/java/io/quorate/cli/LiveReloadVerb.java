@@ -32,7 +32,7 @@ final class LiveReloadVerb implements Callable<Integer> {
     ProjectFiles.Found file = new ProjectFiles(console.home()).foundFabric(fabricName);
     Fabric changed = FabricFile.parse(file.text());
     LiveFabric running = LiveVerb.told(console, () -> LiveFabrics.open(changed.name()));
-    if (changed.hasPaxos() && changed.sampling() != null) {
+    if (changed.pipeline() == null && changed.sampling() != null) {
       reload(running, changed);
       return ExitCode.FINE;
     }

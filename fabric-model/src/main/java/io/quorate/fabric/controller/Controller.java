@@ -15,6 +15,7 @@ import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.plan.PaxosApps;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.switchapp.AppPipeline;
+import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Reaction;
@@ -75,7 +76,7 @@ public final class Controller {
 
   private Controller(
       Fabric fabric, SwitchApps catalogue, Store store, long nowNs, boolean samplerEntries) {
-    this.samplerEntries = samplerEntries && !fabric.hasPaxos();
+    this.samplerEntries = samplerEntries;
     this.catalogue = PaxosApps.addTo(catalogue);
     this.pipeline = this.catalogue.load(fabric.apps());
     this.state = new NetworkState(fabric, store);
@@ -114,6 +115,11 @@ public final class Controller {
   /** All that a switch should hold, apart from what it learns. */
   public Entries desired(String switchName) {
     return switchNamed(switchName).entries();
+  }
+
+  /** The fabric as the first app sees it, until the next event. */
+  public FabricView view() {
+    return plan.snapshot().view(pipeline.apps().getFirst());
   }
 
   /** The names with which a switch's entries can be printed. */
@@ -227,7 +233,7 @@ public final class Controller {
               .with(
                   book.names(each),
                   fabric.hasPaxos() ? Entries.NONE : book.written(each),
-                  samplerEntries ? book.samplers(each) : SamplerTables.NONE);
+                  samplerEntries ? book.appSamplers(each) : SamplerTables.NONE);
       switches.put(
           each.name(),
           desired.recompute(

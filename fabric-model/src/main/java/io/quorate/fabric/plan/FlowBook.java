@@ -3,6 +3,7 @@ package io.quorate.fabric.plan;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.file.BadFile;
@@ -13,6 +14,7 @@ import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Meter;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.flow.Pipeline;
+import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.switchapp.AppPipeline;
 import io.quorate.fabric.switchapp.ParsedTable;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -148,6 +151,20 @@ public final class FlowBook {
     return SamplerTables.of(fabric, of, names(of));
   }
 
+  /** Those for the controller. Beside Paxos it leaves the samplers' own tables to that. */
+  public SamplerTables appSamplers(Switch of) {
+    int first = fabric.hasPaxos() ? Sampling.FIRST_TABLE : Flow.TABLE_MAX + 1;
+    return samplers(of).leaving(IntStream.rangeClosed(first, Flow.TABLE_MAX).boxed().toList());
+  }
+
+  /** The tables of the apps other than admission, ordering and forwarding. */
+  public List<Integer> otherAppTables() {
+    return pipeline.apps().stream()
+        .filter(app -> !(pipeline.code(app) instanceof PaxosApp))
+        .map(App::table)
+        .toList();
+  }
+
   /** A book without the entries of the apps that a controller runs. */
   public static FlowBook besideController(Fabric fabric, AppPipeline pipeline) {
     return new FlowBook(fabric, pipeline);
@@ -160,7 +177,7 @@ public final class FlowBook {
 
   /** True if the pipeline has apps other than admission, ordering and forwarding. */
   public boolean hasOtherApps() {
-    return !pipeline.apps().stream().allMatch(app -> pipeline.code(app) instanceof PaxosApp);
+    return !otherAppTables().isEmpty();
   }
 
   /** The entries under {@code flows:} in the fabric file. */

@@ -30,8 +30,10 @@ import org.jspecify.annotations.Nullable;
  * above it. A copied frame finds it by the table that sent it.
  *
  * @param switchNumber the switch's position in the fabric file, from 1
+ * @param foreignTables those that another process maintains, where Paxos and apps share a switch
  */
-public record SamplerTables(int switchNumber, List<Selection> selections) {
+public record SamplerTables(
+    int switchNumber, List<Selection> selections, List<Integer> foreignTables) {
   /** Only OpenFlow connections with this id receive copied frames. */
   public static final int CONTROLLER_ID = 0x7361;
 
@@ -52,6 +54,11 @@ public record SamplerTables(int switchNumber, List<Selection> selections) {
   /** 198.18.0.0/15, which RFC 2544 reserves for tests. */
   private static final int AGENTS = 0xc612_0000;
 
+  /** For a process that maintains all tables. */
+  public SamplerTables(int switchNumber, List<Selection> selections) {
+    this(switchNumber, selections, List.of());
+  }
+
   /** Throws {@link BadFile} if a match is wrong. */
   public static SamplerTables of(Fabric fabric, Switch of, Names names) {
     Sampling sampling = fabric.sampling();
@@ -69,6 +76,16 @@ public record SamplerTables(int switchNumber, List<Selection> selections) {
       }
     }
     return new SamplerTables(fabric.switches().indexOf(of) + 1, selections);
+  }
+
+  /** The same samplers for a process that leaves these tables to another. */
+  public SamplerTables leaving(List<Integer> tables) {
+    return new SamplerTables(switchNumber, selections, tables);
+  }
+
+  /** True for an entry that the samplers need in a table of the other process. */
+  public boolean isForeign(int table, long cookie) {
+    return cookie == COOKIE && foreignTables.contains(table);
   }
 
   public int agentIpv4() {
@@ -123,6 +140,7 @@ public record SamplerTables(int switchNumber, List<Selection> selections) {
       tables.add(flow.table());
       all.add(withVisits(flow, flow));
     }
+    foreignTables.stream().filter(table -> table < Sampling.FIRST_TABLE).forEach(tables::add);
     for (int table : tables) {
       if (flows.stream().noneMatch(flow -> flow.table() == table && flow.priority() == 0)) {
         all.add(withVisits(entry(table, Match.ANY), null));
@@ -141,6 +159,7 @@ public record SamplerTables(int switchNumber, List<Selection> selections) {
         all.add(entry(table(each), each.match(), each.isCopied() ? COPY : action(each, 0)));
       }
     }
+    all.removeIf(flow -> isForeign(flow.table(), flow.cookie()));
     return all;
   }
 

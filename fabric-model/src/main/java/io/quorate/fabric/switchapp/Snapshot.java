@@ -140,6 +140,11 @@ public final class Snapshot {
         .orElseGet(Reaction::new);
   }
 
+  /** The fabric as an app sees it. */
+  public FabricView view(App app) {
+    return new FabricView(this, app.name());
+  }
+
   public Reaction expired(App app, String key, String value) {
     return pipeline.named(app.name()).expired(key, value, new FabricView(this, app.name()));
   }

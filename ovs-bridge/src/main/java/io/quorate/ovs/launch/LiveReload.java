@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,22 @@ public final class LiveReload {
   public static List<String> apply(LiveFabric live, Fabric changed) {
     requireSameTopology(live.fabric(), changed);
     UserFlowCheck.requireSayable(changed);
-    if (changed.hasPaxos() && changed.sampling() != null) {
-      return CurrentSamplers.replace(live, changed);
-    }
-    Path candidate = RunFile.CANDIDATE.in(live.runDirectory());
     try (LiveFabric.RunLock _ = live.take()) {
+      List<String> lines = new ArrayList<>();
+      if (ControllerProcess.isNeeded(changed)) {
+        lines.addAll(reloadApps(live, changed));
+      }
+      LiveFabric reloaded = live.describeAs(changed);
+      if (changed.hasPaxos() && changed.sampling() != null) {
+        lines.addAll(CurrentSamplers.await(reloaded));
+      }
+      return lines;
+    }
+  }
+
+  private static List<String> reloadApps(LiveFabric live, Fabric changed) {
+    Path candidate = RunFile.CANDIDATE.in(live.runDirectory());
+    try {
       ControllerProcess controller = new ControllerProcess(live);
       controller.start();
       Wait.until(
@@ -51,7 +63,7 @@ public final class LiveReload {
       Files.setPosixFilePermissions(candidate, PosixFilePermissions.fromString("rw-r--r--"));
       try {
         Map<String, ? extends Number> changes = controller.reload();
-        var _ = live.describeAs(changed);
+
         return changed.switches().stream()
             .map(each -> line(each.name(), changes.get(each.name())))
             .toList();
@@ -86,6 +98,13 @@ public final class LiveReload {
     if (running.hasPaxos()) {
       require(
           paxosEntries(running).equals(paxosEntries(changed)), changed, "Paxos tables or flows");
+      require(
+          changed.sampling() == null
+              || new FlowBook(running)
+                  .otherAppTables()
+                  .equals(new FlowBook(changed).otherAppTables()),
+          changed,
+          "sampled tables");
       if (changed.sampling() == null
           && (!ControllerProcess.isNeeded(running) || !ControllerProcess.isNeeded(changed))) {
         throw BadFile.whole(

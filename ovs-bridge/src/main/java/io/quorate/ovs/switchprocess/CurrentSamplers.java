@@ -1,8 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.flow.Flow;
@@ -33,31 +33,30 @@ public final class CurrentSamplers {
     this.live = live;
     this.of = of;
     this.book = book;
-    this.samplers = book.samplers(of);
+    this.samplers = book.samplers(of).leaving(book.otherAppTables());
   }
 
   SamplerTables get() {
     if (live.fabric().sampling() != null) {
       TextFile file = TextFile.read(RunFile.DESCRIPTION.in(live.runDirectory()));
       if (!file.text().equals(description)) {
-        samplers = SamplerTables.of(FabricFile.parse(file), of, book.names(of));
+        samplers =
+            SamplerTables.of(FabricFile.parse(file), of, book.names(of))
+                .leaving(book.otherAppTables());
         description = file.text();
       }
     }
     return samplers;
   }
 
-  /** Stores the description and waits until the switches have its samplers; one line for each. */
-  public static List<String> replace(LiveFabric live, Fabric changed) {
-    FlowBook book = new FlowBook(changed);
-    try (LiveFabric.RunLock _ = live.take()) {
-      var _ = live.describeAs(changed);
-      return changed.switches().stream().map(each -> await(live, each, book)).toList();
-    }
+  /** Waits until the switches have the samplers of the stored description; one line for each. */
+  public static List<String> await(LiveFabric live) {
+    FlowBook book = new FlowBook(live.fabric());
+    return live.fabric().switches().stream().map(each -> await(live, each, book)).toList();
   }
 
   private static String await(LiveFabric live, Switch of, FlowBook book) {
-    SamplerTables samplers = book.samplers(of);
+    SamplerTables samplers = book.samplers(of).leaving(book.otherAppTables());
     List<Flow> written = book.written(of).flows();
     try (OpenFlowSwitch real = live.dial(of.name(), Duration.ofSeconds(10))) {
       Wait.until(
@@ -83,6 +82,10 @@ public final class CurrentSamplers {
     List<Flow> flows =
         installed.stream()
             .filter(each -> each.cookie() != FlowPlan.COOKIE_RETURN && !isLearned(each, written))
+            .filter(
+                each ->
+                    !Controller.isAppEntry(each)
+                        && !samplers.isForeign(each.table(), each.cookie()))
             .toList();
     List<CountedFlow> plain =
         SamplerTables.removeFrom(flows.stream().map(each -> new CountedFlow(each, 0, 0)).toList());

@@ -7,6 +7,7 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.plan.Routes;
+import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.switchcontrol.FlowUpdate;
 import io.quorate.ovs.controller.OpenFlowController;
 import io.quorate.ovs.openflow.Detours;
@@ -63,9 +64,12 @@ final class DesiredTables {
     }
     Scope all = Scope.everything();
     Scope apps = OpenFlowController.APPS;
+    SamplerTables sampling = samplers.get();
     return book.hasOtherApps()
         ? new Scope(
-            all.flows().and(apps.flows().negate()),
+            all.flows()
+                .and(apps.flows().negate())
+                .and(flow -> !sampling.isForeign(flow.table(), flow.cookie())),
             id -> id <= book.plan().groupIdMax(),
             apps.meters().negate())
         : all;
