@@ -2,7 +2,6 @@ package io.quorate.fabric.controller;
 
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Switch;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
@@ -10,27 +9,22 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.pipeline.App;
-import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.plan.PaxosApps;
-import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.switchapp.AppPipeline;
+import io.quorate.fabric.switchapp.AppTable;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Reaction;
-import io.quorate.fabric.switchapp.Snapshot;
 import io.quorate.fabric.switchapp.Table;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Controller {
 
-  /** The apps' view of one state, and the entries that follow from it. */
-  private record Plan(Snapshot snapshot, Map<String, DesiredSwitch> switches) {}
-
   private final SwitchApps catalogue;
   private final boolean samplerEntries;
   private final List<PacketOut> packetOuts = new ArrayList<>();
@@ -55,9 +46,6 @@ public final class Controller {
   private AppPipeline pipeline;
   private NetworkState state;
   private Plan plan;
-
-  /** What the switches hold once they have applied all updates returned so far. */
-  private Map<String, DesiredSwitch> sent;
 
   /** With the apps that ship, those on the class path and those in the jars that the file names. */
   public Controller(Fabric fabric, Store store, long nowNs) {
@@ -80,10 +68,9 @@ public final class Controller {
     this.catalogue = PaxosApps.addTo(catalogue);
     this.pipeline = this.catalogue.load(fabric.apps());
     this.state = new NetworkState(fabric, store);
-    this.plan = configure(pipeline, state, Collections.emptyMap());
-    this.sent = plan.switches();
+    this.plan = new Plan(pipeline, state, this.samplerEntries, null);
     expire(nowNs);
-    this.sent = plan.switches();
+    var _ = plan.takeUpdates();
   }
 
   /** True for an entry that a switch has learned for an app. */
@@ -114,7 +101,7 @@ public final class Controller {
 
   /** All that a switch should hold, apart from what it learns. */
   public Entries desired(String switchName) {
-    return switchNamed(switchName).entries();
+    return plan.switchNamed(switchName).entries();
   }
 
   /** The fabric as the first app sees it, until the next event. */
@@ -124,7 +111,7 @@ public final class Controller {
 
   /** The names with which a switch's entries can be printed. */
   public Names names(String switchName) {
-    return switchNamed(switchName).names();
+    return plan.switchNamed(switchName).names();
   }
 
   /**
@@ -133,7 +120,7 @@ public final class Controller {
    * @param installed all that the switch holds; learned entries that are still valid stay
    */
   public Update sync(String switchName, Entries installed) {
-    DesiredSwitch desired = switchNamed(switchName);
+    DesiredSwitch desired = plan.switchNamed(switchName);
     if (!state.fabric().hasPaxos()) {
       return desired.since(installed);
     }
@@ -166,6 +153,7 @@ public final class Controller {
   public Output portStatus(String switchName, int port, boolean up, long nowNs) {
     expire(nowNs);
     if (state.setPort(switchName, port, up)) {
+      plan.snapshot().linksChanged();
       replan();
     }
     return output();
@@ -178,12 +166,10 @@ public final class Controller {
       return output;
     }
     List<Update> updates = new ArrayList<>(output.updates());
-    for (Flow wanted : desired(switchName).flows()) {
-      if (wanted.key().equals(flow.key()) && wanted.idleTimeoutS() + wanted.hardTimeoutS() == 0) {
-        updates.add(
-            new Update(
-                switchName, new Entries(List.of(), List.of(wanted)), Entries.NONE, List.of()));
-      }
+    Flow wanted = plan.switchNamed(switchName).flow(flow.key());
+    if (wanted != null && wanted.idleTimeoutS() + wanted.hardTimeoutS() == 0) {
+      updates.add(
+          new Update(switchName, new Entries(List.of(), List.of(wanted)), Entries.NONE, List.of()));
     }
     return new Output(updates, output.packetOuts(), output.problems(), output.warnings());
   }
@@ -214,59 +200,15 @@ public final class Controller {
     AppPipeline nextPipeline = catalogue.load(changed.apps());
     nextPipeline.keepRegistersOf(pipeline);
     NetworkState nextState = state.with(changed);
-    plan = configure(nextPipeline, nextState, plan.switches());
+    plan = new Plan(nextPipeline, nextState, samplerEntries, plan);
     pipeline = nextPipeline;
     state = nextState;
     return advance(nowNs);
   }
 
-  private Plan configure(
-      AppPipeline pipeline, NetworkState state, Map<String, DesiredSwitch> before) {
-    Fabric fabric = state.fabric();
-    FlowBook book = FlowBook.besideController(fabric, pipeline);
-    Snapshot snapshot = Snapshot.of(pipeline, fabric, state);
-    Map<String, DesiredSwitch> switches = new LinkedHashMap<>();
-    for (Switch each : fabric.switches()) {
-      DesiredSwitch desired =
-          before
-              .getOrDefault(each.name(), DesiredSwitch.empty(each.name()))
-              .with(
-                  book.names(each),
-                  fabric.hasPaxos() ? Entries.NONE : book.written(each),
-                  samplerEntries ? book.appSamplers(each) : SamplerTables.NONE);
-      switches.put(
-          each.name(),
-          desired.recompute(
-              pipeline.apps(),
-              snapshot,
-              (_, failure) -> {
-                throw failure;
-              }));
-    }
-    return new Plan(snapshot, switches);
-  }
-
-  /** Reports the apps that fail, but throws if the one that caused the change does. */
-  private Plan recompute(@Nullable String cause) {
-    BiConsumer<App, BadFile> failed =
-        (app, failure) -> {
-          if (app.name().equals(cause)) {
-            throw failure;
-          }
-          problems.add(failure.getMessage());
-        };
-    Snapshot snapshot = plan.snapshot().refresh(failed);
-    Map<String, DesiredSwitch> switches = new LinkedHashMap<>(plan.switches());
-    switches.replaceAll((_, each) -> each.recompute(pipeline.apps(), snapshot, failed));
-    return new Plan(snapshot, switches);
-  }
-
+  /** Reports the apps that fail, and commits the tables of the others. */
   private void replan() {
-    try {
-      plan = recompute(null);
-    } catch (BadFile e) {
-      problems.add(e.getMessage());
-    }
+    plan.commit(plan.compute((_, failure) -> problems.add(failure.getMessage())));
   }
 
   private void expire(long nowNs) {
@@ -290,41 +232,62 @@ public final class Controller {
    */
   private void expireStored(App app, long nowNs) {
     ExpiringMap stored = state.storedOf(app.name());
+    Set<String> keys = new LinkedHashSet<>();
     while (stored.nextExpiryNs() <= nowNs) {
       Store.Item item = stored.removeNext();
+      keys.add(item.key());
       attempt(
           app,
           () -> {
             Reaction reaction = plan.snapshot().expired(app, item.key(), item.value());
             requireRoom(app, reaction);
-            stored.apply(reaction.writes(), nowNs);
+            keys.addAll(stored.apply(reaction.writes(), nowNs).keySet());
             emit(app, reaction, nowNs);
           });
     }
-    attempt(app, () -> state.save(app.name()));
+    attempt(app, () -> state.save(app.name(), keys));
+    keys.forEach(key -> plan.snapshot().storeChanged(app, key));
     replan();
   }
 
   /** Carries out all of a reaction, or throws and carries out none of it. */
   private void carryOut(App app, Reaction reaction, long nowNs) {
     requireRoom(app, reaction);
-    if (!reaction.writes().isEmpty()) {
-      ExpiringMap stored = state.storedOf(app.name());
-      List<Store.Item> before = stored.items();
-      Map<String, String> valuesBefore = new TreeMap<>(stored.values());
-      stored.apply(reaction.writes(), nowNs);
-      try {
-        Plan next = valuesBefore.equals(stored.values()) ? plan : recompute(app.name());
-        if (!before.equals(stored.items())) {
-          state.save(app.name());
-        }
-        plan = next;
-      } catch (BadFile | UncheckedIOException e) {
-        state.restore(app.name(), before);
-        throw e;
+    ExpiringMap stored = state.storedOf(app.name());
+    Map<String, Store.@Nullable Item> before = stored.apply(reaction.writes(), nowNs);
+    before.entrySet().removeIf(each -> Objects.equals(each.getValue(), stored.item(each.getKey())));
+    List<String> newValues = new ArrayList<>();
+    before.forEach(
+        (key, item) -> {
+          if (item == null || !item.value().equals(stored.values().get(key))) {
+            newValues.add(key);
+          }
+        });
+    try {
+      List<AppTable> tables = newValues.isEmpty() ? List.of() : computeAfterWrite(app, newValues);
+      if (!before.isEmpty()) {
+        state.save(app.name(), before.keySet());
       }
+      plan.commit(tables);
+    } catch (BadFile | UncheckedIOException e) {
+      stored.restore(before);
+      newValues.forEach(key -> plan.snapshot().storeChanged(app, key));
+      plan.commit(plan.compute((_, _) -> {}));
+      throw e;
     }
     emit(app, reaction, nowNs);
+  }
+
+  /** Reports the other apps that fail, but throws if this one does or a switch is too full. */
+  private List<AppTable> computeAfterWrite(App writer, List<String> keys) {
+    keys.forEach(key -> plan.snapshot().storeChanged(writer, key));
+    return plan.compute(
+        (app, failure) -> {
+          if (app == null || app.name().equals(writer.name())) {
+            throw failure;
+          }
+          problems.add(failure.getMessage());
+        });
   }
 
   private void requireRoom(App app, Reaction reaction) {
@@ -348,7 +311,7 @@ public final class Controller {
       packetOuts.add(new PacketOut(send.port().switchName(), send.port().number(), send.frame()));
     }
     for (int zone : reaction.flushedZones()) {
-      plan.switches().keySet().forEach(name -> commands.add(new Command.FlushZone(name, zone)));
+      plan.switchNames().forEach(name -> commands.add(new Command.FlushZone(name, zone)));
     }
     for (Packet packet : reaction.resubmits()) {
       byte[] frame =
@@ -374,17 +337,7 @@ public final class Controller {
     return "app " + Entry.quoted(app.name()) + ": " + Printable.visible(Printable.unbroken(text));
   }
 
-  @SuppressWarnings("ReferenceEquality") // Most events leave the plan as it is.
   private Output output() {
-    List<Update> updates = new ArrayList<>();
-    if (sent != plan.switches()) {
-      plan.switches()
-          .forEach(
-              (name, now) ->
-                  updates.add(now.since(sent.getOrDefault(name, DesiredSwitch.empty(name)))));
-      updates.removeIf(Update::isEmpty);
-      sent = plan.switches();
-    }
     if (!commandsEnabled) {
       for (Command command : takeCommands()) {
         if (command instanceof Command.Resubmit resubmit) {
@@ -392,18 +345,10 @@ public final class Controller {
         }
       }
     }
-    Output output = new Output(updates, packetOuts, List.copyOf(problems), warnings);
+    Output output = new Output(plan.takeUpdates(), packetOuts, List.copyOf(problems), warnings);
     warnings.clear();
     packetOuts.clear();
     problems.clear();
     return output;
-  }
-
-  private DesiredSwitch switchNamed(String name) {
-    DesiredSwitch found = plan.switches().get(name);
-    if (found == null) {
-      throw new IllegalArgumentException("the fabric has no switch " + name);
-    }
-    return found;
   }
 }

@@ -5,11 +5,15 @@ import io.quorate.fabric.switchapp.Reaction;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The stored values, or the timers, of one app. */
 final class ExpiringMap {
@@ -36,6 +40,10 @@ final class ExpiringMap {
     return List.copyOf(items.values());
   }
 
+  @Nullable Item item(String key) {
+    return items.get(key);
+  }
+
   long nextExpiryNs() {
     return byExpiry.isEmpty() ? Long.MAX_VALUE : byExpiry.first().expiryNs();
   }
@@ -58,7 +66,10 @@ final class ExpiringMap {
     return keys <= KEYS_MAX;
   }
 
-  void apply(List<Reaction.Write> writes, long nowNs) {
+  /** Returns the items before, by key; null where there was none. */
+  Map<String, @Nullable Item> apply(List<Reaction.Write> writes, long nowNs) {
+    Map<String, @Nullable Item> before = new LinkedHashMap<>();
+    writes.forEach(write -> before.put(write.key(), items.get(write.key())));
     for (Reaction.Write write : writes) {
       String value = write.value();
       Duration lifetime = write.lifetime();
@@ -71,6 +82,13 @@ final class ExpiringMap {
         put(new Item(write.key(), value, nowNs + lifetime.toNanos()));
       }
     }
+    return before;
+  }
+
+  /** Undoes {@link #apply}. */
+  void restore(Map<String, @Nullable Item> before) {
+    before.keySet().forEach(this::remove);
+    before.values().stream().filter(Objects::nonNull).forEach(this::put);
   }
 
   private void put(Item item) {

@@ -6,15 +6,18 @@ import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Snapshot;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 
 /** What the controller knows besides the configuration: port states, stores and timers. */
 final class NetworkState implements Snapshot.State {
@@ -31,6 +34,7 @@ final class NetworkState implements Snapshot.State {
 
   private final Map<String, ExpiringMap> stored = new LinkedHashMap<>();
   private final Map<String, ExpiringMap> timers = new LinkedHashMap<>();
+  private final Map<String, Set<String>> unsaved = new LinkedHashMap<>();
 
   NetworkState(Fabric fabric, Store store) {
     this.fabric = fabric;
@@ -43,6 +47,7 @@ final class NetworkState implements Snapshot.State {
     NetworkState next = new NetworkState(changed, store);
     down.stream().filter(end -> next.link(end).isPresent()).forEach(next.down::add);
     next.changedLinks.addAll(changedLinks);
+    next.unsaved.putAll(unsaved);
     for (App app : changed.apps().apps()) {
       next.stored.put(app.name(), storedOf(app.name()));
       next.timers.put(app.name(), timersOf(app.name()));
@@ -103,11 +108,16 @@ final class NetworkState implements Snapshot.State {
     return timers.computeIfAbsent(app, _ -> new ExpiringMap(List.of()));
   }
 
-  void save(String app) {
-    store.save(app, storedOf(app).items());
-  }
-
-  void restore(String app, List<Store.Item> items) {
-    stored.put(app, new ExpiringMap(items));
+  /** Saves what has become of these keys, and of those for which an earlier call has failed. */
+  void save(String app, Collection<String> keys) {
+    ExpiringMap items = storedOf(app);
+    Set<String> changed = unsaved.computeIfAbsent(app, _ -> new TreeSet<>());
+    changed.addAll(keys);
+    store.change(
+        app,
+        changed.stream().map(items::item).filter(Objects::nonNull).toList(),
+        changed.stream().filter(key -> items.item(key) == null).toList(),
+        items::items);
+    changed.clear();
   }
 }

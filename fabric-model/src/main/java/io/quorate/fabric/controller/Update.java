@@ -36,7 +36,7 @@ public record Update(String switchName, Entries add, Entries remove, List<Long> 
         staleCookies);
   }
 
-  static <T> List<T> without(List<T> all, List<T> others, Function<T, Object> key) {
+  private static <T> List<T> without(List<T> all, List<T> others, Function<T, Object> key) {
     Set<Object> excluded = LinkedHashSet.newLinkedHashSet(others.size());
     others.forEach(each -> excluded.add(key.apply(each)));
     return all.stream().filter(each -> !excluded.contains(key.apply(each))).toList();

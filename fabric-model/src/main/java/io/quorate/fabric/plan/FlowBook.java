@@ -124,9 +124,7 @@ public final class FlowBook {
         Names names = names(each);
         otherTables.put(
             each.name(),
-            pipeline.apps().stream()
-                .map(app -> snapshot.parse(app, each.name(), names, ParsedTable.EMPTY))
-                .toList());
+            pipeline.apps().stream().map(app -> snapshot.parse(app, each.name(), names)).toList());
       }
     }
   }

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** An app's code with its configuration. Every method reports a failure as a {@code BadFile}. */
+/** An app's code with its configuration. */
 record ConfiguredApp<C extends Record>(App app, SwitchApp<C> code, C config) {
 
   static <C extends Record> ConfiguredApp<C> of(App app, SwitchApp<C> code) {
@@ -22,18 +22,13 @@ record ConfiguredApp<C extends Record>(App app, SwitchApp<C> code, C config) {
     return new ConfiguredApp<>(app, code, config);
   }
 
-  Table fill(Table own, SwitchView now, @Nullable BiConsumer<Table, SwitchView> gotos) {
-    return AppErrors.guard(
-        app,
-        () -> {
-          code.entries(own, now, config);
-          if (gotos == null) {
-            code.addGotos(own, now, config);
-          } else {
-            gotos.accept(own, now);
-          }
-          return own;
-        });
+  void fill(Table own, SwitchView now, @Nullable BiConsumer<Table, SwitchView> gotos) {
+    code.entries(own, now, config);
+    if (gotos == null) {
+      code.addGotos(own, now, config);
+    } else {
+      gotos.accept(own, now);
+    }
   }
 
   List<String> wants(SwitchView now) {
@@ -41,11 +36,11 @@ record ConfiguredApp<C extends Record>(App app, SwitchApp<C> code, C config) {
   }
 
   List<Record> facts(FabricView now) {
-    return AppErrors.guard(app, () -> List.copyOf(code.facts(now, config)));
+    return List.copyOf(code.facts(now, config));
   }
 
   List<Record> factsOf(String key, String value) {
-    return AppErrors.guard(app, () -> List.copyOf(code.factsOf(key, value, config)));
+    return List.copyOf(code.factsOf(key, value, config));
   }
 
   Reaction packetIn(Packet packet, SwitchView now) {

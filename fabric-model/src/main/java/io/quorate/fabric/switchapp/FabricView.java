@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The current state of the whole fabric, as one app sees it. Valid during one call. */
 public sealed class FabricView permits SwitchView {
@@ -14,27 +15,31 @@ public sealed class FabricView permits SwitchView {
   /** The Ethernet address with which every switch acts as gateway and as server. */
   public static final Mac MAC = new Mac(0x027b_0000_0001L);
 
+  private record Call(String app, Object function, @Nullable Object argument) {}
+
   private final Snapshot snapshot;
+  private final Scene scene;
   private final String app;
 
-  FabricView(Snapshot snapshot, String app) {
+  FabricView(Snapshot snapshot, Scene scene, String app) {
+    this.scene = scene;
     this.snapshot = snapshot;
     this.app = app;
   }
 
   /** The fabric as its file describes it. */
   public Fabric fabric() {
-    return snapshot.fabric();
+    return scene.fabric();
   }
 
   /** The links that are up, the one that has been up longest first. */
   public List<Link> liveLinks() {
-    return snapshot.state().liveLinks();
+    return scene.liveLinks();
   }
 
   /** The ports of all switches. */
   public List<Port> allPorts() {
-    return snapshot.topology().ports();
+    return scene.ports();
   }
 
   /**
@@ -43,17 +48,17 @@ public sealed class FabricView permits SwitchView {
    * @throws IllegalArgumentException if there is no such port
    */
   public Port port(String name) {
-    return snapshot.topology().port(name);
+    return scene.port(name);
   }
 
   /** The VLANs of all ports, ascending; only 0 in a network without VLANs. */
   public List<Integer> vlans() {
-    return snapshot.topology().vlans();
+    return scene.vlans();
   }
 
   /** The hosts of all switches. A DHCP host appears once for each lease that it holds. */
   public List<Host> hosts() {
-    return snapshot.topology().hosts();
+    return scene.hosts();
   }
 
   /**
@@ -62,7 +67,7 @@ public sealed class FabricView permits SwitchView {
    * @throws IllegalArgumentException if the fabric has no host of such a name
    */
   public List<Host> hosts(Collection<String> names) {
-    return snapshot.topology().hosts(names);
+    return scene.hosts(names);
   }
 
   /** The configurations of this type, of all apps in table order. Facts may depend on them. */
@@ -70,19 +75,22 @@ public sealed class FabricView permits SwitchView {
     return snapshot.configs(type);
   }
 
-  /** The app's stored values, shared by all switches. Read-only. */
+  /**
+   * The app's stored values, shared by all switches. Read-only. Code that only looks up keys
+   * depends on those keys, not on the whole store.
+   */
   public SortedMap<String, String> store() {
-    return snapshot.state().store(app);
+    return snapshot.store(app);
   }
 
   /** The values of the app's running timers. Read-only; entries must not depend on them. */
   public SortedMap<String, String> timers() {
-    return snapshot.state().timers(app);
+    return snapshot.timers(app);
   }
 
   /** The {@linkplain SwitchApp#facts facts} of this type, from all apps in table order. */
   public <F extends Record> List<F> facts(Class<F> type) {
-    return snapshot.facts(type);
+    return scene.facts().all(type);
   }
 
   /**
@@ -90,9 +98,7 @@ public sealed class FabricView permits SwitchView {
    * facts(AddressLease.class, ip)}. The caller does not depend on the other facts of the type.
    */
   public <F extends Record> List<F> facts(Class<F> type, Object component) {
-    return facts(type).stream()
-        .filter(fact -> Snapshot.components(fact).contains(component))
-        .toList();
+    return scene.facts().with(type, component);
   }
 
   /**
@@ -103,6 +109,8 @@ public sealed class FabricView permits SwitchView {
    * @param function pure; to be shared, it must capture nothing, like {@code Tree::of}
    */
   public <A, T> T shared(BiFunction<FabricView, A, T> function, A argument) {
-    return function.apply(new FabricView(snapshot, app), argument);
+    return scene.memo(
+        new Call(app, function, argument),
+        () -> function.apply(new FabricView(snapshot, scene, app), argument));
   }
 }

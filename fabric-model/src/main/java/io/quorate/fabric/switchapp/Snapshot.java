@@ -5,6 +5,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4Address;
@@ -12,18 +13,20 @@ import io.quorate.fabric.pipeline.App;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Internal: calls the apps of a pipeline for one state of the links and stores. A failing app
- * causes a {@code BadFile}.
+ * Internal: calls the apps of a pipeline for one state of the links and stores, and keeps their
+ * facts and tables. After the state has changed, {@link #refresh} runs again only the code that has
+ * read what changed. A failing app causes a {@code BadFile}.
  */
 public final class Snapshot {
 
@@ -31,6 +34,7 @@ public final class Snapshot {
   public interface State {
     List<Link> liveLinks();
 
+    /** A view, which shows later changes. */
     default SortedMap<String, String> store(String app) {
       return Collections.emptySortedMap();
     }
@@ -40,53 +44,128 @@ public final class Snapshot {
     }
   }
 
+  // The order in which things are computed. Pieces of tables follow, the outer ones first.
+  private static final int BEFORE_FACTS_RANK = 0;
+  private static final int FACTS_RANK = 1;
+  private static final int AFTER_FACTS_RANK = 2;
+  static final int TABLE_RANK = 3;
+
   /** In the range that RFC 2544 reserves for tests. */
   private static final int TRIAL_ADDRESS = Ipv4Address.parse("198.18.0.1");
 
-  private final AppPipeline pipeline;
-  private final Fabric fabric;
-  private final State state;
-  private final List<Record> given;
-  private final Map<String, List<? extends Record>> factsByApp = new LinkedHashMap<>();
-  private @Nullable Topology topology;
+  private record Wants(String app, String switchName) {}
 
-  private Snapshot(AppPipeline pipeline, Fabric fabric, State state, List<Record> given) {
+  /** One call of {@link SwitchApp#facts}. */
+  private final class Publisher extends Dependencies.Computation {
+    private final App app;
+
+    Publisher(App app) {
+      super(FACTS_RANK);
+      this.app = app;
+    }
+
+    @Override
+    void refresh() {
+      FabricView view = new FabricView(Snapshot.this, withoutFacts, app.name());
+      dependencies.run(
+          this,
+          () ->
+              publish(
+                  new Facts.Origin(app.table(), null),
+                  () -> pipeline.named(app.name()).facts(view)));
+    }
+  }
+
+  private final AppPipeline pipeline;
+  private final State state;
+  private final Dependencies dependencies = new Dependencies();
+  private final Facts facts = new Facts(dependencies);
+  private final Scene withoutFacts;
+  private final Scene scene;
+  private final Map<String, StoreView> stores = new LinkedHashMap<>();
+  private final Map<Facts.Origin, BadFile> failedFacts = new LinkedHashMap<>();
+  private final Set<AppTable> changedTables = new LinkedHashSet<>();
+  private final Map<String, Flow> parsed = new LinkedHashMap<>();
+
+  private Snapshot(AppPipeline pipeline, Fabric fabric, State state) {
     this.pipeline = pipeline;
-    this.fabric = fabric;
     this.state = state;
-    this.given = given;
+    this.withoutFacts =
+        new Scene(dependencies, BEFORE_FACTS_RANK, fabric, state, new Facts(dependencies));
+    this.scene = new Scene(dependencies, AFTER_FACTS_RANK, fabric, state, facts);
   }
 
   /** Collects the facts of all apps, after those that the caller gives. */
   public static Snapshot of(AppPipeline pipeline, Fabric fabric, State state, Record... given) {
-    return new Snapshot(pipeline, fabric, state, List.of(given))
-        .refresh(
-            (_, failure) -> {
-              throw failure;
-            });
+    Snapshot snapshot = new Snapshot(pipeline, fabric, state);
+    snapshot.facts.publish(new Facts.Origin(-1, null), List.of(given));
+    for (App app : pipeline.apps()) {
+      state.store(app.name()).keySet().forEach(key -> snapshot.publishStored(app, key));
+      snapshot.new Publisher(app).refresh();
+    }
+    snapshot.forEachFailedFacts(
+        (_, failure) -> {
+          throw failure;
+        });
+    return snapshot;
+  }
+
+  /** An origin that fails keeps its facts. */
+  private void publish(Facts.Origin origin, Supplier<List<Record>> code) {
+    try {
+      facts.publish(origin, AppErrors.guard(appOf(origin), code));
+      failedFacts.remove(origin);
+    } catch (BadFile e) {
+      failedFacts.put(origin, e);
+    }
+  }
+
+  private void publishStored(App app, String key) {
+    String value = state.store(app.name()).get(key);
+    publish(
+        new Facts.Origin(app.table(), key),
+        () -> value == null ? List.of() : pipeline.named(app.name()).factsOf(key, value));
+  }
+
+  private App appOf(Facts.Origin origin) {
+    return pipeline.apps().stream()
+        .filter(app -> app.table() == origin.table())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Visits the apps that cannot tell their facts in the current state. */
+  public void forEachFailedFacts(BiConsumer<App, BadFile> visitor) {
+    failedFacts.forEach((origin, failure) -> visitor.accept(appOf(origin), failure));
+  }
+
+  /** A stored value has come, gone or changed; {@link #refresh} must follow. */
+  public void storeChanged(App app, String key) {
+    store(app.name()).changed(key);
+    publishStored(app, key);
+  }
+
+  /** The state has other live links; {@link #refresh} must follow. */
+  public void linksChanged() {
+    dependencies.changed(Scene.LINKS, null);
   }
 
   /**
-   * A snapshot of the current state. An app that fails keeps its facts, unless {@code failed}
-   * throws.
+   * Returns the tables that may have changed since they were {@linkplain AppTable#accept taken}.
    */
-  public Snapshot refresh(BiConsumer<App, BadFile> failed) {
-    Snapshot bare = new Snapshot(pipeline, fabric, state, List.of());
-    Snapshot next = new Snapshot(pipeline, fabric, state, given);
-    next.factsByApp.putAll(factsByApp);
-    for (App app : pipeline.apps()) {
-      try {
-        FabricView view = new FabricView(bare, app.name());
-        ConfiguredApp<?> code = pipeline.named(app.name());
-        List<Record> facts = new ArrayList<>();
-        view.store().forEach((key, value) -> facts.addAll(code.factsOf(key, value)));
-        facts.addAll(code.facts(view));
-        next.factsByApp.put(app.name(), facts);
-      } catch (BadFile e) {
-        failed.accept(app, e);
-      }
-    }
-    return next;
+  public List<AppTable> refresh() {
+    dependencies.settle();
+    return List.copyOf(changedTables);
+  }
+
+  /** Switches share the entries that they parse until this is called. */
+  public void forgetParsed() {
+    parsed.clear();
+  }
+
+  /** Saves the parsing of the entries that a table of another snapshot has. */
+  public void reuseParsed(AppTable table) {
+    table.shareParsed(parsed);
   }
 
   /**
@@ -114,76 +193,74 @@ public final class Snapshot {
     }
   }
 
+  /** An app's table as text. */
   public Table table(App app, String switchName) {
-    SwitchView view = new SwitchView(this, app.name(), switchName);
-    return pipeline
-        .named(app.name())
-        .fill(new Table(this, app, switchName), view, pipeline.gotos(app));
+    AppTable table = watch(app, switchName, Names.NONE);
+    table.requireFilled();
+    return table.writer();
   }
 
-  /** Parses and checks an app's table; lines that the previous one has are not parsed again. */
-  public ParsedTable parse(App app, String switchName, Names names, ParsedTable previous) {
-    Table table = table(app, switchName);
+  /** An app's table, parsed and checked. */
+  public ParsedTable parse(App app, String switchName, Names names) {
+    return watch(app, switchName, names).parsed();
+  }
+
+  /** An app's table, which {@link #refresh} keeps current. It has yet to be checked. */
+  public AppTable watch(App app, String switchName, Names names) {
     Set<Integer> targets = new TreeSet<>(List.of(app.table(), Action.Resubmit.CURRENT));
     Stream.concat(app.gotos().stream(), app.lookups().stream())
         .forEach(name -> targets.add(app(name).table()));
-    return AppErrors.guard(app, () -> ParsedTable.of(table, app.table(), targets, names, previous));
+    return new AppTable(
+        this, app, switchName, new EntryParser(app.table(), targets, names, parsed));
   }
 
   /** Ignores a frame that is too short or comes from a port that the fabric does not have. */
   public Reaction packetIn(App app, String switchName, int inPort, byte[] frame, long nowNs) {
-    SwitchView view = new SwitchView(this, app.name(), switchName);
-    return view.ports().stream()
-        .filter(port -> port.number() == inPort && Ethernet.isWhole(frame))
-        .findFirst()
+    dependencies.dropUnreadMemos();
+    SwitchView view = view(app.name(), switchName);
+    return scene
+        .port(switchName, inPort)
+        .filter(_ -> Ethernet.isWhole(frame))
         .map(port -> pipeline.named(app.name()).packetIn(new Packet(port, frame, nowNs), view))
         .orElseGet(Reaction::new);
   }
 
   /** The fabric as an app sees it. */
   public FabricView view(App app) {
-    return new FabricView(this, app.name());
+    return new FabricView(this, scene, app.name());
   }
 
   public Reaction expired(App app, String key, String value) {
-    return pipeline.named(app.name()).expired(key, value, new FabricView(this, app.name()));
+    dependencies.dropUnreadMemos();
+    return pipeline.named(app.name()).expired(key, value, view(app));
   }
 
-  Fabric fabric() {
-    return fabric;
+  void fill(App app, String switchName, Table own) {
+    pipeline.named(app.name()).fill(own, view(app.name(), switchName), pipeline.gotos(app));
   }
 
-  State state() {
-    return state;
+  private SwitchView view(String app, String switchName) {
+    return new SwitchView(this, scene, app, switchName);
   }
 
-  Topology topology() {
-    if (topology == null) {
-      topology =
-          new Topology(fabric, state.liveLinks(), facts(Port.class), facts(AddressLease.class));
-    }
-    return topology;
+  Dependencies dependencies() {
+    return dependencies;
   }
 
-  <F> List<F> facts(Class<F> type) {
-    return Stream.concat(given.stream(), factsByApp.values().stream().flatMap(List::stream))
-        .filter(type::isInstance)
-        .map(type::cast)
-        .toList();
+  Set<AppTable> changedTables() {
+    return changedTables;
   }
 
-  static List<Object> components(Record fact) {
-    List<Object> values = new ArrayList<>();
-    for (java.lang.reflect.RecordComponent each : fact.getClass().getRecordComponents()) {
-      try {
-        java.lang.reflect.Method accessor = each.getAccessor();
-        accessor.setAccessible(true);
-        values.add(accessor.invoke(fact));
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException(e);
-      }
-    }
-    return values;
+  Scene scene() {
+    return scene;
+  }
+
+  StoreView store(String app) {
+    return stores.computeIfAbsent(app, _ -> new StoreView(dependencies, app, state.store(app)));
+  }
+
+  SortedMap<String, String> timers(String app) {
+    return state.timers(app);
   }
 
   <C extends Record> List<C> configs(Class<C> type) {
@@ -195,7 +272,14 @@ public final class Snapshot {
   }
 
   List<String> wants(String app, String switchName) {
-    return pipeline.named(app).wants(new SwitchView(this, app, switchName));
+    return scene.memo(
+        new Wants(app, switchName), () -> pipeline.named(app).wants(view(app, switchName)));
+  }
+
+  /** Changes less often than {@link #wants}. */
+  boolean wantsAll(String app, String switchName) {
+    return scene.memo(
+        List.of("all", new Wants(app, switchName)), () -> wants(app, switchName).contains(""));
   }
 
   Register register(String app, String name) {

@@ -5,10 +5,12 @@ import java.util.List;
 /** The current state of the fabric, seen from one switch. */
 public final class SwitchView extends FabricView {
 
+  private final Scene scene;
   private final String name;
 
-  SwitchView(Snapshot snapshot, String app, String name) {
-    super(snapshot, app);
+  SwitchView(Snapshot snapshot, Scene scene, String app, String name) {
+    super(snapshot, scene, app);
+    this.scene = scene;
     this.name = name;
   }
 
@@ -18,6 +20,6 @@ public final class SwitchView extends FabricView {
 
   /** The ports of this switch, ascending by number. */
   public List<Port> ports() {
-    return allPorts().stream().filter(port -> port.switchName().equals(name)).toList();
+    return scene.ports(name);
   }
 }

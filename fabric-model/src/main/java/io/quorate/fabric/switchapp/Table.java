@@ -3,16 +3,11 @@ package io.quorate.fabric.switchapp;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Meter;
-import io.quorate.fabric.flow.Pipeline;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.random.TextDigest;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -45,12 +40,10 @@ public final class Table {
   private final Snapshot snapshot;
   private final App app;
   private final String switchName;
-  private final Set<Line> lines = new LinkedHashSet<>();
-  private final List<String> groups = new ArrayList<>();
-  private final Set<Long> learnedCookies = new LinkedHashSet<>();
-  private final Map<Long, Integer> ratesByMeter = new LinkedHashMap<>();
+  private final AppTable table;
 
-  Table(Snapshot snapshot, App app, String switchName) {
+  Table(Snapshot snapshot, App app, String switchName, AppTable table) {
+    this.table = table;
     this.snapshot = snapshot;
     this.app = app;
     this.switchName = switchName;
@@ -74,13 +67,9 @@ public final class Table {
 
   /** As {@link #add}, for entries that a tool should find by a cookie of their own. */
   public void addWithCookie(long cookie, int priority, String match, String... actions) {
-    if (lines.size() == Pipeline.FLOWS_MAX) {
-      throw AppErrors.refusal(
-          "more than " + Pipeline.FLOWS_MAX + " entries", "a switch cannot hold more");
-    }
     String head =
         "cookie=0x" + Long.toHexString(cookie) + ",table=" + app.table() + ",priority=" + priority;
-    lines.add(new Line(cookie, join(head, match, "actions=" + join(actions))));
+    table.add(new Line(cookie, join(head, match, "actions=" + join(actions))));
   }
 
   /**
@@ -90,17 +79,23 @@ public final class Table {
    * change them or what they refer to. Pieces may contain pieces.
    */
   public void piece(Runnable entries) {
-    entries.run();
+    table.running().addPiece(entries);
   }
 
   /** A {@link #piece} for each port of this switch. The caller does not depend on the ports. */
   public void forEachPort(Consumer<Port> entries) {
-    new SwitchView(snapshot, app.name(), switchName).ports().forEach(entries);
+    Scene scene = snapshot.scene();
+    piece(
+        () -> {
+          for (int number : scene.portNumbers(switchName)) {
+            piece(() -> entries.accept(scene.port(switchName, number).orElseThrow()));
+          }
+        });
   }
 
   /** A {@link #piece} for each distinct fact of a type. The caller does not depend on the facts. */
   public <F extends Record> void forEachFact(Class<F> type, Consumer<F> entries) {
-    snapshot.facts(type).stream().distinct().forEach(entries);
+    table.running().addPieces(snapshot.scene().facts().items(type), entries);
   }
 
   /**
@@ -108,14 +103,16 @@ public final class Table {
    * The caller does not depend on the store.
    */
   public void forEachStored(String prefix, BiConsumer<String, String> entries) {
-    snapshot.state().store(app.name()).tailMap(prefix).entrySet().stream()
-        .takeWhile(each -> each.getKey().startsWith(prefix))
-        .forEach(each -> entries.accept(each.getKey(), each.getValue()));
+    StoreView store = snapshot.store(app.name());
+    table
+        .running()
+        .addPieces(
+            store.keys(prefix), key -> entries.accept(key, Objects.requireNonNull(store.get(key))));
   }
 
   /** Adds a group in {@code ovs-ofctl add-group} syntax; its id must be unique on the switch. */
   public void addGroup(String group) {
-    groups.add(group);
+    table.add(new Contents.GroupText(group));
   }
 
   /** Joins conditions or actions with commas, skipping the empty ones. */
@@ -194,7 +191,7 @@ public final class Table {
   }
 
   private List<String> wantingAll() {
-    return gotos().stream().filter(name -> snapshot.wants(name, switchName).contains("")).toList();
+    return gotos().stream().filter(name -> snapshot.wantsAll(name, switchName)).toList();
   }
 
   /**
@@ -204,6 +201,10 @@ public final class Table {
    * @param actions run before each goto; may be empty
    */
   public void addWantedGotos(String actions) {
+    piece(() -> addGotosForWants(actions));
+  }
+
+  private void addGotosForWants(String actions) {
     int priority = GOTO_PRIORITY_MAX;
     for (String name : gotos()) {
       for (String match : snapshot.wants(name, switchName)) {
@@ -245,7 +246,7 @@ public final class Table {
     String text = join(arguments);
     long digest = TextDigest.of(app.table() + "\n" + scope + "\n" + text);
     long cookie = LEARNED << Integer.SIZE | digest >>> Integer.SIZE;
-    learnedCookies.add(cookie);
+    table.add(new Installed.Learned(cookie));
     return "learn(table="
         + app.table()
         + ",cookie=0x"
@@ -278,12 +279,18 @@ public final class Table {
         meter == 0
             ? FIRST_METER + app.table()
             : FURTHER_METERS + METERS_PER_APP * app.table() + meter;
-    if (perSecond < 1 || ratesByMeter.computeIfAbsent(id, _ -> perSecond) != perSecond) {
-      throw AppErrors.refusal(
-          "a limit of " + perSecond + " packets a second",
-          "use one positive rate in all entries of a meter");
+    if (perSecond < 1) {
+      throw badRate(perSecond);
     }
+    List<Meter.Band> bands = List.of(new Meter.Band(perSecond, 0));
+    table.add(new Installed.OfMeter(new Meter(id, Meter.Unit.PKTPS, bands)));
     return "meter:" + id;
+  }
+
+  static IllegalArgumentException badRate(long perSecond) {
+    return AppErrors.refusal(
+        "a limit of " + perSecond + " packets a second",
+        "use one positive rate in all entries of a meter");
   }
 
   /** True for the ids that {@link #limit} gives to meters. */
@@ -307,24 +314,11 @@ public final class Table {
 
   /** The entries added so far. */
   public List<Line> lines() {
-    return List.copyOf(lines);
+    return table.added(Line.class);
   }
 
   /** The groups added so far. */
   public List<String> groups() {
-    return List.copyOf(groups);
-  }
-
-  List<Long> learnedCookies() {
-    return List.copyOf(learnedCookies);
-  }
-
-  List<Meter> meters() {
-    return ratesByMeter.entrySet().stream()
-        .map(
-            each ->
-                new Meter(
-                    each.getKey(), Meter.Unit.PKTPS, List.of(new Meter.Band(each.getValue(), 0))))
-        .toList();
+    return table.added(Contents.GroupText.class).stream().map(Contents.GroupText::text).toList();
   }
 }

@@ -8,40 +8,34 @@ import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.link.LinkPorts;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
-/** Ports and hosts: the fabric's description combined with link states, VLANs and leases. */
+/** The ports: the fabric's description combined with link states and VLANs. */
 final class Topology {
 
   private final List<Port> ports;
   private final Map<String, Port> portsByName = new LinkedHashMap<>();
-  private final Map<String, List<Host>> hosts = new LinkedHashMap<>();
+  private final Map<String, List<Port>> portsBySwitch = new LinkedHashMap<>();
+  private final Set<String> hosts = new LinkedHashSet<>();
 
-  Topology(Fabric fabric, List<Link> liveLinks, List<Port> published, List<AddressLease> leases) {
-    fabric.networkHosts().forEach(host -> hosts.put(host.name(), new ArrayList<>()));
+  Topology(Fabric fabric, List<Link> liveLinks, List<Port> published) {
+    fabric.networkHosts().forEach(host -> hosts.add(host.name()));
     ports = readPorts(fabric, liveLinks, published);
     for (Port port : ports) {
+      portsBySwitch.computeIfAbsent(port.switchName(), _ -> new ArrayList<>()).add(port);
       if (port.edge()) {
         portsByName.merge(port.peer(), port, (one, other) -> inUse(fabric, one, other));
       }
       portsByName.putIfAbsent(port.switchName() + ":" + port.peer(), port);
       portsByName.put(port.switchName() + ":" + port.name(), port);
       portsByName.put(port.switchName() + ":" + port.number(), port);
-    }
-    for (Host host : fabric.networkHosts()) {
-      Stream<Host> leased =
-          leases.stream()
-              .filter(lease -> lease.mac().bits() == host.mac())
-              .map(lease -> host.withIpv4(lease.ip().bits()));
-      hosts.put(host.name(), host.usesDhcp() ? leased.toList() : List.of(host));
     }
   }
 
@@ -57,11 +51,11 @@ final class Topology {
     LinkPorts plugs = new LinkPorts(fabric);
     Set<String> live = new LinkedHashSet<>(liveLinks.stream().map(Link::name).toList());
     Set<String> hidden = new LinkedHashSet<>(fabric.hosts().stream().map(Host::name).toList());
-    hidden.removeAll(hosts.keySet());
+    hidden.removeAll(hosts);
     Map<String, Port> byNumber = new LinkedHashMap<>();
     for (Switch each : fabric.switches()) {
       for (Switch.Port port : each.ports()) {
-        boolean edge = hosts.containsKey(port.peer());
+        boolean edge = hosts.contains(port.peer());
         Link link = plugs.link(each.name(), port.number());
         boolean up = link != null && live.contains(link.name());
         if (!hidden.contains(port.peer())) {
@@ -84,6 +78,14 @@ final class Topology {
     return ports;
   }
 
+  List<Port> ports(String switchName) {
+    return List.copyOf(portsBySwitch.getOrDefault(switchName, List.of()));
+  }
+
+  Optional<Port> port(String switchName, int number) {
+    return Optional.ofNullable(portsByName.get(switchName + ":" + number));
+  }
+
   Port port(String name) {
     return find(portsByName, name, "port");
   }
@@ -97,15 +99,7 @@ final class Topology {
     return List.copyOf(vlans);
   }
 
-  List<Host> hosts() {
-    return hosts(hosts.keySet());
-  }
-
-  List<Host> hosts(Collection<String> names) {
-    return names.stream().distinct().flatMap(name -> find(hosts, name, "host").stream()).toList();
-  }
-
-  private static <T> T find(Map<String, T> known, String name, String what) {
+  static <T> T find(Map<String, T> known, String name, String what) {
     T found = known.get(name);
     if (found == null) {
       throw AppErrors.refusal(

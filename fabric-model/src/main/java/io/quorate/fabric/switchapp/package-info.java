@@ -3,7 +3,8 @@
  * and what it may return. {@code docs/switch-apps.md} shows how to write one. This package knows no
  * particular app and does no I/O.
  *
- * <p>Offered to programs, except for {@code Snapshot}, which calls the apps and is internal.
+ * <p>Offered to programs, except for {@code Snapshot}, {@code AppTable} and {@code Installed},
+ * through which the controller calls the apps.
  */
 @NullMarked
 package io.quorate.fabric.switchapp;
