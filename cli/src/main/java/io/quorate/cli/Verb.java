@@ -23,6 +23,7 @@ enum Verb {
   COMPARE("Compare the flow counters and slot values of two runs of one scenario."),
   COLLECT("Receive sFlow, NetFlow and IPFIX, and print flow rates with error bounds."),
   TRUNK("Connect the UDP endpoints of several machines over TCP, or measure such a trunk."),
+  NODE("Show, back up, restore or recover the groups of a node."),
   SOAK("Run fabrics with many seeds, each with its own faults, until one fails."),
   LIVE("Build, run, break and remove a fabric on real Open vSwitch."),
   DOCTOR("Check that this machine can run live fabrics, and suggest fixes."),
@@ -62,6 +63,7 @@ enum Verb {
           case COMPARE -> new CommandLine(new CompareVerb(console));
           case COLLECT -> new CommandLine(new CollectVerb(console));
           case TRUNK -> TrunkVerb.commandLine(console);
+          case NODE -> NodeVerb.commandLine(console);
           case SOAK -> new CommandLine(new SoakVerb(console));
           case LIVE -> LiveVerb.commandLine(console);
           case DOCTOR -> new CommandLine(new DoctorVerb(console));

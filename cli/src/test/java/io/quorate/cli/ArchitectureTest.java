@@ -456,6 +456,8 @@ final class ArchitectureTest {
         .resideInAPackage("io.quorate.node")
         .and()
         .haveNameNotMatching(".*[.](Node|SystemEnvironment|TrunkTransport|WorkerPool)")
+        .and() // An operator's tools run beside the engine.
+        .haveNameNotMatching(".*[.](ControlSocket|DataDirectory|LockedDirectory|Restoration)")
         .should()
         .dependOnClassesThat(
             named(

@@ -180,24 +180,24 @@ final class Compaction {
       return;
     }
     driver.setPaused(true);
-    new SnapshotFile(group)
-        .restore(
-            restored -> {
-              SnapshotFile.Header header = restored.orElseThrow().header();
-              state.restore(header.slot(), header.groupState());
-              recent.restartAt(header.slot());
-              driver.setPaused(false);
-              driver.install(header);
-              logBytes = 0;
-              group.node().counters().snapshotsInstalled.increment();
-              LOG.info(
-                  "{}: caught up to slot {} with a snapshot of {} bytes",
-                  group,
-                  header.slot(),
-                  fetched.size());
-              finish(header.slot(), fetched.size());
-              onInstalled.run();
-            });
+    SnapshotFile.restore(
+        group,
+        restored -> {
+          SnapshotFile.Header header = restored.orElseThrow().header();
+          state.restore(header.slot(), header.groupState());
+          recent.restartAt(header.slot());
+          driver.setPaused(false);
+          driver.install(header);
+          logBytes = 0;
+          group.node().counters().snapshotsInstalled.increment();
+          LOG.info(
+              "{}: caught up to slot {} with a snapshot of {} bytes",
+              group,
+              header.slot(),
+              fetched.size());
+          finish(header.slot(), fetched.size());
+          onInstalled.run();
+        });
   }
 
   // ---------------------------------------------------------------- the snapshot in progress

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -190,6 +191,20 @@ public final class Group {
   /** Writes a snapshot of this member now. The node also does that by itself as the log grows. */
   public CompletableFuture<Void> snapshot() {
     return change(new GroupOperation.Snapshot(), config.changeTimeout());
+  }
+
+  /**
+   * Writes a {@link Backup} that has every command answered anywhere before this call. It needs a
+   * majority, and takes a {@link #snapshot}; commands go on meanwhile. Another thread then writes
+   * and flushes the stream, without a deadline, and leaves it open. After a failure the stream
+   * holds no valid backup.
+   */
+  public CompletableFuture<Backup> backup(OutputStream out) {
+    BackupJob job = new BackupJob(Objects.requireNonNull(out));
+    return barrier()
+        .thenCompose(_ -> snapshot())
+        .thenCompose(_ -> change(job, NodeConfig.TIMEOUT_MAX))
+        .thenApply(_ -> job.result());
   }
 
   public GroupStatus status() {

@@ -5,7 +5,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /** An operation that a caller requests from a group. */
 @SuppressWarnings("ArrayRecordComponent") // Operations are never compared.
 sealed interface GroupOperation
-    permits Command,
+    permits BackupJob,
+        Command,
         GroupOperation.Barrier,
         GroupOperation.Create,
         GroupOperation.Report,

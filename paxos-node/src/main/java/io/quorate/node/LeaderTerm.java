@@ -19,6 +19,14 @@ final class LeaderTerm {
   private long startMs;
   private long timeMs;
 
+  /** The time before the first term of a group that continues another's. */
+  static LeaderTerm at(long timeMs) {
+    LeaderTerm term = new LeaderTerm();
+    term.startMs = timeMs;
+    term.timeMs = timeMs;
+    return term;
+  }
+
   /** Names the term. */
   long firstSlot() {
     return firstSlot;

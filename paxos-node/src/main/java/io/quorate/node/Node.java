@@ -37,6 +37,7 @@ public final class Node implements AutoCloseable, MeterBinder {
   private final Environment environment;
   private final NodeEngine engine;
   private final NodeMeters meters;
+  private final ControlServer control;
   private boolean closed;
 
   private Node(NodeConfig config, Environment environment) {
@@ -44,6 +45,7 @@ public final class Node implements AutoCloseable, MeterBinder {
     this.environment = environment;
     this.engine = new NodeEngine(config, environment);
     this.meters = new NodeMeters(engine.context());
+    this.control = new ControlServer(config, engine);
   }
 
   /**
@@ -52,7 +54,9 @@ public final class Node implements AutoCloseable, MeterBinder {
    * whose message says why, and leaves nothing open.
    */
   public static Node open(NodeConfig config) {
-    return open(config, SystemEnvironment.open(config));
+    Node node = open(config, SystemEnvironment.open(config));
+    node.control.start();
+    return node;
   }
 
   /** Opens a node in another environment, such as a simulator. The node closes the environment. */
@@ -177,6 +181,7 @@ public final class Node implements AutoCloseable, MeterBinder {
     closed = true;
     engine.abort();
     meters.close();
+    control.stop();
     environment.close();
     boolean stopped = shutdown().isDone();
     // The disk may hang, and so may the callbacks of futures.
@@ -191,6 +196,7 @@ public final class Node implements AutoCloseable, MeterBinder {
   }
 
   private void closeFiles(boolean loopHasStopped) {
+    control.deleteSocket();
     engine.context().openSnapshots.forEach(SnapshotOutput::closeFile);
     if (loopHasStopped) {
       engine.context().log().close();

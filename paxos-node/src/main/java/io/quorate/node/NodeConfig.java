@@ -34,7 +34,7 @@ public final class NodeConfig {
           "format");
 
   private static final Pattern RATE = Pattern.compile("(?i)/|bit|ps|per");
-  private static final Duration TIMEOUT_MAX = Duration.ofDays(365);
+  static final Duration TIMEOUT_MAX = Duration.ofDays(365);
   private static final int MESSAGE_BYTES_MIN = 3 << 20;
 
   /** Changed only before a configuration is made from it. */

@@ -84,6 +84,11 @@ final class NodeEngine implements Transport.Listener {
     return node;
   }
 
+  /** The groups that are joined or being joined. */
+  List<GroupHost> hosts() {
+    return List.copyOf(allHosts);
+  }
+
   void start() {
     loop.execute(
         () -> {

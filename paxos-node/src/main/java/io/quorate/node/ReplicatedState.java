@@ -174,6 +174,13 @@ final class ReplicatedState {
     return ACCEPTED;
   }
 
+  /** Continues the slots, the time and the sessions of the group that a backup was made of. */
+  void beginAt(long slot, long timeMs, ExecutedCommands executed) {
+    nextSlot = slot;
+    term = LeaderTerm.at(timeMs);
+    sessions = executed;
+  }
+
   /** Encodes all but the user's machine. */
   byte[] save() {
     ByteWriter out = new ByteWriter().putByte(format);

@@ -95,6 +95,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     switch (request.operation()) {
       case GroupOperation.Read read when read.local() -> reads.add(request, true);
       case GroupOperation.Create _ -> request.answer();
+      case BackupJob job -> job.start(group, request);
       case GroupOperation.Snapshot _ -> snapshots.request(request);
       case GroupOperation.Report report -> {
         report.result().set(reporter.report(lagSlots()));

@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.log.SnapshotFiles;
-import java.io.BufferedInputStream;
+import io.quorate.paxos.machine.StateMachine;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,12 +10,14 @@ import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
 
 /**
  * A group's stored snapshot: magic (4 bytes), version (4), header length (4), {@link Header}, the
  * machine's bytes, and a little-endian CRC32C (4) of all that. Members send each other the file as
  * it is.
+ *
+ * <p>Version 2 has a {@link BackupFormat} in place of the machine's bytes. It is only the first
+ * snapshot of a group that was founded from a stopped node's log.
  */
 final class SnapshotFile {
 
@@ -31,6 +33,10 @@ final class SnapshotFile {
 
     /** The file's bytes up to the machine's. */
     byte[] encode() {
+      return encode(PLAIN);
+    }
+
+    byte[] encode(int version) {
       ByteWriter fields =
           new ByteWriter()
               .putInt(clusterId)
@@ -39,7 +45,7 @@ final class SnapshotFile {
               .putBytes(groupState);
       return new ByteWriter()
           .putInt(MAGIC)
-          .putInt(VERSION)
+          .putInt(version)
           .putBytes(fields.toByteArray())
           .toByteArray();
     }
@@ -53,73 +59,106 @@ final class SnapshotFile {
 
   static final int BUFFER_BYTES = 64 << 10;
 
-  private static final int MAGIC = 0x51534E50; // "QSNP"
-  private static final int VERSION = 1;
+  static final int PLAIN = 1;
+  static final int WITH_BACKUP = 2;
 
-  private final GroupContext group;
+  private static final int MAGIC = 0x51534E50; // "QSNP"
+
+  static final class OfAnotherCluster extends IOException {
+    private static final long serialVersionUID = 1;
+
+    OfAnotherCluster() {
+      super(
+          "the snapshot belongs to another group of the same name; if a restore or recovery was interrupted, run it again");
+    }
+  }
+
+  /** Chooses the machine for a snapshot, once the header is known. */
+  @FunctionalInterface
+  interface Target {
+    StateMachine machineFor(Header header) throws IOException;
+  }
+
   private final SnapshotFiles store;
   private final String name;
+  private final int clusterId;
 
   SnapshotFile(GroupContext group) {
-    this.group = group;
-    this.store = group.node().environment().disk().snapshots();
-    this.name = group.name().fileName();
+    this(group.node().environment().disk().snapshots(), group.name(), group.clusterId());
+  }
+
+  SnapshotFile(SnapshotFiles store, GroupName name, int clusterId) {
+    this.store = store;
+    this.name = name.fileName();
+    this.clusterId = clusterId;
   }
 
   /**
    * Loads the snapshot, if there is one, into the machine in the background. A failure stops the
    * group.
    */
-  void restore(Consumer<Optional<Restored>> done) {
+  static void restore(GroupContext group, Consumer<Optional<Restored>> done) {
+    SnapshotFile file = new SnapshotFile(group);
     group.inBackground(
-        this::load,
+        () -> file.verifyAndLoad(group.machine()),
         done,
         cause -> {
           throw new DamagedStateException("its snapshot cannot be loaded: " + cause, cause);
         });
   }
 
-  private Optional<Restored> load() throws IOException {
-    long size;
-    try {
-      size = verify();
+  private Optional<Restored> verifyAndLoad(StateMachine machine) throws IOException {
+    try (InputStream in = store.open(name, 0)) {
+      new Body(in).transferTo(OutputStream.nullOutputStream());
     } catch (NoSuchFileException _) {
       return Optional.empty();
     }
-    long length = size - Integer.BYTES;
-    try (InputStream in =
-        new BufferedInputStream(new Prefix(store.open(name, 0), length), BUFFER_BYTES)) {
-      Header header = readHeader(new DataInputStream(in));
-      MachineSnapshots.restore(group.machine(), in);
-      return Optional.of(new Restored(header, size));
-    }
+    return load(_ -> machine);
   }
 
-  /** Returns the file's size if its checksum is right. */
-  private long verify() throws IOException {
-    try (InputStream in = store.open(name, 0)) {
-      CRC32C checksum = new CRC32C();
-      long size = in.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
-      if (checksum.getValue() != CHECKSUM_RESIDUE) {
-        throw new IOException("the checksum of " + name + " is wrong");
+  /**
+   * Reads the snapshot, if there is one, in one pass, so the file may be replaced meanwhile. The
+   * machine gets bytes before their checksum is verified. Blocks.
+   */
+  Optional<Restored> load(Target target) throws IOException {
+    InputStream file;
+    try {
+      file = store.open(name, 0);
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
+    try (file) {
+      Body body = new Body(file);
+      DataInputStream in = new DataInputStream(body);
+      if (in.readInt() != MAGIC) {
+        throw new IOException("the file is not a snapshot");
       }
-      return size;
+      int version = Formats.require(in.readInt(), WITH_BACKUP);
+      Header header = readHeader(in);
+      if (version == PLAIN) {
+        MachineSnapshots.restore(target.machineFor(header), body);
+      } else {
+        new BackupFormat(body).load(target.machineFor(header));
+      }
+      body.transferTo(OutputStream.nullOutputStream());
+      return Optional.of(new Restored(header, body.size));
     }
   }
 
   private Header readHeader(DataInputStream in) throws IOException {
-    if (in.readInt() != MAGIC) {
-      throw new IOException("the file is not a snapshot");
-    }
-    Formats.require(in.readInt(), VERSION);
     ByteReader fields = new ByteReader(in.readNBytes(in.readInt()));
     Header header =
         new Header(
             fields.getInt(), fields.getNonNegativeLong(), fields.getBytes(), fields.getBytes());
-    if (header.clusterId() != group.clusterId()) {
-      throw new IOException("it belongs to another group of the same name");
+    if (header.clusterId() != clusterId) {
+      throw new OfAnotherCluster();
     }
     return header;
+  }
+
+  /** The bytes that end a file. */
+  static byte[] seal(SnapshotFiles.Writer file) {
+    return new ByteWriter().putInt(Integer.reverseBytes(file.checksum())).toByteArray();
   }
 
   /** Reads a part of the file. Blocks. */
@@ -131,36 +170,50 @@ final class SnapshotFile {
     }
   }
 
-  /** The first bytes of a stream. */
-  private static final class Prefix extends InputStream {
+  /** A file without its checksum, which is verified at the end. Closing it does nothing. */
+  private final class Body extends InputStream {
     private final InputStream in;
-    private long left;
+    private final CRC32C checksum = new CRC32C();
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private int start;
+    private int end;
+    private long size;
 
-    Prefix(InputStream in, long length) {
+    Body(InputStream in) {
       this.in = in;
-      this.left = length;
     }
 
     @Override
     public int read() throws IOException {
-      return left-- > 0 ? in.read() : -1;
+      return available() > 0 ? Byte.toUnsignedInt(buffer[start++]) : -1;
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-      int read = left > 0 ? in.read(bytes, offset, (int) Math.min(length, left)) : -1;
-      left -= Math.max(0, read);
-      return read;
+      int count = Math.min(length, available());
+      System.arraycopy(buffer, start, bytes, offset, count);
+      start += count;
+      return count == 0 && length > 0 ? -1 : count;
     }
 
+    /**
+     * Is 0 only at the end. The last bytes of the buffer are held back: they may be the checksum.
+     */
     @Override
-    public int available() {
-      return Math.clamp(left, 0, Integer.MAX_VALUE);
-    }
-
-    @Override
-    public void close() throws IOException {
-      in.close();
+    public int available() throws IOException {
+      if (end - start <= Integer.BYTES) {
+        System.arraycopy(buffer, start, buffer, 0, end - start);
+        end -= start;
+        start = 0;
+        int count = in.readNBytes(buffer, end, buffer.length - end);
+        checksum.update(buffer, end, count);
+        end += count;
+        size += count;
+        if (end < buffer.length && checksum.getValue() != CHECKSUM_RESIDUE) {
+          throw new IOException("the checksum of " + name + " is wrong");
+        }
+      }
+      return Math.max(0, end - start - Integer.BYTES);
     }
   }
 }

@@ -76,7 +76,7 @@ final class SnapshotOutput extends OutputStream {
 
   /** Appends the checksum, and commits. */
   long sealAndCommit() throws IOException {
-    write(new ByteWriter().putInt(Integer.reverseBytes(file().checksum())).toByteArray());
+    write(SnapshotFile.seal(file()));
     return commit();
   }
 

@@ -27,6 +27,7 @@ final class SystemEnvironment implements Environment {
   private final Disk disk;
   private final WorkerPool background;
   private final WorkerPool queries;
+  private final WorkerPool backups;
   private final WorkerPool listeners;
   private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
@@ -35,6 +36,7 @@ final class SystemEnvironment implements Environment {
     this.disk = disk;
     this.background = new WorkerPool("quorate-node-" + id + "-snapshots", BACKGROUND_THREADS);
     this.queries = new WorkerPool("quorate-node-" + id + "-queries", QUERY_THREADS);
+    this.backups = new WorkerPool("quorate-node-" + id + "-backups", BACKGROUND_THREADS);
     this.listeners = new WorkerPool("quorate-node-" + id + "-listeners", 1);
   }
 
@@ -87,6 +89,11 @@ final class SystemEnvironment implements Environment {
   }
 
   @Override
+  public Executor backups() {
+    return backups;
+  }
+
+  @Override
   public void pause(long delayNs) throws InterruptedIOException {
     try {
       Thread.sleep(Duration.ofNanos(delayNs));
@@ -110,6 +117,7 @@ final class SystemEnvironment implements Environment {
   public void close() {
     transport.close();
     queries.abort();
+    backups.abort();
     background.abort();
     listeners.finish();
   }

@@ -2,8 +2,17 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.Checker;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.check.history.HistoryWriter;
+import io.quorate.check.model.Models;
+import io.quorate.check.model.Reading;
+import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -77,18 +86,31 @@ final class MapClients {
     return outcome.startsWith("ok");
   }
 
-  /** Waits until every node has acknowledged so many more appends. */
+  /** Waits until every node that is serving has acknowledged so many more appends. */
   void awaitAppends(int count) throws InterruptedException {
     acknowledged.forEach(Semaphore::drainPermits);
     for (int i = 0; i < nodes.size(); i++) {
-      assertThat(acknowledged.get(i).tryAcquire(count, PATIENCE_NS, TimeUnit.NANOSECONDS))
+      assertThat(
+              !nodes.get(i).isServing()
+                  || acknowledged.get(i).tryAcquire(count, PATIENCE_NS, TimeUnit.NANOSECONDS))
           .as("node %d makes progress", i + 1)
           .isTrue();
     }
   }
 
+  /** Ends the history, saves it in the folder, and checks it. */
+  Verdict check(Path folder) throws IOException {
+    History history = finish();
+    HistoryWriter.writeEdn(history, folder.resolve("history.edn"));
+    Verdict verdict =
+        Checker.check(
+            history, Models.keyValue("", Reading.DEFAULT), Budget.of(Duration.ofMinutes(5)));
+    System.out.println(history.size() + " operations: " + verdict.getClass().getSimpleName());
+    return verdict;
+  }
+
   /** Stops the load, reads every key at every node, and returns the history. */
-  History finish() {
+  private History finish() {
     stop();
     int keys = operations.get() / OPERATIONS_PER_KEY + KEYS_AT_ONCE;
     List<CompletableFuture<Void>> reads = new ArrayList<>();

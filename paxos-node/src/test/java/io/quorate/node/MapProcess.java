@@ -28,6 +28,10 @@ final class MapProcess {
   }
 
   void launch() throws IOException {
+    launch(System.getProperty("java.class.path"));
+  }
+
+  void launch(String classPath) throws IOException {
     Process started =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -37,7 +41,7 @@ final class MapProcess {
                 "-XX:+UseSerialGC",
                 "-XX:-UsePerfData",
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 MapServer.class.getName(),
                 config.toString())
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))

@@ -69,6 +69,15 @@ final class MapServer {
       case "get" -> {
         return Objects.requireNonNull(group).read(bytes);
       }
+      case "lead" -> {
+        return Objects.requireNonNull(group)
+            .transferLeadership(Integer.parseInt(argument))
+            .thenApply(_ -> new byte[0]);
+      }
+      case "format" -> {
+        int format = Objects.requireNonNull(group).status().format();
+        return CompletableFuture.completedFuture(Journal.bytes(String.valueOf(format)));
+      }
       case "open" -> group = Node.open(config).join("map", new TextMap());
       case "power-on" -> powerOn(Integer.parseInt(argument));
       case "skip-syncs" -> power.skipSyncs();

@@ -2,19 +2,9 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.check.Checker;
-import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryWriter;
-import io.quorate.check.model.Models;
-import io.quorate.check.model.Reading;
-import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -131,13 +121,7 @@ final class NodeCrashTest {
   private void assertVerdict(MapClients clients, Class<? extends Verdict> expected)
       throws IOException, InterruptedException {
     clients.awaitAppends(1);
-    History history = clients.finish();
-    HistoryWriter.writeEdn(history, folder.resolve("history.edn"));
-    Verdict verdict =
-        Checker.check(
-            history, Models.keyValue("", Reading.DEFAULT), Budget.of(Duration.ofMinutes(5)));
-    System.out.println(history.size() + " operations: " + verdict.getClass().getSimpleName());
-    assertThat(verdict)
+    assertThat(clients.check(folder))
         .as(
             "-Dtest=NodeCrashTest -Dquorate.seed=%d -Dquorate.kills=%d -Dquorate.powerCuts=%d, in %s",
             SEED, KILLS, POWER_CUTS, folder)
@@ -145,40 +129,11 @@ final class NodeCrashTest {
   }
 
   private MapClients launch(String snapshotAfter) throws IOException {
-    // Below the ephemeral range, so that no connection takes the port of a node that is down.
-    int[] ports =
-        new Random()
-            .ints(10_000, 32_000)
-            .distinct()
-            .filter(NodeCrashTest::isFree)
-            .limit(3)
-            .toArray();
-    for (int id = 1; id <= 3; id++) {
-      String yaml =
-          """
-          id: %d
-          listen: 127.0.0.1:%d
-          data: data-%d
-          election-timeout: 250ms
-          snapshot-after: %s
-          peers:
-            - {id: 1, address: "127.0.0.1:%d"}
-            - {id: 2, address: "127.0.0.1:%d"}
-            - {id: 3, address: "127.0.0.1:%d"}
-          """
-              .formatted(id, ports[id - 1], id, snapshotAfter, ports[0], ports[1], ports[2]);
-      nodes.add(new MapProcess(Files.writeString(folder.resolve(id + ".yaml"), yaml)));
+    for (Path file : NodeFiles.write(folder, "snapshot-after: " + snapshotAfter, 1, 2, 3)) {
+      nodes.add(new MapProcess(file));
       nodes.getLast().launch();
     }
     load = new MapClients(nodes);
     return load;
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException _) {
-      return false;
-    }
   }
 }

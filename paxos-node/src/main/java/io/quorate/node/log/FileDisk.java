@@ -20,14 +20,17 @@ public final class FileDisk implements Disk {
   private volatile Consumer<String> failureListener = _ -> {};
 
   FileDisk(Path folder, int node, Executor owner, int segmentBytes, Opening opening) {
-    String identity = "format " + FORMAT + "\nnode " + node + "\n";
     this.log =
         WriteAheadLog.open(
-            new WriteAheadLog.Layout(folder, identity, segmentBytes, Long.MAX_VALUE),
+            new WriteAheadLog.Layout(folder, identity(node), segmentBytes, Long.MAX_VALUE),
             owner,
             line -> failureListener.accept(line),
             opening);
     this.snapshots = new SnapshotFolder(log.folder());
+  }
+
+  static String identity(int node) {
+    return "format " + FORMAT + "\nnode " + node + "\n";
   }
 
   /**

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogFolder {
 
-  private static final String IDENTITY = "identity";
+  static final String IDENTITY = "identity";
   static final String NEW = ".new";
   private static final Pattern IDENTITY_LINES =
       Pattern.compile("(?s)(.*)log ([0-9a-f]{16})\nsegment-bytes ([0-9]{1,10})\n");
@@ -78,9 +78,14 @@ final class LogFolder {
 
   /** Opens a member's log read-only, without locking it. */
   static LogFolder look(Path folder, LogIdentity identity) throws IOException {
-    LogFolder seen = new LogFolder(folder.toRealPath(), FileChannel::open, false);
+    LogFolder seen = look(folder);
     LogIdentity.check(folder.toString(), identity.text(), seen.identify());
     return seen;
+  }
+
+  /** As {@link #look(Path, LogIdentity)}; the caller must {@linkplain #identify() identify} it. */
+  static LogFolder look(Path folder) throws IOException {
+    return new LogFolder(folder.toRealPath(), FileChannel::open, false);
   }
 
   /** Validates a folder when it is opened. */
@@ -117,7 +122,7 @@ final class LogFolder {
   }
 
   /** Reads the identity file and returns the lines that name the owner. */
-  private String identify() throws IOException {
+  String identify() throws IOException {
     Path file = folder.resolve(IDENTITY);
     if (Files.size(file) > IDENTITY_BYTES_MAX) {
       throw Segment.damaged(file, "it is damaged");

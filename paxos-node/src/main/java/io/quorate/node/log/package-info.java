@@ -4,7 +4,8 @@
  * groups of a node, on those files or on a simulated disk. The rules of Paxos do not belong here;
  * {@link io.quorate.paxos.store} says what a record is, and what must wait for it.
  *
- * <p>Offered to programs; {@code docs/releases.md} says what is promised.
+ * <p>Offered to programs, except for {@code DiskImage}, which is internal. {@code docs/releases.md}
+ * says what is promised.
  */
 @NullMarked
 package io.quorate.node.log;

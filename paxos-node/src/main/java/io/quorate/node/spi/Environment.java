@@ -23,6 +23,11 @@ public interface Environment extends AutoCloseable {
     return background();
   }
 
+  /** Writes backups to the user's streams, which may block for any time. */
+  default Executor backups() {
+    return background();
+  }
+
   /** Delays the calling background task, to limit its rate. A simulator may return at once. */
   void pause(long delayNs) throws InterruptedIOException;
 

@@ -1,0 +1,282 @@
+package io.quorate.cli;
+
+import io.quorate.base.disk.FileErrors;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.node.Backup;
+import io.quorate.node.DataDirectory;
+import io.quorate.node.GroupOnDisk;
+import io.quorate.node.NewGroup;
+import io.quorate.node.NodeConfig;
+import io.quorate.trunk.config.ConfigException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate node}: an operator's tools for nodes. */
+@Command(
+    name = "node",
+    description = {
+      "Works on a node's data directory, and asks the node if one runs there. Run it as the node's user (docs/operations.md)."
+    },
+    footer = {
+      "  ./quorate node status data-1",
+      "  ./quorate node backup data-1 map.backup",
+      "  ./quorate node restore map.backup a.yaml b.yaml c.yaml"
+    })
+final class NodeVerb implements Runnable {
+
+  private static final String DIRECTORY = "A data directory, or the node's YAML file.";
+  private static final String GROUP = "The group. Default: the only one.";
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  static CommandLine commandLine(Console console) {
+    return new CommandLine(new NodeVerb())
+        .addSubcommand(new Status(console))
+        .addSubcommand(new BackUp(console))
+        .addSubcommand(new Restore(console))
+        .addSubcommand(new Recover(console))
+        .addSubcommand(new Inspect(console));
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(),
+        "no command given; the commands are status, backup, restore, recover, inspect");
+  }
+
+  private static boolean isNodeFile(Path path) {
+    return path.toString().matches("(?is).*\\.ya?ml") && !Files.isDirectory(path);
+  }
+
+  private static DataDirectory directory(Path path) {
+    return DataDirectory.of(isNodeFile(path) ? NodeConfig.read(path).data() : path);
+  }
+
+  private static String group(Path path, @Nullable String named) {
+    if (named != null) {
+      return named;
+    }
+    List<String> groups = directory(path).groups();
+    if (groups.size() != 1) {
+      throw BadFile.whole(
+          path.toString(),
+          groups.isEmpty() ? "it has no group" : "it has the groups " + groups,
+          groups.isEmpty() ? "use another node" : "choose one with --group");
+    }
+    return groups.getFirst();
+  }
+
+  private static <T> T fromBackup(Path file, Function<InputStream, T> reader) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return reader.apply(in);
+    } catch (IOException e) {
+      throw BadFile.whole(file.toString(), FileErrors.of(file, e), "check the path");
+    } catch (UncheckedIOException e) {
+      throw BadFile.whole(
+          file.toString(), String.valueOf(e.getMessage()), "use another backup, or correct that");
+    }
+  }
+
+  abstract static class Subcommand implements Callable<Integer> {
+    final Console console;
+
+    @Option(names = "--json", description = "Print one JSON object.")
+    private boolean json;
+
+    Subcommand(Console console) {
+      this.console = console;
+    }
+
+    abstract NodeReport report();
+
+    void print(NodeReport report) {
+      report.print(console.out(), json);
+    }
+
+    @Override
+    public Integer call() {
+      try {
+        NodeReport report = report();
+        print(report);
+        return report.hasProblem() ? ExitCode.VIOLATION : ExitCode.FINE;
+      } catch (ConfigException | IllegalArgumentException e) {
+        console.complain(String.valueOf(e.getMessage()));
+        return ExitCode.BAD_INPUT;
+      }
+    }
+  }
+
+  @Command(
+      name = "status",
+      header = "Show each group of a node: its leader, slots, sizes, members and problem.",
+      description =
+          "If no node answers, shows what the files hold. Exits with 1 if a group has a problem.",
+      footer = "  ./quorate node status data-1 --json")
+  static final class Status extends Subcommand {
+    @Parameters(paramLabel = "DIRECTORY", description = DIRECTORY)
+    private Path path = Path.of("");
+
+    Status(Console console) {
+      super(console);
+    }
+
+    @Override
+    NodeReport report() {
+      DataDirectory directory = directory(path);
+      int node = directory.node();
+      return directory
+          .status()
+          .map(groups -> NodeReport.running(node, groups))
+          .orElseGet(() -> NodeReport.notRunning(node, directory.inspect()));
+    }
+  }
+
+  @Command(
+      name = "backup",
+      header = "Write a backup of a group.",
+      description =
+          "A running node needs a majority, and includes every write that was answered before. Of a stopped node, the backup has what its files hold.",
+      footer = "  ./quorate node backup data-1 map.backup --group map")
+  static final class BackUp extends Subcommand {
+    @Parameters(index = "0", paramLabel = "DIRECTORY", description = DIRECTORY)
+    private Path path = Path.of("");
+
+    @Parameters(index = "1", paramLabel = "BACKUP", description = "The file to write.")
+    private Path file = Path.of("");
+
+    @Option(names = "--group", paramLabel = "NAME", description = GROUP)
+    private @Nullable String group;
+
+    BackUp(Console console) {
+      super(console);
+    }
+
+    @Override
+    NodeReport report() {
+      DataDirectory directory = directory(path);
+      boolean isRunning = directory.status().isPresent();
+      return NodeReport.written(directory.backup(group(path, group), file), isRunning);
+    }
+  }
+
+  @Command(
+      name = "restore",
+      header = "Found a new group from a backup, in the data directories of its founders.",
+      description =
+          "The nodes must be stopped, and must not have the group. Begin with the founder that has the lowest id; those on other machines need the token that this prints.",
+      footer = {
+        "  ./quorate node restore map.backup a.yaml",
+        "  ./quorate node restore map.backup b.yaml --token 1a2b3c4d-5e6f7a8b"
+      })
+  static final class Restore extends Subcommand {
+    @Parameters(index = "0", paramLabel = "BACKUP", description = "The backup.")
+    private Path file = Path.of("");
+
+    @Parameters(
+        index = "1..*",
+        arity = "1..*",
+        paramLabel = "FILE",
+        description = "The YAML files of founders.")
+    private List<Path> nodeFiles = List.of();
+
+    @Option(
+        names = "--token",
+        paramLabel = "TOKEN",
+        description = "What the first founder's restore printed.")
+    private @Nullable String token;
+
+    Restore(Console console) {
+      super(console);
+    }
+
+    @Override
+    NodeReport report() {
+      List<NodeConfig> nodes = nodeFiles.stream().map(NodeConfig::read).toList();
+      String given = token;
+      NewGroup group =
+          fromBackup(
+              file,
+              in -> given == null ? Backup.restore(in, nodes) : Backup.restore(in, nodes, given));
+      return NodeReport.restored(group, nodes.stream().map(NodeConfig::id).toList(), given == null);
+    }
+  }
+
+  @Command(
+      name = "recover",
+      header = "After a lost quorum, make a stopped member the only member of a new group.",
+      description =
+          "Writes that this member has not stored are lost, even if they were answered. Without --accept-loss, shows what it has and changes nothing.",
+      footer = "  ./quorate node recover data-1 --accept-loss")
+  static final class Recover extends Subcommand {
+    @Parameters(paramLabel = "DIRECTORY", description = DIRECTORY)
+    private Path path = Path.of("");
+
+    @Option(names = "--group", paramLabel = "NAME", description = GROUP)
+    private @Nullable String group;
+
+    @Option(
+        names = "--accept-loss",
+        description = "Recover, permanently losing the writes that only other members had.")
+    private boolean acceptLoss;
+
+    Recover(Console console) {
+      super(console);
+    }
+
+    @Override
+    NodeReport report() {
+      DataDirectory directory = directory(path);
+      String name = group(path, group);
+      if (acceptLoss) {
+        return NodeReport.recovered(directory.recover(name));
+      }
+      List<GroupOnDisk> groups = directory.inspect();
+      print(NodeReport.stored(directory.node(), groups));
+      throw BadFile.whole(
+          path.toString(),
+          "nothing was changed",
+          "add --accept-loss to recover %s and lose the writes that only other members have"
+              .formatted(name));
+    }
+  }
+
+  @Command(
+      name = "inspect",
+      header = "Check the files of a data directory or a backup, and show what they hold.",
+      description = "Changes nothing. Exits with 1 if a group cannot be read.",
+      footer = {"  ./quorate node inspect data-1", "  ./quorate node inspect map.backup"})
+  static final class Inspect extends Subcommand {
+    @Parameters(
+        paramLabel = "PATH",
+        description = "A data directory, a node's YAML file, or a backup.")
+    private Path path = Path.of("");
+
+    Inspect(Console console) {
+      super(console);
+    }
+
+    @Override
+    NodeReport report() {
+      if (!Files.isDirectory(path) && !isNodeFile(path)) {
+        return NodeReport.verified(fromBackup(path, Backup::verify));
+      }
+      DataDirectory directory = directory(path);
+      return NodeReport.stored(directory.node(), directory.inspect());
+    }
+  }
+}
