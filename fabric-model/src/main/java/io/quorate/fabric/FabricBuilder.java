@@ -73,6 +73,11 @@ public final class FabricBuilder extends Draft {
       if (!port.name().equals(port.peer())) {
         ends.put("name", here.text(port.name()));
       }
+      if (port.tunnel() != null) {
+        SequencedMap<String, Entry> vxlan = new LinkedHashMap<>();
+        VxlanFields.of(port.tunnel()).forEach((key, value) -> vxlan.put(key, here.text(value)));
+        ends.put(VxlanFields.KEY, here.table(vxlan));
+      }
       Entry number = here.text(Integer.toString(port.number()));
       numbers.add(new Entry.Keyed(number, here.table(ends)));
     }

@@ -68,7 +68,10 @@ final class FabricReader {
       switches.add(wiring.numbered(draft));
     }
 
-    return top.has("paxos") ? withPaxos(name, mtuBytes, switches) : plain(name, mtuBytes, switches);
+    Fabric fabric =
+        top.has("paxos") ? withPaxos(name, mtuBytes, switches) : plain(name, mtuBytes, switches);
+    VxlanFields.check(fabric, nodes);
+    return fabric;
   }
 
   private Fabric plain(String name, int mtuBytes, List<Switch> switches) {

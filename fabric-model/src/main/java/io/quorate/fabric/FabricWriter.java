@@ -165,10 +165,10 @@ final class FabricWriter {
     StringBuilder ports = new StringBuilder();
     for (Switch.Port port : node.ports()) {
       ports.append(ports.isEmpty() ? "" : ", ").append(port.number()).append(": ");
-      ports.append(
-          port.name().equals(port.peer())
-              ? port.peer()
-              : "{to: " + port.peer() + ", name: " + port.name() + "}");
+      String more =
+          (port.name().equals(port.peer()) ? "" : ", name: " + port.name())
+              + (port.tunnel() == null ? "" : ", " + VxlanFields.yaml(port.tunnel()));
+      ports.append(more.isEmpty() ? port.peer() : "{to: " + port.peer() + more + "}");
     }
     line("  - {name: %s, ports: {%s}}", node.name(), ports);
   }

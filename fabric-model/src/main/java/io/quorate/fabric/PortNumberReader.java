@@ -80,7 +80,7 @@ final class PortNumberReader {
       String peer = peer(value);
       return new Switch.Port(number, names.declare(value, defaultName(peer)), peer);
     }
-    Fields fields = value.fields("a port", List.of("to", "name"));
+    Fields fields = value.fields("a port", List.of("to", "name", VxlanFields.KEY));
     Entry to = fields.need("to", "to: S2");
     String peer = peer(to);
     Entry given = fields.get("name");
@@ -93,7 +93,8 @@ final class PortNumberReader {
             "choose another name");
       }
     }
-    return new Switch.Port(number, name, peer);
+    Entry vxlan = fields.get(VxlanFields.KEY);
+    return new Switch.Port(number, name, peer, vxlan == null ? null : VxlanFields.read(vxlan));
   }
 
   private int number(Entry key) {

@@ -1,6 +1,8 @@
 package io.quorate.fabric;
 
+import io.quorate.fabric.flow.VxlanPort;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A switch and its numbered ports.
@@ -16,8 +18,14 @@ public record Switch(String name, List<Port> ports) {
    * @param number OpenFlow port number, from 1
    * @param name what flows call it: by default the name of the node at the other end
    * @param peer name of the switch or host at the other end
+   * @param tunnel set for a VXLAN port, whose link leads to the underlay; null for an ordinary port
    */
-  public record Port(int number, String name, String peer) {
+  public record Port(int number, String name, String peer, @Nullable VxlanPort tunnel) {
+
+    /** An ordinary port. */
+    public Port(int number, String name, String peer) {
+      this(number, name, peer, null);
+    }
 
     /** A port that is named after the node at the other end. */
     public Port(int number, String peer) {
@@ -27,5 +35,15 @@ public record Switch(String name, List<Port> ports) {
 
   public Switch {
     ports = List.copyOf(ports);
+  }
+
+  /** The settings of a VXLAN port; null for any other port number. */
+  public @Nullable VxlanPort tunnel(int number) {
+    for (Port port : ports) {
+      if (port.number() == number) {
+        return port.tunnel();
+      }
+    }
+    return null;
   }
 }

@@ -24,6 +24,8 @@ public final class LinkPorts {
   private final Map<LinkEnd, Integer> ports = new LinkedHashMap<>();
   private final Map<NodePort, Link> links = new LinkedHashMap<>();
 
+  private final Set<NodePort> tunnels = new LinkedHashSet<>();
+
   /** Throws {@link IllegalArgumentException} if a switch has no port for one of its links. */
   public LinkPorts(Fabric fabric) {
     Set<String> switches = new LinkedHashSet<>();
@@ -33,6 +35,9 @@ public final class LinkPorts {
       for (Switch.Port port : each.ports()) {
         free.computeIfAbsent(List.of(each.name(), port.peer()), _ -> new ArrayDeque<>())
             .add(port.number());
+        if (port.tunnel() != null) {
+          tunnels.add(new NodePort(each.name(), port.number()));
+        }
       }
     }
     Map<String, Integer> hostPorts = new LinkedHashMap<>();
@@ -65,5 +70,15 @@ public final class LinkPorts {
   /** Null if nothing is plugged into the port. */
   public @Nullable Link link(String node, int port) {
     return links.get(new NodePort(node, port));
+  }
+
+  /** True for a port of the underlay, whose link ends at a tunnel port. */
+  public boolean facesTunnel(String node, int port) {
+    Link link = link(node, port);
+    if (link == null || tunnels.isEmpty() || tunnels.contains(new NodePort(node, port))) {
+      return false;
+    }
+    String peer = peer(link, node);
+    return tunnels.contains(new NodePort(peer, port(link, peer)));
   }
 }

@@ -3,8 +3,10 @@ package io.quorate.fabric.switchapp;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.flow.VxlanPort;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,14 @@ public sealed class FabricView permits SwitchView {
    */
   public Port port(String name) {
     return scene.port(name);
+  }
+
+  /** The settings of a VXLAN port; empty for any other port. */
+  public Optional<VxlanPort> tunnel(Port port) {
+    return fabric().switches().stream()
+        .filter(each -> each.name().equals(port.switchName()))
+        .findFirst()
+        .map(each -> each.tunnel(port.number()));
   }
 
   /** The VLANs of all ports, ascending; only 0 in a network without VLANs. */

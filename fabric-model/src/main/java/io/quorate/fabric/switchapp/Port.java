@@ -6,7 +6,7 @@ import java.util.List;
  * A switch port. An app that publishes a port as a fact sets that port's VLANs for all apps.
  *
  * @param peer the name of the host or switch at the other end
- * @param edge true if the peer is a host
+ * @param edge true if the peer is a host, or the endpoint of a tunnel that runs over this port
  * @param up true if both ends of the link are up
  * @param untagged the VLAN whose frames have no tag on this port; 0 in a network without VLANs
  * @param tagged the other VLANs of the port

@@ -30,7 +30,7 @@ final class Topology {
     ports = readPorts(fabric, liveLinks, published);
     for (Port port : ports) {
       portsBySwitch.computeIfAbsent(port.switchName(), _ -> new ArrayList<>()).add(port);
-      if (port.edge()) {
+      if (hosts.contains(port.peer())) {
         portsByName.merge(port.peer(), port, (one, other) -> inUse(fabric, one, other));
       }
       portsByName.putIfAbsent(port.switchName() + ":" + port.peer(), port);
@@ -55,8 +55,8 @@ final class Topology {
     Map<String, Port> byNumber = new LinkedHashMap<>();
     for (Switch each : fabric.switches()) {
       for (Switch.Port port : each.ports()) {
-        boolean edge = hosts.contains(port.peer());
         Link link = plugs.link(each.name(), port.number());
+        boolean edge = hosts.contains(port.peer()) || plugs.facesTunnel(each.name(), port.number());
         boolean up = link != null && live.contains(link.name());
         if (!hidden.contains(port.peer())) {
           byNumber.put(

@@ -6,8 +6,12 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.sim.HostNode;
+import io.quorate.fabric.sim.SwitchNode;
+import io.quorate.fabric.sim.TunnelPort;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,7 @@ public final class PathTracer {
     this.network = network;
     network.powerOn();
     network.settle();
+    resolveTunnels();
     for (HostNode host : network.fabric().hosts().values()) {
       if (host.ipv4() != 0) {
         host.transmit(Arp.request(host.mac(), host.ipv4(), host.ipv4()));
@@ -34,6 +39,23 @@ public final class PathTracer {
     }
     network.runFor(ANNOUNCEMENT_NS);
     network.settle();
+  }
+
+  /** A tunnel loses packets until it has resolved its next hop. */
+  private void resolveTunnels() {
+    List<TunnelPort> tunnels = new ArrayList<>();
+    for (SwitchNode node : network.fabric().switches().values()) {
+      node.description().ports().stream()
+          .map(port -> node.tunnel(port.number()))
+          .filter(Objects::nonNull)
+          .forEach(tunnels::add);
+    }
+    for (TunnelPort from : tunnels) {
+      tunnels.stream()
+          .filter(to -> !to.equals(from))
+          .forEach(to -> from.resolve(to.settings().address()));
+    }
+    network.runFor(tunnels.isEmpty() ? 0 : ANNOUNCEMENT_NS);
   }
 
   /**

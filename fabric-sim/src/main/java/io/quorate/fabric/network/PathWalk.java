@@ -21,9 +21,11 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Tcp;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.packet.Vxlan;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.SwitchNode;
+import io.quorate.fabric.sim.TunnelPort;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -115,10 +117,30 @@ final class PathWalk {
       results.add("not followed: the same frame came this way before, as in a forwarding loop");
     } else if (hops.size() >= HOPS_MAX) {
       results.add("not followed: more than " + HOPS_MAX + " hops");
+    } else if (node.tunnel(lane.toPort()) instanceof TunnelPort tunnel) {
+      results.add(atTunnel(node, lane.toPort(), tunnel, frame));
     } else {
-      process(node, frame, lane.toPort(), 0, lookups, results);
+      process(node, frame, lane.toPort(), TunnelKey.NONE, 0, lookups, results);
     }
     hops.add(new Hop(lane.to().name(), lane.from().name(), PacketText.of(frame), lookups, results));
+  }
+
+  private String atTunnel(SwitchNode node, int port, TunnelPort tunnel, byte[] outer) {
+    TunnelKey key = tunnel.settings().accept(outer);
+    if (key == null) {
+      return Arp.at(outer) >= 0 && Arp.at(original) < 0
+          ? atHost(tunnel.station(), outer)
+          : "ignored: it is not VXLAN for port " + port;
+    }
+    byte[] frame = Vxlan.inner(outer, Vxlan.at(outer));
+    queue.add(
+        () -> {
+          List<Lookup> lookups = new ArrayList<>();
+          List<String> results = new ArrayList<>();
+          process(node, frame, port, key, 0, lookups, results);
+          hops.add(new Hop(node.name(), "the tunnel", PacketText.of(frame), lookups, results));
+        });
+    return "decapsulated: tun_id=" + key.id();
   }
 
   private void resubmit(Command.Resubmit packet) {
@@ -126,7 +148,8 @@ final class PathWalk {
     List<String> results = new ArrayList<>();
     if (seen.add(packet.switchName() + HexFormat.of().formatHex(packet.frame()))) {
       SwitchNode node = network.switchNode(packet.switchName());
-      process(node, packet.frame(), packet.inPort(), packet.table(), lookups, results);
+      process(
+          node, packet.frame(), packet.inPort(), TunnelKey.NONE, packet.table(), lookups, results);
     } else {
       results.add("not followed: the controller resubmitted the same frame before");
     }
@@ -143,6 +166,7 @@ final class PathWalk {
       SwitchNode node,
       byte[] frame,
       int inPort,
+      TunnelKey tunnel,
       int table,
       List<Lookup> lookups,
       List<String> results) {
@@ -150,8 +174,7 @@ final class PathWalk {
     long nowNs = network.simulator().nowNs();
     Names names = network.controller().names(node.name());
     boolean whole =
-        node.pipeline()
-            .trace(frame, inPort, TunnelKey.NONE, table, nowNs, outputs, names, lookups::add);
+        node.pipeline().trace(frame, inPort, tunnel, table, nowNs, outputs, names, lookups::add);
     outputs.packetIns.forEach(Runnable::run);
     if (results.isEmpty()) {
       results.add(
@@ -218,7 +241,7 @@ final class PathWalk {
   }
 
   /** Queues the frame's arrival, and returns where it goes. */
-  private String forward(SwitchNode node, int port, byte[] frame) {
+  private String forward(SwitchNode node, int port, byte[] frame, TunnelKey key) {
     Lane lane = node.lane(port);
     if (lane == null) {
       return "port " + port + ", which does not exist";
@@ -226,8 +249,13 @@ final class PathWalk {
     if (!lane.carrier()) {
       return lane.to().name() + ", but the link is down";
     }
-    queue.add(() -> arrive(lane, frame));
-    return lane.to().name();
+    TunnelPort tunnel = node.tunnel(port);
+    byte[] sent = tunnel == null ? frame : tunnel.encapsulate(frame, key);
+    if (sent == null) {
+      return "the tunnel, but tun_dst is unset or cannot be reached";
+    }
+    queue.add(() -> arrive(lane, sent));
+    return lane.to().name() + (tunnel == null ? "" : ", encapsulated");
   }
 
   /** Stands in for a switch's ports and its controller channel. */
@@ -245,7 +273,12 @@ final class PathWalk {
 
     @Override
     public void output(int port, byte[] frame) {
-      results.add("output to " + forward(node, port, frame));
+      output(port, frame, TunnelKey.NONE);
+    }
+
+    @Override
+    public void output(int port, byte[] frame, TunnelKey tunnel) {
+      results.add("output to " + forward(node, port, frame, tunnel));
     }
 
     @Override
@@ -287,7 +320,8 @@ final class PathWalk {
             "packet-out from "
                 + out.switchName()
                 + " to "
-                + forward(network.switchNode(out.switchName()), out.port(), out.frame()));
+                + forward(
+                    network.switchNode(out.switchName()), out.port(), out.frame(), TunnelKey.NONE));
       }
     }
 

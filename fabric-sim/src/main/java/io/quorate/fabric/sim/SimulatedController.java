@@ -251,13 +251,12 @@ public final class SimulatedController implements SwitchControl {
 
   private void send(PacketOut out) {
     Session session = session(out.switchName());
-    Lane lane = session.node.lane(out.port());
-    if (session.synced && lane != null) {
+    if (session.synced && session.node.lane(out.port()) != null) {
       session.channel.toSwitch(
           () -> {
             listener.arrived(
                 out.switchName(), Message.PACKET_OUT, () -> PacketText.of(out.frame()));
-            lane.send(out.frame());
+            session.node.output(out.port(), out.frame());
           });
     }
   }

@@ -2,7 +2,9 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.flow.Datapath;
 import io.quorate.fabric.flow.PacketIn;
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.Classifier;
@@ -26,6 +28,8 @@ final class SwitchDatapath implements Datapath {
 
   private int[] portNumbers = {};
 
+  private final LongMap<TunnelPort> tunnels = new LongMap<>();
+
   SwitchDatapath(
       SwitchNode node,
       SwitchControl control,
@@ -37,7 +41,10 @@ final class SwitchDatapath implements Datapath {
     this.instances = instances;
   }
 
-  void plug(int port, Lane lane) {
+  void plug(int port, Lane lane, @Nullable TunnelPort tunnel) {
+    if (tunnel != null) {
+      tunnels.put(port, tunnel);
+    }
     if (port >= lanes.length) {
       lanes = Arrays.copyOf(lanes, port + 1);
     }
@@ -49,11 +56,22 @@ final class SwitchDatapath implements Datapath {
     return port < lanes.length ? lanes[port] : null;
   }
 
+  @Nullable TunnelPort tunnel(int port) {
+    return tunnels.isEmpty() ? null : tunnels.get(port);
+  }
+
   @Override
   public void output(int port, byte[] frame) {
+    output(port, frame, TunnelKey.NONE);
+  }
+
+  @Override
+  public void output(int port, byte[] frame, TunnelKey key) {
     Lane lane = lane(port);
-    if (lane != null) {
-      lane.send(frame);
+    TunnelPort tunnel = tunnel(port);
+    byte[] sent = tunnel == null ? frame : tunnel.encapsulate(frame, key);
+    if (lane != null && sent != null) {
+      lane.send(sent);
     }
   }
 
@@ -83,10 +101,11 @@ final class SwitchDatapath implements Datapath {
     return Verdict.STOP;
   }
 
+  /** A tunnel port has no carrier to lose. */
   @Override
   public boolean isLive(int port) {
     Lane lane = lane(port);
-    return lane != null && lane.carrier();
+    return lane != null && (lane.carrier() || tunnel(port) != null);
   }
 
   @Override

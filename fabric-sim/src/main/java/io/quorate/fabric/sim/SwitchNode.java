@@ -3,6 +3,9 @@ package io.quorate.fabric.sim;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Pipeline;
+import io.quorate.fabric.flow.TunnelKey;
+import io.quorate.fabric.flow.VxlanPort;
+import io.quorate.fabric.packet.Vxlan;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
@@ -90,7 +93,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   void plug(int port, Cable cable) {
     Lane lane = cable.from(this);
-    datapath.plug(port, lane);
+    VxlanPort vxlan = description.tunnel(port);
+    datapath.plug(port, lane, vxlan == null ? null : new TunnelPort(simulator, vxlan, lane));
     if (lane.to() instanceof HostNode host && host.host().role() == Host.Role.SERVICE) {
       hostLanes.put(host.name(), lane);
     } else {
@@ -101,6 +105,16 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   /** The outgoing direction of a port's link; null if there is no such port. */
   public @Nullable Lane lane(int port) {
     return datapath.lane(port);
+  }
+
+  /** Null unless the port is a VXLAN port. */
+  public @Nullable TunnelPort tunnel(int port) {
+    return datapath.tunnel(port);
+  }
+
+  /** Sends a frame out of a port, past the tables. */
+  void output(int port, byte[] frame) {
+    datapath.output(port, frame);
   }
 
   /** True if the port exists and has a carrier. */
@@ -174,12 +188,21 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     if (planeDown) {
       framesLostWhileDown++;
     } else if (isRunning()) {
-      pipeline.process(frame, port, simulator.nowNs());
+      process(port, frame);
       drainEmitted();
     } else if (paused && waiting.size() < WAITING_MAX) {
       waiting.add(new Waiting(port, frame));
     } else {
       framesLostWhileDown++;
+    }
+  }
+
+  private void process(int port, byte[] frame) {
+    TunnelPort tunnel = tunnel(port);
+    TunnelKey key = tunnel == null ? TunnelKey.NONE : tunnel.receive(frame);
+    if (key != null) {
+      byte[] inner = tunnel == null ? frame : Vxlan.inner(frame, Vxlan.at(frame));
+      pipeline.process(inner, port, key, 0, simulator.nowNs());
     }
   }
 
@@ -222,8 +245,10 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   @Override
   public void carrierChanged(int port, boolean up) {
-    control.portChanged(this, port, up);
-    hint(port, up);
+    if (tunnel(port) == null) {
+      control.portChanged(this, port, up);
+      hint(port, up);
+    }
   }
 
   /** Tells replicas at once that the link to a neighbouring member went up or down. */

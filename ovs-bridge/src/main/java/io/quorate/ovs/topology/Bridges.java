@@ -3,12 +3,14 @@ package io.quorate.ovs.topology;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.flow.VxlanPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** The switches of a fabric as bridges of one Open vSwitch. */
@@ -21,8 +23,10 @@ final class Bridges {
   private final LiveNames names;
   private final PortType portType;
   private final OvsDaemons daemons;
+  private final TunnelBridges tunnels;
 
-  Bridges(Fabric fabric, LiveNames names, PortType portType, OvsDaemons daemons) {
+  Bridges(Fabric fabric, LiveNames names, PortType portType, OvsDaemons daemons, Shell shell) {
+    this.tunnels = new TunnelBridges(names, portType, daemons, shell);
     this.fabric = fabric;
     this.names = names;
     this.portType = portType;
@@ -33,9 +37,23 @@ final class Bridges {
     List<String> commands = new ArrayList<>();
     switches.forEach(each -> create(each, commands));
     daemons.vsctl(commands.toArray(String[]::new));
+    for (Switch each : switches) {
+      each.ports().stream()
+          .filter(port -> port.tunnel() != null)
+          .forEach(port -> tunnels.create(each, port));
+    }
     if (fabric.sampling() != null) {
       addCollectorSets(switches);
     }
+  }
+
+  /** Restores what a new ovs-vswitchd does not find in the database. */
+  void restore(List<Switch> switches) {
+    switches.forEach(each -> tunnelsOf(each).forEach(tunnels::configure));
+  }
+
+  private static List<VxlanPort> tunnelsOf(Switch each) {
+    return each.ports().stream().map(Switch.Port::tunnel).filter(Objects::nonNull).toList();
   }
 
   /** A new exporter sends its templates at once; an old one only every ten minutes. */
@@ -73,6 +91,7 @@ final class Bridges {
           .forEach(row -> daemons.vsctl("destroy", COLLECTOR_SETS, row));
     }
 
+    tunnelsOf(each).forEach(tunnels::delete);
     daemons.vsctl("--if-exists", "del-br", names.bridge(each.name()));
   }
 
@@ -88,14 +107,19 @@ final class Bridges {
       // For bursts of copied frames. The default is 100; ovs-vswitchd.conf.db(5) allows 512.
       commands.add("other-config:controller-queue-size=512");
     }
-    new TreeMap<>(names.ports(each.name()))
-        .forEach(
-            (number, port) -> {
-              commands.addAll(List.of("--", "add-port", bridge, port));
-              commands.addAll(List.of("--", "set", "interface", port));
-              commands.add("ofport_request=" + number);
-              commands.add("type=" + portType.word());
-            });
+    for (int number : new TreeSet<>(names.ports(each.name()).keySet())) {
+      if (each.tunnel(number) == null) {
+        addPort(each, number, commands);
+      }
+    }
+  }
+
+  private void addPort(Switch each, int number, List<String> commands) {
+    String port = names.port(each.name(), number);
+    commands.addAll(List.of("--", "add-port", names.bridge(each.name()), port));
+    commands.addAll(List.of("--", "set", "interface", port));
+    commands.add("ofport_request=" + number);
+    commands.add("type=" + portType.word());
   }
 
   /** Number of the bridge, as OpenFlow has it: the switch's place in the description, from 1. */
@@ -121,7 +145,8 @@ final class Bridges {
         .forEach(each -> rows.put(each[0].replace("\"", ""), each));
     for (Switch each : switches) {
       for (Map.Entry<Integer, String> port : names.ports(each.name()).entrySet()) {
-        String[] row = rows.get(port.getValue());
+        VxlanPort tunnel = each.tunnel(port.getKey());
+        String[] row = rows.get(tunnel == null ? port.getValue() : TunnelBridges.portName(tunnel));
         String number = row == null ? "none" : row[1];
         if (row != null && !row[2].equals("[]")) {
           return refusal(port.getValue(), row[2]);

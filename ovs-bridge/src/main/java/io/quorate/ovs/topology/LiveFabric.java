@@ -62,7 +62,7 @@ public final class LiveFabric implements Deployment {
     this.shell = new Shell(directory);
     this.files = new RunFiles(directory);
     this.daemons = new OvsDaemons(shell, directory, names.switchNamespace());
-    this.bridges = new Bridges(fabric, names, state.portType(), daemons);
+    this.bridges = new Bridges(fabric, names, state.portType(), daemons, shell);
     this.wiring = new VethPairs(fabric, names, state.links(), shell);
   }
 
@@ -329,6 +329,7 @@ public final class LiveFabric implements Deployment {
           note(daemons.startSwitch());
           daemons.vsctl("show");
           bridges.verify(present());
+          bridges.restore(present());
           giveSockets();
         });
   }
