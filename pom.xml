@@ -26,6 +26,7 @@
     <module>fabric-model</module>
     <module>trunk</module>
     <module>paxos-node</module>
+    <module>store</module>
     <module>fabric-sim</module>
     <module>testkit</module>
     <module>openflow</module>
@@ -50,7 +51,8 @@
                            their author's about AI agents. We respect it by not using them: leave jqwik out of
                            version bumps.
       ArchUnit             holds the module arrows and the determinism bans.
-      Netty                OpenFlow and OVSDB connections of the bridge, over TCP and unix sockets; trunks.
+      Netty                OpenFlow and OVSDB connections of the bridge, over TCP and unix sockets; trunks; the store's HTTP.
+      Protocol Buffers     the messages of etcd's API, and their JSON form, for which it needs Gson.
       lz4-java             compression on trunks: the maintained successor of org.lz4. Only its pure Java codec is used.
       SLF4J, Micrometer    a node's log lines and meters, for whichever back ends its program uses.
       Pcap4J, JNA          the portable raw port of the bridge; in tests an independent reader of the packets that we
@@ -90,6 +92,8 @@
     <pcap4j.version>1.8.2</pcap4j.version>
     <jna.version>5.19.1</jna.version>
     <netty.version>4.2.21.Final</netty.version>
+    <protobuf.version>4.36.2</protobuf.version>
+    <gson.version>2.15.0</gson.version>
     <lz4.version>1.14.1</lz4.version>
     <openflowj.version>3.6.605</openflowj.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -145,6 +149,18 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-bom</artifactId>
+        <version>${protobuf.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.projectfloodlight</groupId>

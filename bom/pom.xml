@@ -80,6 +80,11 @@
         <artifactId>openflow</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

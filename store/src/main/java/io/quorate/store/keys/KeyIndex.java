@@ -1,0 +1,282 @@
+package io.quorate.store.keys;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest version of each key, tombstones included, as a node of an immutable B+ tree. A change
+ * copies only the nodes above it. Each node sums up its keys, so that a count skips whole subtrees.
+ */
+final class KeyIndex {
+
+  private static final int FAN_OUT = 16;
+  private static final Version[] NO_VERSIONS = new Version[0];
+  private static final KeyIndex[] NO_CHILDREN = new KeyIndex[0];
+
+  static final KeyIndex EMPTY = new KeyIndex(NO_VERSIONS, NO_CHILDREN);
+
+  /** A leaf's versions, or an inner node's children; the other array is empty. */
+  private final Version[] versions;
+
+  private final KeyIndex[] children;
+  private final byte[] firstKey;
+  private final byte[] lastKey;
+  private final long liveKeys;
+
+  /** The last revision at which a key here was created or deleted. */
+  private final long lastTurnover;
+
+  private final long oldestTombstone;
+
+  private KeyIndex(Version[] versions, KeyIndex[] children) {
+    long live = 0;
+    long turnover = 0;
+    long tombstone = Long.MAX_VALUE;
+    for (Version version : versions) {
+      if (version.isTombstone()) {
+        turnover = Math.max(turnover, version.revision());
+        tombstone = Math.min(tombstone, version.revision());
+      } else {
+        turnover = Math.max(turnover, version.createRevision());
+        live++;
+      }
+    }
+    for (KeyIndex child : children) {
+      live += child.liveKeys;
+      turnover = Math.max(turnover, child.lastTurnover);
+      tombstone = Math.min(tombstone, child.oldestTombstone);
+    }
+    this.versions = versions;
+    this.children = children;
+    this.liveKeys = live;
+    this.lastTurnover = turnover;
+    this.oldestTombstone = tombstone;
+    int size = versions.length + children.length;
+    this.firstKey = size == 0 ? new byte[0] : keyAt(0);
+    this.lastKey = size == 0 ? firstKey : isLeaf() ? keyAt(size - 1) : children[size - 1].lastKey;
+  }
+
+  private boolean isLeaf() {
+    return children.length == 0;
+  }
+
+  private byte[] keyAt(int i) {
+    return isLeaf() ? versions[i].key() : children[i].firstKey;
+  }
+
+  /** The last entry whose key is not above the given one; -1 if all are. */
+  private int floor(byte[] key) {
+    int low = -1;
+    int high = versions.length + children.length - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (Arrays.compareUnsigned(keyAt(middle), key) <= 0) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
+  }
+
+  private KeyIndex leafOf(byte[] key) {
+    return isLeaf() ? this : children[Math.max(0, floor(key))].leafOf(key);
+  }
+
+  @Nullable Version get(byte[] key) {
+    KeyIndex leaf = leafOf(key);
+    int at = leaf.floor(key);
+    return at >= 0 && Arrays.equals(leaf.keyAt(at), key) ? leaf.versions[at] : null;
+  }
+
+  /**
+   * How many keys of a range existed at a revision.
+   *
+   * @param existed is asked about single keys, where a subtree's sum does not tell
+   */
+  long count(KeyRange range, long revision, Predicate<Version> existed) {
+    if (range.startsAfter(lastKey) || range.endsBefore(firstKey)) {
+      return 0;
+    }
+    if (lastTurnover <= revision && !range.startsAfter(firstKey) && !range.endsBefore(lastKey)) {
+      return liveKeys;
+    }
+    long count = 0;
+    for (Version version : versions) {
+      count += range.contains(version.key()) && existed.test(version) ? 1 : 0;
+    }
+    for (KeyIndex child : children) {
+      count += child.count(range, revision, existed);
+    }
+    return count;
+  }
+
+  /** The first leaf with a key above the given one. */
+  private @Nullable KeyIndex leafAfter(byte[] key) {
+    if (Arrays.compareUnsigned(lastKey, key) <= 0) {
+      return null;
+    }
+    if (isLeaf()) {
+      return this;
+    }
+    int at = Math.max(0, floor(key));
+    KeyIndex leaf = children[at].leafAfter(key);
+    return leaf != null ? leaf : children[at + 1].leafAfter(key);
+  }
+
+  /** The versions in a range, by ascending key. */
+  Iterator<Version> iterator(KeyRange range) {
+    return new Cursor(this, range);
+  }
+
+  private static final class Cursor implements Iterator<Version> {
+    private final KeyIndex root;
+    private final KeyRange range;
+    private @Nullable KeyIndex leaf;
+    private int at;
+
+    Cursor(KeyIndex root, KeyRange range) {
+      this.root = root;
+      this.range = range;
+      KeyIndex first = root.leafOf(range.start());
+      int floor = first.floor(range.start());
+      this.leaf = first;
+      this.at = floor < 0 || range.startsAfter(first.keyAt(floor)) ? floor + 1 : floor;
+    }
+
+    @Override
+    public boolean hasNext() {
+      if (leaf != null && at == leaf.versions.length) {
+        leaf = root.leafAfter(leaf.lastKey);
+        at = 0;
+      }
+      return leaf != null && !range.endsBefore(leaf.keyAt(at));
+    }
+
+    @Override
+    public Version next() {
+      if (!hasNext() || leaf == null) {
+        throw new NoSuchElementException();
+      }
+      return leaf.versions[at++];
+    }
+  }
+
+  /** Adds or replaces versions, which must be of different keys and sorted by them. */
+  KeyIndex with(List<Version> sorted) {
+    return sorted.isEmpty() ? this : root(merge(sorted));
+  }
+
+  /** The nodes of this height that take this one's place. */
+  private List<KeyIndex> merge(List<Version> sorted) {
+    if (isLeaf()) {
+      return leaves(mergeVersions(sorted));
+    }
+    List<KeyIndex> merged = new ArrayList<>(children.length + 1);
+    int kept = 0;
+    for (int from = 0; from < sorted.size(); ) {
+      int child = Math.max(0, floor(sorted.get(from).key()));
+      int to = from + 1;
+      while (to < sorted.size() && !isBeyond(child, sorted.get(to).key())) {
+        to++;
+      }
+      while (kept < child) {
+        merged.add(children[kept++]);
+      }
+      merged.addAll(children[kept++].merge(sorted.subList(from, to)));
+      from = to;
+    }
+    while (kept < children.length) {
+      merged.add(children[kept++]);
+    }
+    return parents(merged);
+  }
+
+  private boolean isBeyond(int child, byte[] key) {
+    return child + 1 < children.length && Arrays.compareUnsigned(key, keyAt(child + 1)) >= 0;
+  }
+
+  private List<Version> mergeVersions(List<Version> sorted) {
+    List<Version> merged = new ArrayList<>(versions.length + sorted.size());
+    int kept = 0;
+    for (Version version : sorted) {
+      int floor = floor(version.key());
+      while (kept <= floor) {
+        merged.add(versions[kept++]);
+      }
+      if (floor >= 0 && Arrays.equals(keyAt(floor), version.key())) {
+        merged.removeLast();
+      }
+      merged.add(version);
+    }
+    while (kept < versions.length) {
+      merged.add(versions[kept++]);
+    }
+    return merged;
+  }
+
+  /** Without the tombstones that are older than a revision. */
+  KeyIndex withoutTombstones(long before) {
+    return oldestTombstone >= before ? this : root(sweep(before));
+  }
+
+  /** Regroups the children as well, so that nodes which have shrunk are joined. */
+  private List<KeyIndex> sweep(long before) {
+    if (oldestTombstone >= before) {
+      return List.of(this);
+    }
+    if (isLeaf()) {
+      return leaves(
+          Arrays.stream(versions)
+              .filter(version -> !version.isTombstone() || version.revision() >= before)
+              .toList());
+    }
+    List<Version> leafEntries = new ArrayList<>();
+    List<KeyIndex> innerEntries = new ArrayList<>();
+    for (KeyIndex child : children) {
+      for (KeyIndex swept : child.sweep(before)) {
+        Collections.addAll(leafEntries, swept.versions);
+        Collections.addAll(innerEntries, swept.children);
+      }
+    }
+    return parents(innerEntries.isEmpty() ? leaves(leafEntries) : parents(innerEntries));
+  }
+
+  private static KeyIndex root(List<KeyIndex> nodes) {
+    if (nodes.size() != 1) {
+      return nodes.isEmpty() ? EMPTY : root(parents(nodes));
+    }
+    KeyIndex only = nodes.getFirst();
+    return only.children.length == 1 ? root(List.of(only.children)) : only;
+  }
+
+  private static List<KeyIndex> leaves(List<Version> entries) {
+    return split(entries, part -> new KeyIndex(part.toArray(NO_VERSIONS), NO_CHILDREN));
+  }
+
+  private static List<KeyIndex> parents(List<KeyIndex> entries) {
+    return split(entries, part -> new KeyIndex(NO_VERSIONS, part.toArray(NO_CHILDREN)));
+  }
+
+  /** Spreads entries evenly over as few nodes as can hold them. */
+  private static <T> List<KeyIndex> split(List<T> entries, Function<List<T>, KeyIndex> node) {
+    int count = Math.ceilDiv(entries.size(), FAN_OUT);
+    if (count == 1) {
+      return List.of(node.apply(entries));
+    }
+    List<KeyIndex> nodes = new ArrayList<>(count);
+    for (int from = 0; nodes.size() < count; ) {
+      int to = from + (entries.size() - from) / (count - nodes.size());
+      nodes.add(node.apply(entries.subList(from, to)));
+      from = to;
+    }
+    return nodes;
+  }
+}

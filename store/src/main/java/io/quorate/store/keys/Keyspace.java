@@ -1,0 +1,238 @@
+package io.quorate.store.keys;
+
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All keys at all revisions that have not been compacted. Immutable, and cheap to change: a change
+ * returns a new keyspace that shares nearly everything with this one. Changes must form one line;
+ * a keyspace may be changed a second time only if the first result is dropped unread.
+ */
+public final class Keyspace {
+
+  /** As etcd's, an empty store is at revision 1. */
+  public static final Keyspace EMPTY = new Keyspace(KeyIndex.EMPTY, History.EMPTY, 1, -1, 0, 0);
+
+  private static final byte[] NO_VALUE = new byte[0];
+
+  private final KeyIndex index;
+  private final History history;
+  private final long revision;
+  private final long compacted;
+  private final long bytes;
+  private final long digest;
+
+  Keyspace(
+      KeyIndex index, History history, long revision, long compacted, long bytes, long digest) {
+    this.index = index;
+    this.history = history;
+    this.revision = revision;
+    this.compacted = compacted;
+    this.bytes = bytes;
+    this.digest = digest;
+  }
+
+  KeyIndex index() {
+    return index;
+  }
+
+  History history() {
+    return history;
+  }
+
+  public long revision() {
+    return revision;
+  }
+
+  /** The oldest revision that can be read; -1 before the first compaction. */
+  public long compacted() {
+    return compacted;
+  }
+
+  /** The memory that all versions take. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** A digest of all versions up to a revision that can be read. */
+  public long digest(long upTo) {
+    long sum = digest;
+    for (Version later : changes(upTo + 1, revision)) {
+      sum -= later.digest();
+    }
+    return sum;
+  }
+
+  /** The key's latest version; null if it does not exist. */
+  public @Nullable Version get(byte[] key) {
+    return asOf(index.get(key), revision);
+  }
+
+  /** What the key of a version was at a revision that is no later; null if it did not exist. */
+  public @Nullable Version asOf(@Nullable Version version, long at) {
+    assert at >= compacted;
+    Version found = version;
+    while (found != null && found.revision() > at) {
+      found = history.replaced(found.position());
+    }
+    return found == null || found.isTombstone() ? null : found;
+  }
+
+  /** The version, or tombstone, that one of the {@link #changes} has replaced. */
+  public @Nullable Version replacedBy(Version change) {
+    return history.replaced(change.position());
+  }
+
+  /** Walks only the range's ends, and the keys near those created or deleted since the revision. */
+  public long count(KeyRange range, long at) {
+    if (range.isOneKey()) {
+      return asOf(index.get(range.start()), at) == null ? 0 : 1;
+    }
+    return index.count(range, at, version -> asOf(version, at) != null);
+  }
+
+  /** The keys that existed at a revision, ascending. They are looked up as they are asked for. */
+  public Iterable<Version> range(KeyRange range, long at) {
+    if (range.isOneKey()) {
+      Version only = asOf(index.get(range.start()), at);
+      return only == null ? List.of() : List.of(only);
+    }
+    return () -> new Existing(index.iterator(range), at);
+  }
+
+  private final class Existing implements Iterator<Version> {
+    private final Iterator<Version> latest;
+    private final long at;
+    private @Nullable Version next;
+
+    Existing(Iterator<Version> latest, long at) {
+      this.latest = latest;
+      this.at = at;
+    }
+
+    @Override
+    public boolean hasNext() {
+      while (next == null && latest.hasNext()) {
+        next = asOf(latest.next(), at);
+      }
+      return next != null;
+    }
+
+    @Override
+    public Version next() {
+      if (!hasNext() || next == null) {
+        throw new NoSuchElementException();
+      }
+      Version result = next;
+      next = null;
+      return result;
+    }
+  }
+
+  /** The changes of some revisions, both ends included, in order. The list is a view. */
+  public List<Version> changes(long from, long to) {
+    assert from >= compacted;
+    long first = history.positionOf(from);
+    long end = to >= revision ? history.end() : history.positionOf(to + 1);
+    int size = Math.toIntExact(Math.max(0, end - first));
+    return new AbstractList<>() {
+      @Override
+      public Version get(int i) {
+        return history.version(first + i);
+      }
+
+      @Override
+      public int size() {
+        return size;
+      }
+    };
+  }
+
+  /**
+   * Gives a key a value.
+   *
+   * @param at the next revision or, for a further change of the same transaction, the current one
+   */
+  public Keyspace put(byte[] key, byte[] value, long lease, long at) {
+    assert at >= revision;
+    Version replaced = index.get(key);
+    boolean isNew = replaced == null || replaced.isTombstone();
+    Version version =
+        new Version(
+            replaced == null ? key : replaced.key(),
+            value,
+            isNew ? at : replaced.createRevision(),
+            at,
+            isNew ? 1 : replaced.number() + 1,
+            lease,
+            history.end(),
+            Version.checksum(key, value));
+    History longer = history.extended(1);
+    longer.set(version, replaced);
+    return changed(List.of(version), longer, at);
+  }
+
+  /**
+   * Deletes keys.
+   *
+   * @param latest their latest versions, by ascending key
+   * @param at as for {@link #put}
+   */
+  public Keyspace delete(List<Version> latest, long at) {
+    if (latest.isEmpty()) {
+      return this;
+    }
+    History longer = history.extended(latest.size());
+    List<Version> tombstones = new ArrayList<>(latest.size());
+    for (Version replaced : latest) {
+      long position = history.end() + tombstones.size();
+      int checksum = Version.checksum(replaced.key(), NO_VALUE);
+      Version tombstone = new Version(replaced.key(), NO_VALUE, 0, at, 0, 0, position, checksum);
+      longer.set(tombstone, replaced);
+      tombstones.add(tombstone);
+    }
+    return changed(tombstones, longer, at);
+  }
+
+  private Keyspace changed(List<Version> versions, History longer, long at) {
+    long newBytes = bytes;
+    long newDigest = digest;
+    for (Version version : versions) {
+      newBytes += version.bytes();
+      newDigest += version.digest();
+    }
+    return new Keyspace(index.with(versions), longer, at, compacted, newBytes, newDigest);
+  }
+
+  /**
+   * Drops what only reads and watches before a revision could see. That revision's own changes
+   * stay, deletes too. A revision in the future becomes the current one.
+   */
+  public Keyspace compact(long at) {
+    assert at > compacted;
+    long newBytes = bytes;
+    long newDigest = digest;
+    for (Version change : changes(compacted, at)) {
+      Version replaced = replacedBy(change);
+      if (replaced != null && !replaced.isTombstone() && replaced.revision() < at) {
+        newBytes -= replaced.bytes();
+        newDigest -= replaced.digest();
+      }
+      if (change.isTombstone() && change.revision() < at) {
+        newBytes -= change.bytes();
+        newDigest -= change.digest();
+      }
+    }
+    return new Keyspace(
+        index.withoutTombstones(at),
+        history.from(at),
+        Math.max(revision, at),
+        at,
+        newBytes,
+        newDigest);
+  }
+}

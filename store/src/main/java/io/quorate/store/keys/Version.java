@@ -1,0 +1,66 @@
+package io.quorate.store.keys;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.store.proto.KeyValue;
+import java.util.zip.CRC32C;
+
+/**
+ * What one change made of one key. Its arrays are shared and never changed.
+ *
+ * @param number counts the key's puts since it was created; 0 in a tombstone, which marks a delete
+ * @param lease 0 for none
+ * @param position the change's place in this member's {@link History}; not part of the state
+ * @param checksum of key and value, kept so that a compaction need not read them
+ */
+@SuppressWarnings("ArrayRecordComponent") // Versions are compared by identity or by field.
+public record Version(
+    byte[] key,
+    byte[] value,
+    long createRevision,
+    long revision,
+    long number,
+    long lease,
+    long position,
+    int checksum) {
+
+  /** About what a version takes of the heap, beside the bytes of its key and value. */
+  public static final int OVERHEAD_BYTES = 128;
+
+  static int checksum(byte[] key, byte[] value) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(key);
+    checksum.update(value);
+    return (int) checksum.getValue();
+  }
+
+  public boolean isTombstone() {
+    return number == 0;
+  }
+
+  /** What it counts towards the memory limit. */
+  public long bytes() {
+    return (long) OVERHEAD_BYTES + key.length + value.length;
+  }
+
+  /** Its share of a digest, which is a sum so that versions can come and go in any order. */
+  long digest() {
+    return mix(mix(mix(mix(mix(checksum, key.length), createRevision), revision), number), lease);
+  }
+
+  /** Adds a number to a hash. */
+  public static long mix(long hash, long next) {
+    long mixed = (hash + next) * 0x9E3779B97F4A7C15L;
+    return mixed ^ (mixed >>> 29);
+  }
+
+  public KeyValue toMessage(boolean withValue) {
+    KeyValue.Builder message =
+        KeyValue.newBuilder()
+            .setKey(UnsafeByteOperations.unsafeWrap(key))
+            .setCreateRevision(createRevision)
+            .setModRevision(revision)
+            .setVersion(number)
+            .setLease(lease);
+    return (withValue ? message.setValue(UnsafeByteOperations.unsafeWrap(value)) : message).build();
+  }
+}

@@ -1,0 +1,137 @@
+package io.quorate.store.machine;
+
+import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.Keyspace;
+import io.quorate.store.keys.Version;
+import io.quorate.store.proto.KeyValue;
+import io.quorate.store.proto.RangeRequest;
+import io.quorate.store.proto.RangeRequest.SortOrder;
+import io.quorate.store.proto.RangeRequest.SortTarget;
+import io.quorate.store.proto.RangeResponse;
+import io.quorate.store.status.EtcdError;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** A range request on one keyspace. Unless it sorts, a large answer is never in memory whole. */
+public final class RangeQuery {
+
+  /** Up to this many keys are looked up at once. */
+  private static final int FEW_KEYS = 1_000;
+
+  /**
+   * The answer.
+   *
+   * @param head everything but the keys
+   * @param kvs can be iterated more than once
+   */
+  public record Answer(RangeResponse head, Iterable<KeyValue> kvs) {}
+
+  private final Keyspace keys;
+  private final RangeRequest request;
+  private final KeyRange range;
+  private final long revision;
+  private final long limit;
+  private final long count;
+
+  /** Throws etcd's error if the revision cannot be read. */
+  public RangeQuery(Keyspace keys, RangeRequest request) {
+    this.keys = keys;
+    this.request = request;
+    this.range = KeyRange.of(request.getKey(), request.getRangeEnd());
+    this.revision = readable(keys, request.getRevision());
+    this.limit = request.getLimit() > 0 ? request.getLimit() : Long.MAX_VALUE;
+    this.count = keys.count(range, revision);
+  }
+
+  /** The revision that a request means, where 0 and less are the current one; or etcd's error. */
+  public static long readable(Keyspace keys, long revision) {
+    if (revision > keys.revision()) {
+      throw EtcdError.FUTURE_REVISION.exception();
+    }
+    if (revision > 0 && revision < keys.compacted()) {
+      throw EtcdError.COMPACTED.exception();
+    }
+    return revision > 0 ? revision : keys.revision();
+  }
+
+  /** True if the answer takes so long that other work should not wait for it. */
+  public boolean isLarge() {
+    long visited = isFiltered() || isSorted() ? count : Math.min(count, limit);
+    return !request.getCountOnly() && visited > FEW_KEYS;
+  }
+
+  public Answer answer() {
+    RangeResponse.Builder head =
+        RangeResponse.newBuilder().setHeader(Results.header(keys)).setCount(count);
+    if (request.getCountOnly()) {
+      return new Answer(head.build(), List.of());
+    }
+    if (isSorted()) {
+      List<Version> sorted = sorted();
+      head.setMore(sorted.size() > limit);
+      return new Answer(head.build(), messages(sorted::stream));
+    }
+    head.setMore(count > limit && (!isFiltered() || matching().skip(limit).findAny().isPresent()));
+    return new Answer(head.build(), messages(this::matching));
+  }
+
+  private Iterable<KeyValue> messages(Supplier<Stream<Version>> versions) {
+    Supplier<Stream<KeyValue>> messages =
+        () -> versions.get().limit(limit).map(each -> each.toMessage(!request.getKeysOnly()));
+    if (Math.min(count, limit) <= FEW_KEYS) {
+      return messages.get().toList();
+    }
+    return () -> messages.get().iterator();
+  }
+
+  private Stream<Version> matching() {
+    Stream<Version> all = StreamSupport.stream(keys.range(range, revision).spliterator(), false);
+    return isFiltered() ? all.filter(this::passesFilters) : all;
+  }
+
+  private boolean isFiltered() {
+    return request.getMinModRevision() != 0
+        || request.getMaxModRevision() != 0
+        || request.getMinCreateRevision() != 0
+        || request.getMaxCreateRevision() != 0;
+  }
+
+  private boolean passesFilters(Version version) {
+    return isBetween(version.revision(), request.getMinModRevision(), request.getMaxModRevision())
+        && isBetween(
+            version.createRevision(),
+            request.getMinCreateRevision(),
+            request.getMaxCreateRevision());
+  }
+
+  private static boolean isBetween(long revision, long min, long max) {
+    return revision >= min && (max == 0 || revision <= max);
+  }
+
+  private boolean isSorted() {
+    return request.getSortTarget() != SortTarget.KEY || request.getSortOrder() == SortOrder.DESCEND;
+  }
+
+  /** Keys that compare as equal stay in ascending order. */
+  private List<Version> sorted() {
+    List<Version> all = new ArrayList<>();
+    matching().forEach(all::add);
+    all.sort(request.getSortOrder() == SortOrder.DESCEND ? target().reversed() : target());
+    return all;
+  }
+
+  private Comparator<Version> target() {
+    return switch (request.getSortTarget()) {
+      case KEY, UNRECOGNIZED -> Comparator.comparing(Version::key, Arrays::compareUnsigned);
+      case VERSION -> Comparator.comparingLong(Version::number);
+      case CREATE -> Comparator.comparingLong(Version::createRevision);
+      case MOD -> Comparator.comparingLong(Version::revision);
+      case VALUE -> Comparator.comparing(Version::value, Arrays::compareUnsigned);
+    };
+  }
+}

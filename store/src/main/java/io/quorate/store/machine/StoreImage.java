@@ -1,0 +1,59 @@
+package io.quorate.store.machine;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import io.quorate.node.StreamingStateMachine;
+import io.quorate.store.keys.Keyspace;
+import io.quorate.store.keys.KeyspaceCodec;
+import io.quorate.store.machine.Leases.Lease;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The machine's whole state at one moment, and its form in snapshots. */
+record StoreImage(long timeMs, List<Lease> leases, Keyspace keys)
+    implements StreamingStateMachine.View {
+
+  /** "QSTO" in the stream. */
+  private static final int MAGIC = 0x4F545351;
+
+  private static final int FORMAT = 1;
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  @Override
+  public void writeTo(OutputStream stream) throws IOException {
+    CodedOutputStream out = CodedOutputStream.newInstance(stream, BUFFER_BYTES);
+    out.writeFixed32NoTag(MAGIC);
+    out.writeInt32NoTag(FORMAT);
+    out.writeInt64NoTag(timeMs);
+    out.writeInt32NoTag(leases.size());
+    for (Lease lease : leases) {
+      out.writeInt64NoTag(lease.id());
+      out.writeInt64NoTag(lease.ttlSeconds());
+      out.writeInt64NoTag(lease.endMs());
+    }
+    KeyspaceCodec.write(keys, out);
+    out.flush();
+  }
+
+  static StoreImage read(InputStream stream) throws IOException {
+    CodedInputStream in = CodedInputStream.newInstance(stream, BUFFER_BYTES);
+    if (in.readFixed32() != MAGIC) {
+      throw new IOException("this is not the state of a store");
+    }
+    int format = in.readInt32();
+    if (format != FORMAT) {
+      throw new IOException(
+          "the store's data has format %d, but this version reads only format %d"
+              .formatted(format, FORMAT));
+    }
+    long timeMs = in.readInt64();
+    List<Lease> leases = new ArrayList<>();
+    for (int left = in.readInt32(); left > 0; left--) {
+      leases.add(new Lease(in.readInt64(), in.readInt64(), in.readInt64()));
+    }
+    return new StoreImage(timeMs, leases, KeyspaceCodec.read(in));
+  }
+}

@@ -1,0 +1,281 @@
+package io.quorate.store.machine;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.quorate.node.Stamp;
+import io.quorate.node.StampedStateMachine;
+import io.quorate.node.StreamingStateMachine;
+import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.Keyspace;
+import io.quorate.store.keys.Version;
+import io.quorate.store.machine.Leases.Lease;
+import io.quorate.store.proto.EmptyResponse;
+import io.quorate.store.proto.LeaseGrantRequest;
+import io.quorate.store.proto.LeaseId;
+import io.quorate.store.proto.LeaseLeasesResponse;
+import io.quorate.store.proto.LeaseResponse;
+import io.quorate.store.proto.LeaseTimeToLiveRequest;
+import io.quorate.store.proto.StoreCommand;
+import io.quorate.store.status.Code;
+import io.quorate.store.status.EtcdError;
+import io.quorate.store.status.StatusException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Keys and leases, changed by {@code StoreCommand}s and answering with {@link Results}.
+ *
+ * <p>Leases are renewed through the log and end by its time. So they end alike on all members, a
+ * deposed leader can neither renew nor revoke one, and a new leader does not start them afresh.
+ */
+public final class StoreMachine implements StreamingStateMachine, StampedStateMachine {
+
+  private static final long TTL_SECONDS_MIN = 2;
+  private static final long TTL_SECONDS_MAX = 9_000_000_000L;
+
+  /** The rest wait for the next command, so that many leases ending together stall nobody. */
+  private static final int EXPIRIES_PER_COMMAND = 2_000;
+
+  private final Consumer<Keyspace> beforeCompaction;
+  private Leases leases = new Leases();
+  private long timeMs;
+  private volatile Keyspace keys = Keyspace.EMPTY;
+  private volatile long untilNextExpiryMs = Long.MAX_VALUE;
+
+  public StoreMachine() {
+    this(_ -> {});
+  }
+
+  /**
+   * A machine for a member with watches.
+   *
+   * @param beforeCompaction is given what is about to be compacted, so that watches which are only
+   *     a moment behind can still read it; it must not block
+   */
+  public StoreMachine(Consumer<Keyspace> beforeCompaction) {
+    this.beforeCompaction = beforeCompaction;
+  }
+
+  /** The keys after the last command. Any thread may call this. */
+  public Keyspace keys() {
+    return keys;
+  }
+
+  /**
+   * How long after the last command a lease ends; {@link Long#MAX_VALUE} if there is none. Any
+   * thread may call this.
+   */
+  public long untilNextExpiryMs() {
+    return untilNextExpiryMs;
+  }
+
+  /** For a host whose log has no time: each command brings its own. */
+  @Override
+  public byte[] apply(byte[] command) {
+    return answer(command, parsed -> execute(parsed, parsed.getTimeMs()));
+  }
+
+  @Override
+  public byte[] apply(byte[] command, Stamp stamp) {
+    return answer(command, parsed -> execute(parsed, stamp.timeMs()));
+  }
+
+  @Override
+  public byte[] query(byte[] question) {
+    return answer(question, this::read);
+  }
+
+  private static byte[] answer(byte[] bytes, Function<StoreCommand, Message> action) {
+    try {
+      return Results.of(action.apply(StoreCommand.parseFrom(bytes)));
+    } catch (InvalidProtocolBufferException _) {
+      return Results.of(Code.INVALID_ARGUMENT.with("the command is malformed or nested too deeply"));
+    } catch (StatusException e) {
+      return Results.of(e);
+    }
+  }
+
+  private Message execute(StoreCommand command, long nowMs) {
+    timeMs = Math.max(timeMs, nowMs);
+    expireLeases();
+    try {
+      return write(command);
+    } finally {
+      noteNextExpiry();
+    }
+  }
+
+  private Message write(StoreCommand command) {
+    long quota = command.getQuotaBytes();
+    return switch (command.getKindCase()) {
+      case PUT -> commit(quota, txn -> txn.put(command.getPut()));
+      case DELETE_RANGE -> commit(quota, txn -> txn.delete(command.getDeleteRange()));
+      case TXN -> commit(quota, txn -> txn.txn(command.getTxn()));
+      case COMPACT -> compact(command.getCompact().getRevision());
+      case LEASE_GRANT -> grant(command.getLeaseGrant(), quota);
+      case LEASE_REVOKE -> revoke(command.getLeaseRevoke().getID());
+      case LEASE_KEEP_ALIVE -> keepAlive(command.getLeaseKeepAlive().getID());
+      case TICK -> done();
+      case RANGE, LEASE_TIME_TO_LIVE, LEASE_LIST, KIND_NOT_SET -> read(command);
+    };
+  }
+
+  private Message read(StoreCommand command) {
+    return switch (command.getKindCase()) {
+      case RANGE -> new Transaction(keys, leases::exists).range(command.getRange());
+      case TXN -> Transaction.read(keys, command.getTxn());
+      case LEASE_TIME_TO_LIVE -> timeToLive(command.getLeaseTimeToLive());
+      case LEASE_LIST -> listLeases();
+      default -> throw Code.UNIMPLEMENTED.with("the command is unknown, or is not a read");
+    };
+  }
+
+  private Message done() {
+    return EmptyResponse.newBuilder().setHeader(Results.header(keys)).build();
+  }
+
+  private Message commit(long quota, Function<Transaction, Message> operations) {
+    Keyspace before = keys;
+    Transaction transaction = new Transaction(before, leases::exists);
+    Message response = operations.apply(transaction);
+    Keyspace after = transaction.keys();
+    if (transaction.hasPut()) {
+      requireRoom(after.bytes() + leases.bytes(), quota);
+    }
+    if (!leases.all().isEmpty()) {
+      for (Version change : after.changes(before.revision() + 1, after.revision())) {
+        leases.move(after.replacedBy(change), change);
+      }
+    }
+    keys = after;
+    return response;
+  }
+
+  /** Deletes and compactions need no room, so they are the way back from a full store. */
+  private static void requireRoom(long bytes, long quota) {
+    if (quota > 0 && bytes > quota) {
+      throw EtcdError.NO_SPACE.exception();
+    }
+  }
+
+  private Message compact(long revision) {
+    if (revision <= keys.compacted()) {
+      throw EtcdError.COMPACTED.exception();
+    }
+    if (revision > keys.revision()) {
+      throw EtcdError.FUTURE_REVISION.exception();
+    }
+    beforeCompaction.accept(keys);
+    keys = keys.compact(revision);
+    return done();
+  }
+
+  private Message grant(LeaseGrantRequest request, long quota) {
+    if (request.getID() == 0) {
+      throw EtcdError.LEASE_NOT_FOUND.exception();
+    }
+    if (request.getTTL() > TTL_SECONDS_MAX) {
+      throw EtcdError.LEASE_TTL_TOO_LARGE.exception();
+    }
+    if (leases.exists(request.getID())) {
+      throw EtcdError.LEASE_EXISTS.exception();
+    }
+    requireRoom(keys.bytes() + leases.bytes() + Leases.LEASE_BYTES, quota);
+    return start(request.getID(), Math.max(request.getTTL(), TTL_SECONDS_MIN));
+  }
+
+  private Message keepAlive(long id) {
+    Lease lease = leases.find(id);
+    return lease == null ? about(id).build() : start(id, lease.ttlSeconds());
+  }
+
+  private Message start(long id, long ttlSeconds) {
+    leases.put(new Lease(id, ttlSeconds, timeMs + ttlSeconds * 1000));
+    return about(id).setTTL(ttlSeconds).build();
+  }
+
+  private LeaseResponse.Builder about(long id) {
+    return LeaseResponse.newBuilder().setHeader(Results.header(keys)).setID(id);
+  }
+
+  private Message revoke(long id) {
+    if (!leases.exists(id)) {
+      throw EtcdError.LEASE_NOT_FOUND.exception();
+    }
+    Keyspace before = keys;
+    List<Version> attached =
+        leases.keysOf(id).stream().map(key -> Objects.requireNonNull(before.get(key))).toList();
+    leases.remove(id);
+    keys = before.delete(attached, before.revision() + 1);
+    return done();
+  }
+
+  /** Times are whole milliseconds, so a lease lasts one more to be sure of its full time. */
+  private void expireLeases() {
+    for (int i = 0; i < EXPIRIES_PER_COMMAND; i++) {
+      Lease next = leases.next();
+      if (next == null || next.endMs() >= timeMs) {
+        return;
+      }
+      revoke(next.id());
+    }
+  }
+
+  private void noteNextExpiry() {
+    Lease next = leases.next();
+    untilNextExpiryMs = next == null ? Long.MAX_VALUE : Math.max(0, next.endMs() + 1 - timeMs);
+  }
+
+  private Message timeToLive(LeaseTimeToLiveRequest request) {
+    LeaseResponse.Builder response = about(request.getID());
+    Lease lease = leases.find(request.getID());
+    if (lease == null) {
+      return response.setTTL(-1).build();
+    }
+    if (request.getKeys()) {
+      leases.keysOf(lease.id()).forEach(key -> response.addKeys(ByteString.copyFrom(key)));
+    }
+    return response
+        .setTTL(Math.max(0, lease.endMs() - timeMs) / 1000)
+        .setGrantedTTL(lease.ttlSeconds())
+        .build();
+  }
+
+  private Message listLeases() {
+    LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder();
+    leases.all().forEach(lease -> response.addLeases(LeaseId.newBuilder().setID(lease.id())));
+    return response.setHeader(Results.header(keys)).build();
+  }
+
+  @Override
+  public long digest() {
+    Keyspace now = keys;
+    long ofKeys = Version.mix(Version.mix(now.digest(now.revision()), now.revision()), now.compacted());
+    return Version.mix(Version.mix(ofKeys, leases.digest()), timeMs);
+  }
+
+  @Override
+  public View freeze() {
+    return new StoreImage(timeMs, List.copyOf(leases.all()), keys);
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    StoreImage image = StoreImage.read(in);
+    leases = new Leases();
+    image.leases().forEach(leases::put);
+    if (!image.leases().isEmpty()) {
+      for (Version version : image.keys().range(KeyRange.ALL, image.keys().revision())) {
+        leases.move(null, version);
+      }
+    }
+    timeMs = image.timeMs();
+    keys = image.keys();
+    noteNextExpiry();
+  }
+}
