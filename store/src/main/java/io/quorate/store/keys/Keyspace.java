@@ -72,6 +72,12 @@ public final class Keyspace {
     return asOf(index.get(key), revision);
   }
 
+  /** Whether a key was put or deleted at or after a revision that can be read. */
+  public boolean hasChanged(byte[] key, long since) {
+    Version latest = index.get(key);
+    return latest != null && latest.revision() >= since;
+  }
+
   /** What the key of a version was at a revision that is no later; null if it did not exist. */
   public @Nullable Version asOf(@Nullable Version version, long at) {
     assert at >= compacted;

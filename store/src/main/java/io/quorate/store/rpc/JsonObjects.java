@@ -1,0 +1,56 @@
+package io.quorate.store.rpc;
+
+import io.netty.buffer.ByteBuf;
+import io.quorate.store.status.Code;
+
+/** Finds where each JSON object of a sequence ends, looking at every byte only once. */
+final class JsonObjects {
+
+  /** Deeper than any request that Protocol Buffers would parse. */
+  private static final int DEPTH_MAX = 200;
+
+  private int scanned;
+  private int depth;
+  private boolean isInString;
+  private boolean isEscaped;
+
+  /**
+   * The length of the object at the reader's index, with the white space before it; 0 if it is not
+   * complete. The caller consumes a complete one before it calls again.
+   */
+  int nextLength(ByteBuf text) {
+    while (scanned < text.readableBytes()) {
+      if (endsObject(text.getByte(text.readerIndex() + scanned++))) {
+        int length = scanned;
+        scanned = 0;
+        return length;
+      }
+    }
+    return 0;
+  }
+
+  /** How many bytes the incomplete object has so far. */
+  int scanned() {
+    return scanned;
+  }
+
+  boolean isInside() {
+    return depth > 0;
+  }
+
+  private boolean endsObject(byte next) {
+    if (isInString) {
+      isInString = isEscaped || next != '"';
+      isEscaped = !isEscaped && next == '\\';
+      return false;
+    }
+    if (depth == 0 && next != '{' && " \t\r\n".indexOf(next) < 0) {
+      throw Code.INVALID_ARGUMENT.with("the request is not a JSON object");
+    }
+    isInString = next == '"';
+    if ((next == '{' || next == '[') && ++depth > DEPTH_MAX) {
+      throw Code.INVALID_ARGUMENT.with("the request's JSON is nested too deeply");
+    }
+    return (next == '}' || next == ']') && --depth == 0;
+  }
+}

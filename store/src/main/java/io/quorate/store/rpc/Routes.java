@@ -1,0 +1,139 @@
+package io.quorate.store.rpc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.Message;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.quorate.store.http.Exchange;
+import io.quorate.store.http.HttpServer;
+import io.quorate.store.status.Code;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Finds what serves a request: a method, by its gRPC or its JSON path, or a page. */
+public final class Routes implements HttpServer.Handler {
+
+  /** A method with what serves it. */
+  record Method<Q extends Message>(
+      MethodDescriptor descriptor, Q prototype, Function<Call, Call.Listener<Q>> service) {
+
+    @SuppressWarnings("unchecked") // Requests are parsed by the prototype.
+    Call.Listener<Message> open(Call call) {
+      return (Call.Listener<Message>) service.apply(call);
+    }
+  }
+
+  /** Adds the methods of one service. Their JSON paths are relative to {@code /v3/}. */
+  public final class Service {
+    private final ServiceDescriptor descriptor;
+
+    private Service(ServiceDescriptor descriptor) {
+      this.descriptor = descriptor;
+    }
+
+    /** A method with one request and one reply. */
+    public <Q extends Message> Service unary(
+        String name, Q request, BiFunction<Call, Q, CompletableFuture<Reply>> answer, String... paths) {
+      return stream(
+          name,
+          request,
+          call -> each -> call.await(answer.apply(call, each), reply -> finish(call, reply)),
+          paths);
+    }
+
+    private static void finish(Call call, Reply reply) {
+      call.send(reply);
+      call.finish();
+    }
+
+    /** A method that sends its replies and ends the call by itself. */
+    public <Q extends Message> Service stream(
+        String name, Q request, Function<Call, Call.Listener<Q>> service, String... paths) {
+      MethodDescriptor found = Objects.requireNonNull(descriptor.findMethodByName(name), name);
+      assert found.getInputType().equals(request.getDescriptorForType());
+      Method<Q> method = new Method<>(found, request, service);
+      byGrpcPath.put("/" + descriptor.getFullName() + "/" + name, method);
+      for (String path : paths) {
+        byJsonPath.put("/v3/" + path, method);
+      }
+      return this;
+    }
+  }
+
+  private static final Pattern OLD_PREFIX = Pattern.compile("^/v3(?:beta|alpha)/");
+
+  private final Map<String, Method<?>> byGrpcPath = new HashMap<>();
+  private final Map<String, Method<?>> byJsonPath = new HashMap<>();
+  private final Map<String, Consumer<Exchange>> pages = new HashMap<>();
+  private final Consumer<Call> admission;
+
+  /**
+   * Starts without routes; all must be added before the first request.
+   *
+   * @param admission sees each call first, and may throw the status that refuses it
+   */
+  public Routes(Consumer<Call> admission) {
+    this.admission = admission;
+  }
+
+  public Service service(ServiceDescriptor descriptor) {
+    return new Service(descriptor);
+  }
+
+  /** Serves GET and HEAD at a path. */
+  public void page(String path, Consumer<Exchange> page) {
+    pages.put(path, page);
+  }
+
+  @Override
+  public Exchange.Listener open(Exchange exchange) {
+    String type = exchange.header(HttpHeaderNames.CONTENT_TYPE);
+    if (exchange.isHttp2() && type != null && type.startsWith(GrpcFraming.CONTENT_TYPE.toString())) {
+      return openGrpc(exchange);
+    }
+    String path = exchange.uri().split("\\?", 2)[0];
+    Method<?> method = byJsonPath.get(OLD_PREFIX.matcher(path).replaceFirst("/v3/"));
+    Consumer<Exchange> page = pages.get(path);
+    if (method != null && exchange.method().equals("POST")) {
+      return openJson(exchange, method);
+    }
+    if (page != null && (exchange.method().equals("GET") || exchange.method().equals("HEAD"))) {
+      page.accept(exchange);
+    } else if (method != null || page != null) {
+      String allowed = method != null ? "POST" : "GET";
+      exchange.respond(405, HttpHeaderValues.TEXT_PLAIN, ("use " + allowed + "\n").getBytes(UTF_8));
+    } else {
+      new JsonFraming(exchange, false).end(Code.NOT_FOUND.with("Not Found"));
+    }
+    return Exchange.Listener.NONE;
+  }
+
+  private Exchange.Listener openGrpc(Exchange exchange) {
+    Framing framing = new GrpcFraming(exchange);
+    Method<?> method = byGrpcPath.get(exchange.uri());
+    if (method == null) {
+      framing.end(Code.UNIMPLEMENTED.with("unknown method " + exchange.uri()));
+      return Exchange.Listener.NONE;
+    }
+    return new Call(exchange, framing, method).start(admission);
+  }
+
+  /** Browsers name an origin, and any page that one shows could otherwise reach a local store. */
+  private Exchange.Listener openJson(Exchange exchange, Method<?> method) {
+    Framing framing = new JsonFraming(exchange, method.descriptor().isServerStreaming());
+    if (exchange.header(HttpHeaderNames.ORIGIN) != null) {
+      framing.end(Code.PERMISSION_DENIED.with("requests from web pages are not accepted"));
+      return Exchange.Listener.NONE;
+    }
+    return new Call(exchange, framing, method).start(admission);
+  }
+}

@@ -1,0 +1,164 @@
+package io.quorate.store.service;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.quorate.node.Group;
+import io.quorate.node.GroupReport;
+import io.quorate.node.Node;
+import io.quorate.node.RefusedException;
+import io.quorate.store.keys.Keyspace;
+import io.quorate.store.machine.Results;
+import io.quorate.store.machine.StoreMachine;
+import io.quorate.store.proto.ResponseHeader;
+import io.quorate.store.proto.StoreCommand;
+import io.quorate.store.status.Code;
+import io.quorate.store.status.EtcdError;
+import io.quorate.store.status.StatusException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's member of the store's group, in the terms of the services. Thread-safe. Its futures
+ * fail with etcd's errors, and complete on the executor that is given, never on the node's loop.
+ */
+public final class Backend {
+
+  /** The group's name in its nodes. */
+  public static final String GROUP = "store";
+
+  private static final int COMMAND_BYTES_MAX = 1536 << 10;
+
+  private final StoreLimits limits;
+  private final StoreMachine machine;
+  private final Group group;
+  private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
+
+  /** The header without its revision. */
+  private volatile ResponseHeader identity;
+
+  /** Joins the group, and returns when the machine has what is on this node's disk. */
+  public Backend(Node node, StoreLimits limits) {
+    this.limits = limits;
+    this.identity = ResponseHeader.newBuilder().setMemberId(node.id()).build();
+    this.machine = new StoreMachine(keys -> compactionListeners.forEach(each -> each.accept(keys)));
+    this.group = node.join(GROUP, machine);
+    group.onChange(_ -> refreshIdentity());
+  }
+
+  private void refreshIdentity() {
+    var _ = group.report().thenAccept(this::setIdentity);
+  }
+
+  private void setIdentity(GroupReport report) {
+    identity =
+        identity.toBuilder()
+            .setClusterId(Integer.toUnsignedLong(report.clusterId()))
+            .setRaftTerm(report.ballot().round())
+            .build();
+  }
+
+  public Group group() {
+    return group;
+  }
+
+  public StoreLimits limits() {
+    return limits;
+  }
+
+  StoreMachine machine() {
+    return machine;
+  }
+
+  /** Those that are told, on the node's loop, of each keyspace that is about to be compacted. */
+  List<Consumer<Keyspace>> compactionListeners() {
+    return compactionListeners;
+  }
+
+  public boolean hasLeader() {
+    return group.status().leader() != 0;
+  }
+
+  public ResponseHeader header(long revision) {
+    return identity.toBuilder().setRevision(revision).build();
+  }
+
+  /** Completes the header of one of the machine's responses, which has only the revision. */
+  @SuppressWarnings("unchecked") // A builder builds the type that made it.
+  <R extends Message> R withIdentity(Message.Builder response) {
+    FieldDescriptor field = response.getDescriptorForType().findFieldByNumber(1);
+    long revision = ((ResponseHeader) response.getField(field)).getRevision();
+    return (R) response.setField(field, header(revision)).build();
+  }
+
+  /** Runs a command through the log, and gives its response, whose type the prototype has. */
+  public <R extends Message> CompletableFuture<R> propose(
+      StoreCommand.Builder command, R prototype, Executor executor) {
+    byte[] bytes = command.setQuotaBytes(limits.memoryBytes()).build().toByteArray();
+    if (bytes.length > COMMAND_BYTES_MAX) {
+      throw EtcdError.REQUEST_TOO_LARGE.exception();
+    }
+    return response(group.propose(bytes), prototype, executor);
+  }
+
+  /** Asks the machine a linearizable question, for what is not in its keyspace. */
+  public <R extends Message> CompletableFuture<R> query(
+      StoreCommand.Builder question, R prototype, Executor executor) {
+    return response(group.read(question.build().toByteArray()), prototype, executor);
+  }
+
+  private <R extends Message> CompletableFuture<R> response(
+      CompletableFuture<byte[]> request, R prototype, Executor executor) {
+    return request.handleAsync(
+        (result, failure) -> {
+          rethrow(failure);
+          return withIdentity(Results.read(result, prototype.newBuilderForType()));
+        },
+        executor);
+  }
+
+  /**
+   * The keys, with every write that was answered anywhere before this call; or, if an old state
+   * will do, at once.
+   */
+  public CompletableFuture<Keyspace> keys(boolean mayBeOld, Executor executor) {
+    if (mayBeOld) {
+      return CompletableFuture.completedFuture(machine.keys());
+    }
+    return group
+        .barrier()
+        .handleAsync(
+            (_, failure) -> {
+              rethrow(failure);
+              return machine.keys();
+            },
+            executor);
+  }
+
+  private void rethrow(@Nullable Throwable failure) {
+    if (failure != null) {
+      throw status(failure);
+    }
+  }
+
+  /** etcd's error for a request that the group has failed. */
+  public StatusException status(Throwable failure) {
+    if (failure instanceof CompletionException && failure.getCause() != null) {
+      return status(failure.getCause());
+    }
+    if (!(failure instanceof RefusedException refusal)) {
+      return EtcdError.TIMED_OUT.exception();
+    }
+    return switch (refusal.reason()) {
+      case TOO_LARGE -> EtcdError.REQUEST_TOO_LARGE.exception();
+      case QUEUE_FULL -> EtcdError.TOO_MANY_REQUESTS.exception();
+      case TIMED_OUT -> (hasLeader() ? EtcdError.TIMED_OUT : EtcdError.NO_LEADER).exception();
+      case NOT_A_MEMBER, CLOSED, FAILED -> EtcdError.STOPPED.exception();
+      default -> Code.FAILED_PRECONDITION.with(String.valueOf(refusal.getMessage()));
+    };
+  }
+}

@@ -1,0 +1,196 @@
+package io.quorate.store.service;
+
+import com.google.protobuf.ByteString;
+import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.Keyspace;
+import io.quorate.store.keys.Version;
+import io.quorate.store.proto.CampaignRequest;
+import io.quorate.store.proto.CampaignResponse;
+import io.quorate.store.proto.ElectionProto;
+import io.quorate.store.proto.EmptyResponse;
+import io.quorate.store.proto.Event;
+import io.quorate.store.proto.LeaderKey;
+import io.quorate.store.proto.LeaderRequest;
+import io.quorate.store.proto.LeaderResponse;
+import io.quorate.store.proto.ProclaimRequest;
+import io.quorate.store.proto.PutRequest;
+import io.quorate.store.proto.RequestOp;
+import io.quorate.store.proto.ResignRequest;
+import io.quorate.store.proto.ResponseHeader;
+import io.quorate.store.proto.TxnRequest;
+import io.quorate.store.proto.TxnResponse;
+import io.quorate.store.proto.WatchCreateRequest;
+import io.quorate.store.proto.WatchResponse;
+import io.quorate.store.rpc.Call;
+import io.quorate.store.rpc.Reply;
+import io.quorate.store.rpc.Routes;
+import io.quorate.store.status.EtcdError;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Elections among clients: a lock whose holder publishes a value. */
+final class ElectionService {
+
+  private final Services services;
+
+  ElectionService(Services services) {
+    this.services = services;
+  }
+
+  void addTo(Routes routes) {
+    routes
+        .service(ElectionProto.getDescriptor().findServiceByName("Election"))
+        .stream(
+            "Campaign",
+            CampaignRequest.getDefaultInstance(),
+            call -> request -> campaign(call, request),
+            "election/campaign")
+        .unary("Proclaim", ProclaimRequest.getDefaultInstance(), this::proclaim, "election/proclaim")
+        .unary("Leader", LeaderRequest.getDefaultInstance(), this::leader, "election/leader")
+        .stream("Observe", LeaderRequest.getDefaultInstance(), Observation::new, "election/observe")
+        .unary("Resign", ResignRequest.getDefaultInstance(), this::resign, "election/resign");
+  }
+
+  private void campaign(Call call, CampaignRequest request) {
+    new Contender(services, call, request.getName(), ElectionService::elected)
+        .enter(request.getLease(), request.getValue());
+  }
+
+  private static Reply elected(ResponseHeader header, LeaderKey place) {
+    return Reply.of(CampaignResponse.newBuilder().setHeader(header).setLeader(place).build());
+  }
+
+  private CompletableFuture<Reply> proclaim(Call call, ProclaimRequest request) {
+    requireLeader(request.hasLeader());
+    LeaderKey leader = request.getLeader();
+    PutRequest.Builder put =
+        PutRequest.newBuilder()
+            .setKey(leader.getKey())
+            .setValue(request.getValue())
+            .setLease(leader.getLease());
+    TxnRequest txn =
+        TxnRequest.newBuilder()
+            .addCompare(Contender.isCreatedAt(leader.getKey(), leader.getRev()))
+            .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+            .build();
+    return services.kv().txn(txn, call.executor()).thenApply(ElectionService::proclaimed);
+  }
+
+  private static Reply proclaimed(TxnResponse response) {
+    if (!response.getSucceeded()) {
+      throw EtcdError.ELECTION_NOT_LEADER.exception();
+    }
+    return done(response);
+  }
+
+  private CompletableFuture<Reply> resign(Call call, ResignRequest request) {
+    requireLeader(request.hasLeader());
+    return services
+        .kv()
+        .txn(Contender.deleting(request.getLeader()), call.executor())
+        .thenApply(ElectionService::done);
+  }
+
+  private static void requireLeader(boolean isGiven) {
+    if (!isGiven) {
+      throw EtcdError.LEADER_MISSING.exception();
+    }
+  }
+
+  private static Reply done(TxnResponse response) {
+    return Reply.of(EmptyResponse.newBuilder().setHeader(response.getHeader()).build());
+  }
+
+  private CompletableFuture<Reply> leader(Call call, LeaderRequest request) {
+    return services
+        .backend()
+        .keys(false, call.executor())
+        .thenApply(
+            keys -> {
+              Version leader = leaderOf(request.getName(), keys, keys.revision());
+              if (leader == null) {
+                throw EtcdError.ELECTION_NO_LEADER.exception();
+              }
+              return announcing(leader, keys.revision());
+            });
+  }
+
+  private static @Nullable Version leaderOf(ByteString name, Keyspace keys, long revision) {
+    Version oldest = null;
+    for (Version each : keys.range(Contender.keysOf(name), revision)) {
+      oldest = oldest == null || each.createRevision() < oldest.createRevision() ? each : oldest;
+    }
+    return oldest;
+  }
+
+  private Reply announcing(Version leader, long revision) {
+    ResponseHeader header = services.backend().header(revision);
+    return Reply.of(
+        LeaderResponse.newBuilder().setHeader(header).setKv(leader.toMessage(true)).build());
+  }
+
+  /** Tells each leader and each value that one proclaims, in order. */
+  private final class Observation implements Call.Listener<LeaderRequest> {
+    private final Call call;
+    private final WatchSession session;
+    private ByteString name = ByteString.EMPTY;
+    private @Nullable Version announced;
+
+    Observation(Call call) {
+      this.call = call;
+      this.session = services.watches().open(call.executor(), call::isWritable, this::onResponse);
+      call.whenClosed(session::close);
+    }
+
+    @Override
+    public void onRequest(LeaderRequest request) {
+      name = request.getName();
+      call.await(services.backend().keys(false, call.executor()), this::start);
+    }
+
+    private void start(Keyspace keys) {
+      announce(keys, keys.revision());
+      if (!call.isEnded()) {
+        ByteString prefix = Contender.prefix(name);
+        session
+            .current()
+            .create(
+                WatchCreateRequest.newBuilder()
+                    .setKey(prefix)
+                    .setRangeEnd(KeyRange.prefixEnd(prefix))
+                    .setStartRevision(keys.revision() + 1)
+                    .build());
+      }
+    }
+
+    private void onResponse(WatchResponse head, List<Event> events) {
+      Keyspace keys = services.backend().machine().keys();
+      events.stream()
+          .mapToLong(event -> Math.max(event.getKv().getModRevision(), keys.compacted()))
+          .distinct()
+          .forEach(revision -> announce(keys, revision));
+      if (head.getCanceled()) {
+        call.fail(EtcdError.COMPACTED.exception());
+      }
+    }
+
+    private void announce(Keyspace keys, long revision) {
+      Version leader = leaderOf(name, keys, revision);
+      if (leader != null && (announced == null || !isSame(leader, announced))) {
+        announced = leader;
+        call.send(announcing(leader, revision));
+      }
+    }
+
+    private static boolean isSame(Version one, Version other) {
+      return one.revision() == other.revision() && Arrays.equals(one.key(), other.key());
+    }
+
+    @Override
+    public void onWritable() {
+      session.resume();
+    }
+  }
+}

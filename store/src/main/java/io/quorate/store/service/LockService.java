@@ -1,0 +1,48 @@
+package io.quorate.store.service;
+
+import com.google.protobuf.ByteString;
+import io.quorate.store.proto.DeleteRangeRequest;
+import io.quorate.store.proto.EmptyResponse;
+import io.quorate.store.proto.LeaderKey;
+import io.quorate.store.proto.LockProto;
+import io.quorate.store.proto.LockRequest;
+import io.quorate.store.proto.LockResponse;
+import io.quorate.store.proto.ResponseHeader;
+import io.quorate.store.proto.UnlockRequest;
+import io.quorate.store.rpc.Call;
+import io.quorate.store.rpc.Reply;
+import io.quorate.store.rpc.Routes;
+import java.util.concurrent.CompletableFuture;
+
+/** Locks. A holder can lose one without noticing, so only a compare on its key fences a write. */
+final class LockService {
+
+  private final Services services;
+
+  LockService(Services services) {
+    this.services = services;
+  }
+
+  void addTo(Routes routes) {
+    routes
+        .service(LockProto.getDescriptor().findServiceByName("Lock"))
+        .stream("Lock", LockRequest.getDefaultInstance(), call -> each -> lock(call, each), "lock/lock")
+        .unary("Unlock", UnlockRequest.getDefaultInstance(), this::unlock, "lock/unlock");
+  }
+
+  private void lock(Call call, LockRequest request) {
+    new Contender(services, call, request.getName(), LockService::locked)
+        .enter(request.getLease(), ByteString.EMPTY);
+  }
+
+  private static Reply locked(ResponseHeader header, LeaderKey place) {
+    return Reply.of(LockResponse.newBuilder().setHeader(header).setKey(place.getKey()).build());
+  }
+
+  private CompletableFuture<Reply> unlock(Call call, UnlockRequest request) {
+    return services
+        .kv()
+        .delete(DeleteRangeRequest.newBuilder().setKey(request.getKey()).build(), call.executor())
+        .thenApply(done -> Reply.of(EmptyResponse.newBuilder().setHeader(done.getHeader()).build()));
+  }
+}
