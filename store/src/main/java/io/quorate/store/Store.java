@@ -36,6 +36,7 @@ public final class Store implements AutoCloseable {
   private final Deque<Runnable> closing;
 
   private final HttpServer server;
+  private final Backend backend;
 
   private Store(StoreConfig config, Deque<Runnable> closing) {
     this.closing = closing;
@@ -48,7 +49,7 @@ public final class Store implements AutoCloseable {
     closing.push(workers::shutdownNow);
     Node node = Node.open(nodeConfig);
     closing.push(node::close);
-    Backend backend = new Backend(node, config.limits());
+    this.backend = new Backend(node, config.limits());
     Routes routes = new Routes(new LeaderGuard(backend, nodeConfig.electionTimeout()));
     Services.of(backend, workers, config.progressInterval()).addTo(routes);
     LeaseClock.start(backend, server.loops());
@@ -94,6 +95,11 @@ public final class Store implements AutoCloseable {
   /** The URL for clients, such as {@code http://127.0.0.1:2379}. */
   public String endpoint() {
     return "http://" + Address.of(server.address());
+  }
+
+  /** The leader's id, as far as this member knows; 0 for none. */
+  int leader() {
+    return backend.group().status().leader();
   }
 
   /** Hands leadership over, ends all calls, and frees ports, threads and the data directory. */

@@ -122,7 +122,8 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
   /** Sends a whole response. */
   public void respond(int status, AsciiString contentType, byte[] body) {
     AsciiString length = AsciiString.of(Integer.toString(body.length));
-    begin(status, HttpHeaderNames.CONTENT_TYPE, contentType, HttpHeaderNames.CONTENT_LENGTH, length);
+    begin(
+        status, HttpHeaderNames.CONTENT_TYPE, contentType, HttpHeaderNames.CONTENT_LENGTH, length);
     if (!method().equals("HEAD")) {
       write(Unpooled.wrappedBuffer(body));
     }

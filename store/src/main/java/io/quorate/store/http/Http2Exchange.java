@@ -102,7 +102,8 @@ final class Http2Exchange extends Exchange {
     } else {
       stopRequestAfter(
           http.encoder()
-              .writeData(context, stream.id(), Unpooled.EMPTY_BUFFER, 0, true, context.newPromise()));
+              .writeData(
+                  context, stream.id(), Unpooled.EMPTY_BUFFER, 0, true, context.newPromise()));
     }
   }
 

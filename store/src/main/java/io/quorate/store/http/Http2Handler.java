@@ -35,7 +35,8 @@ final class Http2Handler extends Http2EventAdapter {
     streams
         .remote()
         .flowController(
-            new DefaultHttp2RemoteFlowController(streams, new UniformStreamByteDistributor(streams)));
+            new DefaultHttp2RemoteFlowController(
+                streams, new UniformStreamByteDistributor(streams)));
   }
 
   static void install(ChannelPipeline pipeline, HttpServer.Handler handler, int streamsMax) {

@@ -124,8 +124,11 @@ public final class HttpServer implements AutoCloseable {
     private final Future<?> deadline;
 
     VersionDetector(Channel channel) {
-      this.deadline =
-          channel.eventLoop().schedule(() -> channel.close(), SILENT_SECONDS_MAX, TimeUnit.SECONDS);
+      Runnable close =
+          () -> {
+            var _ = channel.close();
+          };
+      this.deadline = channel.eventLoop().schedule(close, SILENT_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     @Override

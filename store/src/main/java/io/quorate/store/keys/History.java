@@ -76,7 +76,8 @@ final class History {
   /** A history with room for more changes, which the caller must {@link #set} before it is read. */
   History extended(int changes) {
     int needed = chunk(end + changes - 1) + 1;
-    @Nullable Version[][] grown = needed <= chunks.length ? chunks : Arrays.copyOf(chunks, 2 * needed);
+    @Nullable Version[][] grown =
+        needed <= chunks.length ? chunks : Arrays.copyOf(chunks, 2 * needed);
     for (int i = chunk(end + CHUNK_CHANGES - 1); i < needed; i++) {
       grown[i] = new Version[2 * CHUNK_CHANGES];
     }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All keys at all revisions that have not been compacted. Immutable, and cheap to change: a change
- * returns a new keyspace that shares nearly everything with this one. Changes must form one line;
- * a keyspace may be changed a second time only if the first result is dropped unread.
+ * returns a new keyspace that shares nearly everything with this one. Changes must form one line; a
+ * keyspace may be changed a second time only if the first result is dropped unread.
  */
 public final class Keyspace {
 
@@ -166,14 +166,14 @@ public final class Keyspace {
   public Keyspace put(byte[] key, byte[] value, long lease, long at) {
     assert at >= revision;
     Version replaced = index.get(key);
-    boolean isNew = replaced == null || replaced.isTombstone();
+    Version existing = asOf(replaced, revision);
     Version version =
         new Version(
             replaced == null ? key : replaced.key(),
             value,
-            isNew ? at : replaced.createRevision(),
+            existing == null ? at : existing.createRevision(),
             at,
-            isNew ? 1 : replaced.number() + 1,
+            existing == null ? 1 : existing.number() + 1,
             lease,
             history.end(),
             Version.checksum(key, value));

@@ -78,7 +78,8 @@ public final class Requests {
     return operations(txn)
         .allMatch(
             each ->
-                each.hasRequestRange() || (each.hasRequestTxn() && isReadOnly(each.getRequestTxn())));
+                each.hasRequestRange()
+                    || (each.hasRequestTxn() && isReadOnly(each.getRequestTxn())));
   }
 
   /** True if it has ranges, nothing else, and all of them accept an old state. */

@@ -41,19 +41,19 @@ public final class Results {
   }
 
   /**
-   * Reads a result into a builder of the command's response.
+   * Reads a result as the type of the prototype, which must be that of the command's response.
    *
    * @throws StatusException if the command has failed
    */
-  public static <B extends Message.Builder> B read(byte[] result, B response) {
+  @SuppressWarnings("unchecked") // A message's parser makes its own type.
+  public static <R extends Message> R read(byte[] result, R prototype) {
     if (result[0] != Code.OK.number()) {
       throw Code.of(result[0]).with(new String(result, 1, result.length - 1, UTF_8));
     }
     try {
-      response.mergeFrom(result, 1, result.length - 1);
+      return (R) prototype.getParserForType().parseFrom(result, 1, result.length - 1);
     } catch (IOException e) {
       throw Code.INTERNAL.with("the result cannot be read: " + e.getMessage());
     }
-    return response;
   }
 }

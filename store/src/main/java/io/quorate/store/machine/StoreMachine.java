@@ -94,7 +94,8 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     try {
       return Results.of(action.apply(StoreCommand.parseFrom(bytes)));
     } catch (InvalidProtocolBufferException _) {
-      return Results.of(Code.INVALID_ARGUMENT.with("the command is malformed or nested too deeply"));
+      return Results.of(
+          Code.INVALID_ARGUMENT.with("the command is malformed or nested too deeply"));
     } catch (StatusException e) {
       return Results.of(e);
     }
@@ -255,7 +256,8 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   @Override
   public long digest() {
     Keyspace now = keys;
-    long ofKeys = Version.mix(Version.mix(now.digest(now.revision()), now.revision()), now.compacted());
+    long ofKeys =
+        Version.mix(Version.mix(now.digest(now.revision()), now.revision()), now.compacted());
     return Version.mix(Version.mix(ofKeys, leases.digest()), timeMs);
   }
 

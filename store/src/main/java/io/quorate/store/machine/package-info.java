@@ -1,7 +1,7 @@
 /**
- * The store as a deterministic state machine. Start at {@code StoreMachine}. {@code Requests} checks
- * what can be checked without the state, {@code Transaction} and {@code RangeQuery} execute, and
- * {@code Leases} expires by logged time.
+ * The store as a deterministic state machine. Start at {@code StoreMachine}. {@code Requests}
+ * checks what can be checked without the state, {@code Transaction} and {@code RangeQuery} execute,
+ * and {@code Leases} expires by logged time.
  *
  * <p>Internal: no clock, thread or socket may enter.
  */

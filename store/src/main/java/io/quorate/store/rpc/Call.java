@@ -109,7 +109,8 @@ public final class Call {
 
   /** Ends the call with an error, after the replies so far. */
   public void fail(Throwable error) {
-    Throwable cause = error instanceof CompletionException e && e.getCause() != null ? e.getCause() : error;
+    Throwable cause =
+        error instanceof CompletionException e && e.getCause() != null ? e.getCause() : error;
     if (cause instanceof StatusException status) {
       end(status);
     } else {
@@ -122,7 +123,8 @@ public final class Call {
   public <T> void await(CompletableFuture<T> future, Consumer<T> action) {
     var _ =
         future.whenCompleteAsync(
-            (result, error) -> guarded(error != null ? () -> fail(error) : () -> action.accept(result)),
+            (result, error) ->
+                guarded(error != null ? () -> fail(error) : () -> action.accept(result)),
             future.isDone() && executor().inEventLoop() ? Runnable::run : executor());
   }
 
@@ -176,7 +178,10 @@ public final class Call {
 
   private void readUnread() {
     readRequests(unread);
-    unread = takesRequests && unread.isReadable() ? unread.discardSomeReadBytes() : Unpooled.EMPTY_BUFFER;
+    unread =
+        takesRequests && unread.isReadable()
+            ? unread.discardSomeReadBytes()
+            : Unpooled.EMPTY_BUFFER;
     int more = unread.readableBytes() - heldBytes;
     heldBytes += more;
     if (!exchange.hold(more) && more > 0) {

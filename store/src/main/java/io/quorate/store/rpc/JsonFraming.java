@@ -52,7 +52,9 @@ final class JsonFraming implements Framing {
   @Override
   public @Nullable String metadata(AsciiString name) {
     String value = exchange.header(METADATA_PREFIX.concat(name));
-    return value == null && name.equals(HttpHeaderNames.AUTHORIZATION) ? exchange.header(name) : value;
+    return value == null && name.equals(HttpHeaderNames.AUTHORIZATION)
+        ? exchange.header(name)
+        : value;
   }
 
   /** An empty body stands for one request without fields. */

@@ -42,7 +42,10 @@ public final class Routes implements HttpServer.Handler {
 
     /** A method with one request and one reply. */
     public <Q extends Message> Service unary(
-        String name, Q request, BiFunction<Call, Q, CompletableFuture<Reply>> answer, String... paths) {
+        String name,
+        Q request,
+        BiFunction<Call, Q, CompletableFuture<Reply>> answer,
+        String... paths) {
       return stream(
           name,
           request,
@@ -97,7 +100,9 @@ public final class Routes implements HttpServer.Handler {
   @Override
   public Exchange.Listener open(Exchange exchange) {
     String type = exchange.header(HttpHeaderNames.CONTENT_TYPE);
-    if (exchange.isHttp2() && type != null && type.startsWith(GrpcFraming.CONTENT_TYPE.toString())) {
+    if (exchange.isHttp2()
+        && type != null
+        && type.startsWith(GrpcFraming.CONTENT_TYPE.toString())) {
       return openGrpc(exchange);
     }
     String path = exchange.uri().split("\\?", 2)[0];

@@ -89,10 +89,10 @@ public final class Backend {
 
   /** Completes the header of one of the machine's responses, which has only the revision. */
   @SuppressWarnings("unchecked") // A builder builds the type that made it.
-  <R extends Message> R withIdentity(Message.Builder response) {
+  <R extends Message> R withIdentity(R response) {
     FieldDescriptor field = response.getDescriptorForType().findFieldByNumber(1);
     long revision = ((ResponseHeader) response.getField(field)).getRevision();
-    return (R) response.setField(field, header(revision)).build();
+    return (R) response.toBuilder().setField(field, header(revision)).build();
   }
 
   /** Runs a command through the log, and gives its response, whose type the prototype has. */
@@ -116,7 +116,7 @@ public final class Backend {
     return request.handleAsync(
         (result, failure) -> {
           rethrow(failure);
-          return withIdentity(Results.read(result, prototype.newBuilderForType()));
+          return withIdentity(Results.read(result, prototype));
         },
         executor);
   }

@@ -88,7 +88,8 @@ final class Contender {
         TxnRequest.newBuilder()
             .addCompare(isCreatedAt(key, 0))
             .addSuccess(put)
-            .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
+            .addFailure(
+                RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
             .addFailure(
                 RequestOp.newBuilder()
                     .setRequestTxn(TxnRequest.newBuilder().addCompare(hasValue).addFailure(put)))

@@ -40,14 +40,13 @@ final class ElectionService {
   }
 
   void addTo(Routes routes) {
-    routes
-        .service(ElectionProto.getDescriptor().findServiceByName("Election"))
-        .stream(
+    routes.service(ElectionProto.getDescriptor().findServiceByName("Election")).stream(
             "Campaign",
             CampaignRequest.getDefaultInstance(),
             call -> request -> campaign(call, request),
             "election/campaign")
-        .unary("Proclaim", ProclaimRequest.getDefaultInstance(), this::proclaim, "election/proclaim")
+        .unary(
+            "Proclaim", ProclaimRequest.getDefaultInstance(), this::proclaim, "election/proclaim")
         .unary("Leader", LeaderRequest.getDefaultInstance(), this::leader, "election/leader")
         .stream("Observe", LeaderRequest.getDefaultInstance(), Observation::new, "election/observe")
         .unary("Resign", ResignRequest.getDefaultInstance(), this::resign, "election/resign");

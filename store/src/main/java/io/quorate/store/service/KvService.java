@@ -107,9 +107,7 @@ public final class KvService {
     if (Requests.isReadOnly(request)) {
       return backend
           .keys(Requests.isSerializable(request), workers)
-          .thenApplyAsync(
-              keys -> backend.<TxnResponse>withIdentity(Transaction.read(keys, request).toBuilder()),
-              workers);
+          .thenApplyAsync(keys -> backend.withIdentity(Transaction.read(keys, request)), workers);
     }
     return backend.propose(
         StoreCommand.newBuilder().setTxn(request), TxnResponse.getDefaultInstance(), executor);
@@ -117,6 +115,8 @@ public final class KvService {
 
   public CompletableFuture<EmptyResponse> compact(CompactionRequest request, Executor executor) {
     return backend.propose(
-        StoreCommand.newBuilder().setCompact(request), EmptyResponse.getDefaultInstance(), executor);
+        StoreCommand.newBuilder().setCompact(request),
+        EmptyResponse.getDefaultInstance(),
+        executor);
   }
 }

@@ -67,7 +67,9 @@ public final class LeaseService {
 
   public CompletableFuture<EmptyResponse> revoke(LeaseId lease, Executor executor) {
     return backend.propose(
-        StoreCommand.newBuilder().setLeaseRevoke(lease), EmptyResponse.getDefaultInstance(), executor);
+        StoreCommand.newBuilder().setLeaseRevoke(lease),
+        EmptyResponse.getDefaultInstance(),
+        executor);
   }
 
   public CompletableFuture<LeaseResponse> keepAlive(LeaseId lease, Executor executor) {
@@ -87,7 +89,8 @@ public final class LeaseService {
         executor);
   }
 
-  private CompletableFuture<LeaseResponse> propose(StoreCommand.Builder command, Executor executor) {
+  private CompletableFuture<LeaseResponse> propose(
+      StoreCommand.Builder command, Executor executor) {
     return backend.propose(command, LeaseResponse.getDefaultInstance(), executor);
   }
 

@@ -24,9 +24,8 @@ final class LockService {
   }
 
   void addTo(Routes routes) {
-    routes
-        .service(LockProto.getDescriptor().findServiceByName("Lock"))
-        .stream("Lock", LockRequest.getDefaultInstance(), call -> each -> lock(call, each), "lock/lock")
+    routes.service(LockProto.getDescriptor().findServiceByName("Lock")).stream(
+            "Lock", LockRequest.getDefaultInstance(), call -> each -> lock(call, each), "lock/lock")
         .unary("Unlock", UnlockRequest.getDefaultInstance(), this::unlock, "lock/unlock");
   }
 
@@ -43,6 +42,7 @@ final class LockService {
     return services
         .kv()
         .delete(DeleteRangeRequest.newBuilder().setKey(request.getKey()).build(), call.executor())
-        .thenApply(done -> Reply.of(EmptyResponse.newBuilder().setHeader(done.getHeader()).build()));
+        .thenApply(
+            done -> Reply.of(EmptyResponse.newBuilder().setHeader(done.getHeader()).build()));
   }
 }

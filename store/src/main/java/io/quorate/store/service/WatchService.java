@@ -41,14 +41,15 @@ public final class WatchService {
   }
 
   public void addTo(Routes routes) {
-    routes
-        .service(WatchProto.getDescriptor().findServiceByName("Watch"))
-        .stream("Watch", WatchRequest.getDefaultInstance(), WatchCall::new, "watch");
+    routes.service(WatchProto.getDescriptor().findServiceByName("Watch")).stream(
+        "Watch", WatchRequest.getDefaultInstance(), WatchCall::new, "watch");
   }
 
   /** Opens a session on the calling event loop, whose responses go to a receiver. */
   public WatchSession open(
-      EventExecutor loop, BooleanSupplier isWritable, BiConsumer<WatchResponse, List<Event>> receiver) {
+      EventExecutor loop,
+      BooleanSupplier isWritable,
+      BiConsumer<WatchResponse, List<Event>> receiver) {
     return new WatchSession(backend, feeds, loop, isWritable, receiver);
   }
 
@@ -65,7 +66,10 @@ public final class WatchService {
       Future<?> timer =
           call.executor()
               .scheduleWithFixedDelay(
-                  () -> session.current().notifyProgress(), progressMs, progressMs, TimeUnit.MILLISECONDS);
+                  () -> session.current().notifyProgress(),
+                  progressMs,
+                  progressMs,
+                  TimeUnit.MILLISECONDS);
       call.whenClosed(
           () -> {
             timer.cancel(false);

@@ -78,7 +78,8 @@ public final class Watchers {
   private void wakeForSlice(long from) {
     List<Version> rest = keys.changes(from, keys.revision());
     revision = rest.size() > SLICE_CHANGES ? rest.get(SLICE_CHANGES).revision() : keys.revision();
-    byte[][] changed = keys.changes(from, revision).stream().map(Version::key).toArray(byte[][]::new);
+    byte[][] changed =
+        keys.changes(from, revision).stream().map(Version::key).toArray(byte[][]::new);
     for (int i = 0; i < changed.length && !byKey.isEmpty(); i++) {
       Set<Watch> watches = byKey.get(UnsafeByteOperations.unsafeWrap(changed[i]));
       if (watches != null) {

@@ -1,6 +1,6 @@
 /**
- * Watches, as cursors into the history that all share. {@code Watchers} finds those that new changes
- * concern, and each {@code WatchStream} reads on for as long as its client keeps up.
+ * Watches, as cursors into the history that all share. {@code Watchers} finds those that new
+ * changes concern, and each {@code WatchStream} reads on for as long as its client keeps up.
  *
  * <p>Internal: no clock, thread or socket may enter.
  */
