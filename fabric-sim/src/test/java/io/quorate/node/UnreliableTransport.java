@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.fabric.nodes.SimulatedLoop;
 import io.quorate.fabric.nodes.SimulatedTransport;
+import io.quorate.node.spi.Parcel;
 import io.quorate.node.spi.Transport;
 import io.quorate.trunk.config.Address;
 import java.util.Arrays;
@@ -15,9 +16,11 @@ final class UnreliableTransport implements Transport, Transport.Listener {
 
   final SimulatedTransport connections;
   final SimulatedLoop loop;
+  private final Transport paced;
   private final BiPredicate<Integer, NodeFrame> isLost;
   private final LongSupplier delayNs;
   private @Nullable Listener node;
+  long receivedBytes;
 
   UnreliableTransport(
       SimulatedTransport connections,
@@ -25,6 +28,7 @@ final class UnreliableTransport implements Transport, Transport.Listener {
       BiPredicate<Integer, NodeFrame> isLost,
       LongSupplier delayNs) {
     this.connections = connections;
+    this.paced = connections.paced();
     this.loop = loop;
     this.isLost = isLost;
     this.delayNs = delayNs;
@@ -32,21 +36,48 @@ final class UnreliableTransport implements Transport, Transport.Listener {
 
   @Override
   public void send(int peer, byte[] frame, int length) {
-    if (!isLost.test(
-        peer, FrameCodec.decode(Arrays.copyOf(frame, length), Formats.NEWEST).frame())) {
-      connections.send(peer, frame, length);
+    if (passes(peer, frame, length)) {
+      paced.send(peer, frame, length);
     }
   }
 
   @Override
+  public void sendBulk(int peer, Parcel parcel, byte[] frame, int length) {
+    if (passes(peer, frame, length)) {
+      paced.sendBulk(peer, parcel, frame, length);
+    }
+  }
+
+  private boolean passes(int peer, byte[] frame, int length) {
+    return !isLost.test(
+        peer, FrameCodec.decode(Arrays.copyOf(frame, length), Formats.NEWEST).frame());
+  }
+
+  @Override
+  public boolean isUnderWay(int peer, Parcel parcel) {
+    return paced.isUnderWay(peer, parcel);
+  }
+
+  @Override
+  public boolean isSending(int peer, long lane) {
+    return paced.isSending(peer, lane);
+  }
+
+  @Override
+  public boolean isReceiving(int peer, long lane) {
+    return paced.isReceiving(peer, lane);
+  }
+
+  @Override
   public void received(int peer, byte[] frame) {
+    receivedBytes += frame.length;
     loop.after(delayNs.getAsLong(), () -> Objects.requireNonNull(node).received(peer, frame));
   }
 
   @Override
   public void start(Listener listener) {
     node = listener;
-    connections.start(this);
+    paced.start(this);
   }
 
   @Override
@@ -61,26 +92,26 @@ final class UnreliableTransport implements Transport, Transport.Listener {
 
   @Override
   public Address address() {
-    return connections.address();
+    return paced.address();
   }
 
   @Override
   public void flush() {
-    connections.flush();
+    paced.flush();
   }
 
   @Override
   public boolean isWritable(int peer) {
-    return connections.isWritable(peer);
+    return paced.isWritable(peer);
   }
 
   @Override
   public void putPeer(int peer, Address address) {
-    connections.putPeer(peer, address);
+    paced.putPeer(peer, address);
   }
 
   @Override
   public void removePeer(int peer) {
-    connections.removePeer(peer);
+    paced.removePeer(peer);
   }
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -58,6 +59,10 @@ final class VirtualCluster {
   UnaryOperator<NodeConfig> settings = UnaryOperator.identity();
   Supplier<StateMachine> machines = Journal::new;
   Loss loss = (_, _, _) -> false;
+
+  /** The rate of the link from one node to another; 0 for any. */
+  ToLongBiFunction<Integer, Integer> bitsPerSecond = (_, _) -> 0;
+
   long backgroundNs = 1_000_000;
   long syncs;
   SplittableRandom random = new SplittableRandom(1);
@@ -124,6 +129,7 @@ final class VirtualCluster {
             loop,
             (to, frame) -> loss.drops(id, to, frame),
             this::jitter);
+    transport.connections.limitIncoming(from -> bitsPerSecond.applyAsLong(from, id));
     transports.put(id, transport);
     nodes.put(
         id,
@@ -174,6 +180,11 @@ final class VirtualCluster {
   /** The addresses at which a node looks for its peers. */
   Map<Integer, Address> peersOf(int id) {
     return transport(id).connections.peers();
+  }
+
+  /** The bytes of all frames that have reached a node since its start. */
+  long receivedBytes(int id) {
+    return transport(id).receivedBytes;
   }
 
   void crash(int id) {

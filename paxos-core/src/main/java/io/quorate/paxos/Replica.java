@@ -198,6 +198,11 @@ public final class Replica {
     }
   }
 
+  /** Extends the running timeouts by a tick, because what they wait for is on its way. */
+  public void extendTimeouts() {
+    parts.leadership.extendTimeouts();
+  }
+
   private void hostStep(Runnable work, Effects out) {
     requireWhole();
     try {
@@ -356,6 +361,12 @@ public final class Replica {
   /** Packed ballot of its vote for the slot, or {@link Ballot#NONE}. */
   public long votedBallot(long slot) {
     return member.acceptor().votedBallot(slot);
+  }
+
+  /** True if the node is an acceptor of the proposal's slot, and its vote is not counted here. */
+  public boolean awaitsVote(int node, Message.Accept proposal) {
+    int index = member.members().indexOf(node);
+    return index < 0 || member.learner().awaits(index, proposal);
   }
 
   /** The slot that will be delivered next. */

@@ -21,6 +21,13 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   private final Replica replica;
   private final Compaction snapshots;
   private final Runnable onInstalled;
+  private final Transfers transfers;
+
+  /** The member that gets the requests for values, since when, and when it got the last one. */
+  private List<Integer> asked = List.of();
+
+  private long askedSince;
+  private long lastAskedAt;
   private @Nullable SnapshotDownload download;
   private int source;
   private long sourceUntil;
@@ -46,12 +53,36 @@ final class CatchUpClient implements SnapshotDownload.Listener {
     this.group = group;
     this.replica = replica;
     this.snapshots = snapshots;
+    this.transfers = new Transfers(group);
     this.onInstalled = onInstalled;
   }
 
-  /** Where to send a request for missed values that the replica has addressed to these nodes. */
+  /**
+   * Where to send a request for missed values that the replica has addressed to these nodes. A
+   * member whose values are arriving gets it, because only that one knows which are on their way.
+   */
   List<Integer> route(List<Integer> to) {
-    return group.now() < sourceUntil ? List.of(source) : to;
+    if (group.now() < sourceUntil) {
+      return List.of(source);
+    }
+    boolean isFirst = asked.isEmpty() || group.now() - lastAskedAt > PATIENCE_TICKS;
+    lastAskedAt = group.now();
+    if (isFirst || !mayBeAnswering(asked.getFirst())) {
+      askedSince = group.now();
+      asked =
+          replica.audience().stream().filter(this::isSending).findFirst().map(List::of).orElse(to);
+    }
+    return asked;
+  }
+
+  private boolean isSending(int peer) {
+    return transfers.isReceiving(peer, BulkLane.VALUES);
+  }
+
+  /** On a busy link, even the news that values are coming takes a while. */
+  private boolean mayBeAnswering(int peer) {
+    return isSending(peer)
+        || (group.peers().isReachable(peer) && group.now() - askedSince < Ticks.ELECTION / 2);
   }
 
   void heardFrom(int peer) {
@@ -115,6 +146,9 @@ final class CatchUpClient implements SnapshotDownload.Listener {
   }
 
   void tick() {
+    if (transfers.isReceiving(source, BulkLane.SNAPSHOT)) {
+      heardFrom(source);
+    }
     SnapshotDownload current = download;
     if (current == null) {
       return;

@@ -28,6 +28,7 @@ final class CatchUpServer {
   private final Replica replica;
   private final RecentValues recent;
   private final Compaction snapshots;
+  private final Transfers transfers;
   private Set<Served> served = new LinkedHashSet<>();
   private long forgetAt;
   private int reads;
@@ -38,6 +39,7 @@ final class CatchUpServer {
     this.replica = replica;
     this.recent = recent;
     this.snapshots = snapshots;
+    this.transfers = new Transfers(group);
   }
 
   void onRepair(int peer, Message.Repair repair) {
@@ -45,7 +47,9 @@ final class CatchUpServer {
       return;
     }
     if (repair.fromSlot() < recent.firstSlot()) {
-      offerSnapshot(peer);
+      if (!transfers.isValueUnderWay(peer, repair.fromSlot(), replica.promised())) {
+        offerSnapshot(peer);
+      }
       return;
     }
     if (group.now() < reservedUntil) {
@@ -77,7 +81,9 @@ final class CatchUpServer {
       if (value == null || !group.peers().isWritable(peer)) {
         return;
       }
-      group.send(peer, new NodeFrame.Paxos(replica.envelope(new Message.Chosen(slot, value))));
+      if (!transfers.isValueUnderWay(peer, slot, replica.promised())) {
+        group.send(peer, new NodeFrame.Paxos(replica.envelope(new Message.Chosen(slot, value))));
+      }
     }
   }
 
@@ -105,15 +111,16 @@ final class CatchUpServer {
 
   void onFetch(int peer, NodeFrame.SnapshotFetch fetch) {
     long size = snapshots.size();
-    if (fetch.slot() != snapshots.slot()
-        || fetch.offset() >= size
-        || snapshots.isBusy()
-        || reads >= READS_MAX
-        || !group.peers().isWritable(peer)) {
+    if (fetch.slot() != snapshots.slot() || fetch.offset() >= size || snapshots.isBusy()) {
       return;
     }
     snapshots.keepUntil(group.now() + KEEP_TICKS);
     reserveValues();
+    if (reads >= READS_MAX
+        || !group.peers().isWritable(peer)
+        || transfers.isChunkUnderWay(peer, fetch.slot(), fetch.offset())) {
+      return;
+    }
     reads++;
     group.inBackground(
         () ->

@@ -87,6 +87,11 @@ final class GroupContext {
     node.peers().send(peers, name.key(), clusterId, frame);
   }
 
+  void forward(int leader, RequestId first, NodeFrame.Forward frame) {
+    long key = name.key();
+    node.peers().send(List.of(leader), key, clusterId, frame, BulkLane.commands(key, first));
+  }
+
   /** Runs a task on the loop, unless the group has stopped by then; callable from any thread. */
   void later(Runnable task) {
     node.environment().loop().execute(() -> supervisor.execute(task));

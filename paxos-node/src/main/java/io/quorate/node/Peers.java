@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.spi.Parcel;
 import io.quorate.node.spi.Transport;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,11 +74,23 @@ final class Peers {
   }
 
   void send(Collection<Integer> peers, long groupKey, int clusterId, NodeFrame frame) {
+    send(peers, groupKey, clusterId, frame, BulkLane.parcel(groupKey, frame));
+  }
+
+  /** Sends a frame as bulk data if it has a parcel. */
+  void send(
+      Collection<Integer> peers,
+      long groupKey,
+      int clusterId,
+      NodeFrame frame,
+      @Nullable Parcel parcel) {
     buffer.clear();
     FrameCodec.encode(groupKey, clusterId, frame, buffer);
     for (int peer : peers) {
-      if (peer != self) {
+      if (peer != self && parcel == null) {
         transport.send(peer, buffer.array(), buffer.length());
+      } else if (peer != self && parcel != null) {
+        transport.sendBulk(peer, parcel, buffer.array(), buffer.length());
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.paxos.Replica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,6 +20,7 @@ final class Proposals implements ReplicatedState.Observer {
   private static final int IN_FLIGHT_BYTES_MAX = 4 << 20;
   private static final int RESEND_TICKS_MIN = 2 * Ticks.HEARTBEAT;
   private static final int RESEND_TICKS_MAX = 2 * Ticks.ELECTION;
+  private static final int BULK_TICKS_MAX = 120 * Ticks.ELECTION;
 
   /** Long batches get the time that a slow link needs for them, before they count as lost. */
   private static final int SLOW_BYTES_PER_TICK = 32 << 10;
@@ -28,6 +30,7 @@ final class Proposals implements ReplicatedState.Observer {
   private final GroupContext group;
   private final ReplicatedState state;
   private final Sequencer sequencer;
+  private final Transfers transfers;
   private final BiConsumer<Request, byte[]> onResult;
   private final Deque<Sent> inFlight = new ArrayDeque<>();
   private final List<Long> answered = new ArrayList<>();
@@ -35,6 +38,12 @@ final class Proposals implements ReplicatedState.Observer {
   private RequestId next;
   private int inFlightBytes;
   private int resendTicks = RESEND_TICKS_MIN;
+  private long startedAt;
+
+  /** The first undelivered slot, and when it was first seen to be that. */
+  private long openSlot;
+
+  private long openedAt;
   private long resendAt;
   private boolean resendNow;
 
@@ -46,6 +55,7 @@ final class Proposals implements ReplicatedState.Observer {
     this.group = group;
     this.state = state;
     this.sequencer = sequencer;
+    this.transfers = new Transfers(group);
     this.onResult = onResult;
     this.next = newSession();
   }
@@ -69,7 +79,7 @@ final class Proposals implements ReplicatedState.Observer {
     resendNow = true;
   }
 
-  void flush(int leader) {
+  void flush(int leader, Replica replica) {
     if (state.sessions().isExpired(next)) {
       while (!inFlight.isEmpty()) {
         finishFromCache();
@@ -79,6 +89,8 @@ final class Proposals implements ReplicatedState.Observer {
     }
     if (inFlight.isEmpty()) {
       restartTimer(RESEND_TICKS_MIN);
+    } else if (!resendNow && isBehindBulkData(leader, replica)) {
+      resendAt = group.now() + resendTicks;
     } else if (resendNow || group.now() >= resendAt + inFlightBytes / SLOW_BYTES_PER_TICK) {
       inFlight.forEach(sent -> send(sent, leader));
       restartTimer(resendNow ? RESEND_TICKS_MIN : Math.min(2 * resendTicks, RESEND_TICKS_MAX));
@@ -91,7 +103,27 @@ final class Proposals implements ReplicatedState.Observer {
     }
   }
 
+  /**
+   * True if the batches may be crossing a link, or waiting for values that do. The values of other
+   * callers may never end, so they are an excuse only for a while.
+   */
+  private boolean isBehindBulkData(int leader, Replica replica) {
+    if (transfers.isSending(leader, BulkLane.COMMANDS)) {
+      startedAt = group.now();
+      return true;
+    }
+    if (replica.nextSlot() != openSlot) {
+      openSlot = replica.nextSlot();
+      openedAt = group.now();
+    }
+    boolean awaitsQuorum =
+        group.now() - openedAt > 1 && replica.votedBallot(openSlot) == replica.promised().packed();
+    return group.now() - startedAt < BULK_TICKS_MAX
+        && (awaitsQuorum || transfers.isReceiving(leader, BulkLane.VALUES));
+  }
+
   private void restartTimer(int ticks) {
+    startedAt = group.now();
     resendTicks = ticks;
     resendAt = group.now() + ticks;
   }
@@ -150,7 +182,7 @@ final class Proposals implements ReplicatedState.Observer {
     if (leader == group.self()) {
       sequencer.add(sent.frame().batch());
     } else {
-      group.send(leader, sent.frame());
+      group.forward(leader, sent.first(), sent.frame());
     }
   }
 

@@ -65,7 +65,8 @@ final class ReplicaDriver {
   private final Deque<HeldMessage> messages = new ArrayDeque<>();
   private final Deque<HeldAction> actions = new ArrayDeque<>();
   private final Deque<Vote> unsyncedVotes = new ArrayDeque<>();
-  private final RetransmissionFilter retransmissions = new RetransmissionFilter();
+  private final RetransmissionFilter retransmissions;
+  private final Transfers transfers;
   private Effects effects = new Effects();
 
   /** The ticket that the next message must wait for. */
@@ -86,6 +87,8 @@ final class ReplicaDriver {
     this.replica =
         Replica.hosted(
             config, records.incarnation() + 1, new EmptyMachine(), group.random(), records);
+    this.transfers = new Transfers(group);
+    this.retransmissions = new RetransmissionFilter(replica, transfers);
   }
 
   /** For questions only; events go through this class. */
@@ -120,6 +123,9 @@ final class ReplicaDriver {
   /** Gives the replica the ticks that it has slept through. */
   void tick() {
     for (; ticks < group.now(); ticks++) {
+      if (transfers.delay(replica)) {
+        replica.extendTimeouts();
+      }
       replica.step(new Event.Ticked(), effects);
     }
     takeEffects();
@@ -236,11 +242,11 @@ final class ReplicaDriver {
     }
   }
 
-  private void hold(List<Integer> to, Message message) {
-    if (message instanceof Message.Accept accept
-        && !retransmissions.passes(accept, replica.nextSlot(), group.now())) {
-      return;
-    }
+  private void hold(List<Integer> members, Message message) {
+    List<Integer> to =
+        message instanceof Message.Accept accept
+            ? retransmissions.recipients(members, accept, group.now())
+            : members;
     boolean isPhase2 = message instanceof Message.Accept || message instanceof Message.Learn;
     if (!isPhase2 || isReconfiguring()) {
       barrier = log.appended();

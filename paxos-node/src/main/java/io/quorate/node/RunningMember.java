@@ -221,7 +221,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     }
     int leader = driver.reachableLeader();
     if (leader != 0 && replica.isNeeded(group.self())) {
-      proposals.flush(leader);
+      proposals.flush(leader, replica);
       reads.flush(leader);
     }
     sequencer.flush();

@@ -1,10 +1,10 @@
 package io.quorate.node;
 
+import io.quorate.node.link.PacedTransport;
 import io.quorate.node.log.Disk;
 import io.quorate.node.log.FileDisk;
 import io.quorate.node.spi.Environment;
 import io.quorate.node.spi.EventLoop;
-import io.quorate.node.spi.Transport;
 import io.quorate.trunk.TrunkStats;
 import java.io.InterruptedIOException;
 import java.security.SecureRandom;
@@ -24,6 +24,7 @@ final class SystemEnvironment implements Environment {
   private static final int QUERY_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
   private final TrunkTransport transport;
+  private final PacedTransport paced;
   private final Disk disk;
   private final WorkerPool background;
   private final WorkerPool queries;
@@ -31,7 +32,10 @@ final class SystemEnvironment implements Environment {
   private final WorkerPool listeners;
   private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
-  private SystemEnvironment(int id, TrunkTransport transport, Disk disk) {
+  private SystemEnvironment(NodeConfig config, TrunkTransport transport, Disk disk) {
+    int id = config.id();
+    this.paced =
+        new PacedTransport(transport, transport, config.trunk().limits(), config.electionTimeout());
     this.transport = transport;
     this.disk = disk;
     this.background = new WorkerPool("quorate-node-" + id + "-snapshots", BACKGROUND_THREADS);
@@ -48,7 +52,7 @@ final class SystemEnvironment implements Environment {
   static SystemEnvironment open(NodeConfig config, Function<Executor, Disk> disks) {
     TrunkTransport transport = new TrunkTransport(config);
     try {
-      return new SystemEnvironment(config.id(), transport, disks.apply(transport));
+      return new SystemEnvironment(config, transport, disks.apply(transport));
     } catch (Throwable e) {
       transport.close();
       throw e;
@@ -69,8 +73,8 @@ final class SystemEnvironment implements Environment {
   }
 
   @Override
-  public Transport transport() {
-    return transport;
+  public PacedTransport transport() {
+    return paced;
   }
 
   @Override

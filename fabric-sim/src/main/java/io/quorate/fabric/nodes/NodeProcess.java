@@ -51,7 +51,7 @@ final class NodeProcess {
     SimulatedEnvironment environment =
         new SimulatedEnvironment(
             loop,
-            context.network().attach(context.host(config.id()), address, config, loop),
+            context.network().attach(context.host(config.id()), address, config, loop).paced(),
             disk,
             random,
             () -> ClusterContext.anyScale(random, BACKGROUND_NS_LEAST, BACKGROUND_SCALES));

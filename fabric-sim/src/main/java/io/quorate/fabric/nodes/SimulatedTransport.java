@@ -2,13 +2,17 @@ package io.quorate.fabric.nodes;
 
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.link.PacedTransport;
 import io.quorate.node.spi.Transport;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
+import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,7 @@ public final class SimulatedTransport implements Transport {
   private final SimulatedLoop loop;
   private final Map<Integer, Remote> remotes = new TreeMap<>();
   private @Nullable Listener listener;
+  private IntToLongFunction bitsPerSecond = _ -> 0;
   private boolean isFlushDue;
 
   SimulatedTransport(
@@ -42,6 +47,18 @@ public final class SimulatedTransport implements Transport {
       remotes.put(peer.id(), new Remote(peer.id(), Objects.requireNonNull(peer.address())));
     }
     loop.onClose(() -> remotes.values().forEach(Remote::reset));
+  }
+
+  /** This transport as a node uses it, with bulk data paced as on a trunk. */
+  public Transport paced() {
+    return new PacedTransport(this, loop, config.trunk().limits(), config.electionTimeout());
+  }
+
+  /**
+   * Sets the rate at which each peer's frames arrive, 0 for any. No buffer on the way overflows.
+   */
+  public void limitIncoming(IntToLongFunction bitsPerSecondByPeer) {
+    bitsPerSecond = bitsPerSecondByPeer;
   }
 
   /** The addresses at which the node looks for its peers. */
@@ -145,6 +162,9 @@ public final class SimulatedTransport implements Transport {
     private int peerToken;
     private int silentTicks;
 
+    /** Frames behind a limited rate; the first one is crossing the link. */
+    private Queue<byte[]> crossing = new ArrayDeque<>();
+
     Remote(int id, Address dialed) {
       this.id = id;
       this.dialed = dialed;
@@ -191,7 +211,26 @@ public final class SimulatedTransport implements Transport {
     }
 
     private void deliver(byte[] frame) {
-      tell(target -> target.received(id, frame));
+      if (crossing.isEmpty() && bitsPerSecond.applyAsLong(id) == 0) {
+        tell(target -> target.received(id, frame));
+      } else if (crossing.add(frame) && crossing.size() == 1) {
+        cross(crossing);
+      }
+    }
+
+    private void cross(Queue<byte[]> frames) {
+      long rate = bitsPerSecond.applyAsLong(id);
+      loop.after(
+          rate == 0 ? 0 : frames.element().length * 8_000_000_000L / rate,
+          () -> {
+            byte[] frame = frames.poll();
+            if (frame != null) {
+              tell(target -> target.received(id, frame));
+            }
+            if (!frames.isEmpty()) {
+              cross(frames);
+            }
+          });
     }
 
     /** Closes the connection, and tells the peer. */
@@ -205,6 +244,8 @@ public final class SimulatedTransport implements Transport {
     private void close() {
       if (stream != null) {
         stream = null;
+        crossing.clear();
+        crossing = new ArrayDeque<>();
         token = network.newToken();
         tell(target -> target.down(id));
       }

@@ -57,6 +57,13 @@ final class Decisions extends Ring {
     return place < 0 ? 0 : votersAt(place);
   }
 
+  boolean hasCounted(long slot, long ballot, int member) {
+    int place = find(slot);
+    return place >= 0
+        && ballots[place] == ballot
+        && (voters[place * wordsPerSlot + member / Long.SIZE] & (1L << (member % Long.SIZE))) != 0;
+  }
+
   private int votersAt(int place) {
     int first = place * wordsPerSlot;
     int count = Long.bitCount(voters[first]);

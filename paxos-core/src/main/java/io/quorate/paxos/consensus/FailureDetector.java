@@ -113,6 +113,11 @@ public final class FailureDetector {
     }
   }
 
+  /** Takes back one tick of silence. */
+  void extend() {
+    silentTicks = Math.max(0, silentTicks - 1);
+  }
+
   /** The ticks that can pass before the timeout. */
   int quietTicks() {
     return Math.max(0, Math.max(patienceTicks, usualTicks()) - silentTicks - 1);

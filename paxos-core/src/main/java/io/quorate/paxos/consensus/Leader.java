@@ -171,6 +171,11 @@ public final class Leader {
     return stuckTicks >= timing.electionTicksMax() + (blocked ? boundTicks : 0);
   }
 
+  /** Takes back one of the ticks that {@link #isStuck} has counted. */
+  void extendPatience() {
+    stuckTicks = Math.max(0, stuckTicks - 1);
+  }
+
   /** Starts the next interval; what was proposed before the one that ends may be repeated. */
   void startRepeatInterval() {
     repeatEnd = repeatBelow;

@@ -200,6 +200,15 @@ public final class Leadership {
     }
   }
 
+  /** Gives an election, or a leader's open slots, one tick more. */
+  public void extendTimeouts() {
+    if (leader == null) {
+      detector.extend();
+    } else {
+      leader.extendPatience();
+    }
+  }
+
   /** Steps down if some acceptor has promised a higher ballot than this node's own. */
   public void yieldTo(Ballot promised, EffectSink out) {
     highestRound = Math.max(highestRound, promised.round());

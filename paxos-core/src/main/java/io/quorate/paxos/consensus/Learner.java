@@ -3,6 +3,7 @@ package io.quorate.paxos.consensus;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.QuorumSystem;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Message.Accept;
 import io.quorate.paxos.state.Epochs;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,14 @@ public final class Learner {
    */
   private boolean isOpen(long slot) {
     return slot >= nextSlot && decisions.chosen(slot) == null;
+  }
+
+  /** True if the vote of the member with this index would count, and has not been counted. */
+  public boolean awaits(int member, Accept proposal) {
+    long slot = proposal.slot();
+    return isOpen(slot)
+        && configurations.at(slot).isAcceptor(member)
+        && !decisions.hasCounted(slot, proposal.ballot().packed(), member);
   }
 
   /** Discards a restarted member's votes in slots that are not decided yet. */

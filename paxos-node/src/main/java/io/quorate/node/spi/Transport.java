@@ -29,6 +29,29 @@ public interface Transport {
   /** Queues a copy of the first {@code length} bytes, or drops them if it cannot. */
   void send(int peer, byte[] frame, int length);
 
+  /**
+   * As {@link #send}, for a frame that others may overtake. A transport that knows what has arrived
+   * drops it if the parcel {@link #isUnderWay}.
+   */
+  default void sendBulk(int peer, Parcel parcel, byte[] frame, int length) {
+    send(peer, frame, length);
+  }
+
+  /** True if the parcel was sent on the open connection, and is not yet known to have arrived. */
+  default boolean isUnderWay(int peer, Parcel parcel) {
+    return false;
+  }
+
+  /** True if data of the lane waits for a connection that is busy and making progress. */
+  default boolean isSending(int peer, long lane) {
+    return false;
+  }
+
+  /** True if the peer {@link #isSending} to this node, as far as it has told. */
+  default boolean isReceiving(int peer, long lane) {
+    return false;
+  }
+
   /** Starts to transmit what is queued. */
   void flush();
 
