@@ -1,15 +1,23 @@
 package io.quorate.fabric.apps;
 
+import static io.quorate.fabric.apps.L2Stage.AGGREGATE;
+import static io.quorate.fabric.apps.L2Stage.DISPATCH;
+import static io.quorate.fabric.apps.L2Stage.FIND_PORT;
+import static io.quorate.fabric.apps.L2Stage.FORWARD;
+import static io.quorate.fabric.apps.L2Stage.LEARN;
+import static io.quorate.fabric.apps.L2Stage.OUTPUT;
+import static io.quorate.fabric.apps.L2Stage.SPREAD_ARP;
+
 import io.quorate.fabric.flow.Pipeline;
 import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Range;
-import io.quorate.fabric.switchapp.Register;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
@@ -20,27 +28,27 @@ import java.util.StringJoiner;
 public class L2App implements SwitchApp<L2App.Config> {
 
   /**
-   * The limits of learning.
+   * The limits of learning, and the choice of paths.
    *
    * @param addresses how many addresses a host's port may learn
    * @param forget how long an address is kept after its last frame
+   * @param shortestPaths whether IPv4 between the file's hosts is spread over all shortest paths
    */
   public record Config(
       @Range(min = 1, max = 50_000) @Default("1000") int addresses,
-      @Range(min = 1, max = 65_535) @Default("300s") Duration forget) {}
+      @Range(min = 1, max = 65_535) @Default("300s") Duration forget,
+      @Default("no") boolean shortestPaths) {
+
+    /** For frames that follow the spanning tree. */
+    public Config(int addresses, Duration forget) {
+      this(addresses, forget, false);
+    }
+  }
 
   /**
    * The bit of {@code metadata} that tells an app, after its lookup, that the frame was flooded.
    */
   static final String FLOODED = "0x8000000000000000/0x8000000000000000";
-
-  // A frame passes the table several times; a register holds the stage.
-  private static final int LEARN = 0;
-  private static final int DISPATCH = 1;
-  private static final int FORWARD = 2;
-  private static final int FIND_PORT = 3;
-  private static final int OUTPUT = 4;
-  private static final int SPREAD_ARP = 5;
 
   @Override
   public List<String> names() {
@@ -54,55 +62,75 @@ public class L2App implements SwitchApp<L2App.Config> {
 
   @Override
   public void entries(Table own, SwitchView now, Config config) {
-    List<SpanningTree> trees =
-        now.vlans().stream().map(vlan -> SpanningTree.of(now, vlan)).toList();
-    Register stage = stage(own);
-    for (Port port : now.ports()) {
-      String from = stage.is(LEARN) + ",in_port=" + port.number();
-      String learn = learn(own, now, port, trees, config);
-      own.add(210, from + ",arp", learn, "clone(" + run(own, SPREAD_ARP) + ")", run(own, DISPATCH));
-      own.add(200, from, learn, run(own, DISPATCH));
-      output(own, port);
-    }
-    trees.forEach(tree -> flood(own, now.ports(), tree));
     // Every switch has this address, so it is neither learned nor forwarded to.
-    own.add(300, stage.is(LEARN) + ",dl_src=" + FabricView.MAC, run(own, FORWARD));
-    own.add(200, stage.is(FORWARD) + ",dl_dst=" + FabricView.MAC, "drop");
-    own.add(100, stage.is(FORWARD), run(own, FIND_PORT), run(own, OUTPUT), stage.set(FORWARD));
-    own.add(100, stage.is(FIND_PORT), outPort(own).set(0));
-    for (int other : List.of(LEARN, OUTPUT, SPREAD_ARP)) {
-      own.add(100, stage.is(other), "drop");
+    own.add(300, LEARN.in(own) + ",dl_src=" + FabricView.MAC, FORWARD.run(own));
+    own.add(200, FORWARD.in(own) + ",dl_dst=" + FabricView.MAC, "drop");
+    own.add(100, FORWARD.in(own), FIND_PORT.run(own), OUTPUT.run(own), FORWARD.set(own));
+    own.add(100, FIND_PORT.in(own), nothing(own));
+    for (L2Stage other : List.of(LEARN, OUTPUT, SPREAD_ARP)) {
+      own.add(100, other.in(own), "drop");
     }
     // Only DISPATCH reaches the gotos, and this entry below them.
-    own.add(0, "", run(own, FORWARD));
+    own.add(0, "", FORWARD.run(own));
+    own.forEachPort(port -> addPort(own, now, port, config));
+    own.piece(() -> now.vlans().forEach(vlan -> own.piece(() -> flood(own, now, vlan))));
+    if (config.shortestPaths()) {
+      own.piece(() -> ShortestPaths.addEntries(own, now));
+    }
   }
 
   /** Passes on only what a later app wants. A lookup from there forwards the frame. */
   @Override
   public void addGotos(Table own, SwitchView now, Config config) {
     own.refuseUnusedGotos();
-    own.addWantedGotos(stage(own).set(FORWARD));
+    own.addWantedGotos(FORWARD.set(own));
+  }
+
+  private static void addPort(Table own, SwitchView now, Port port, Config config) {
+    List<Port> aggregate = Cabling.aggregate(now, port);
+    String from = LEARN.in(own) + ",in_port=" + port.number();
+    String learn = learn(own, now, aggregate, config);
+    own.add(210, from + ",arp", learn, "clone(" + SPREAD_ARP.run(own) + ")", DISPATCH.run(own));
+    own.add(200, from, learn, DISPATCH.run(own));
+    if (aggregate.getFirst().number() == port.number()) {
+      output(own, aggregate);
+    }
   }
 
   /** The scope flushes a port's addresses when its state, its VLANs or a tree changes. */
-  private static String learn(
-      Table own, SwitchView now, Port port, List<SpanningTree> trees, Config config) {
+  private static String learn(Table own, SwitchView now, List<Port> aggregate, Config config) {
+    Port port = aggregate.getFirst();
     long hosts = port.edge() ? 1 : Math.max(1, now.fabric().hosts().size());
     String state =
         port.edge()
-            ? port.up() + " " + port.untagged() + " " + port.tagged()
-            : trees.stream().map(SpanningTree::ends).distinct().toList().toString();
+            ? aggregate.stream().anyMatch(Port::up)
+                + " "
+                + port.untagged()
+                + " "
+                + port.tagged()
+                + (Cabling.of(now).dualHomed().contains(port.peer())
+                    ? " " + now.port(port.peer()).switchName()
+                    : "")
+            : now.shared(L2App::stateOfPaths, 0);
     return own.learn(
         port.number() + " " + state,
         "priority=200,hard_timeout=" + config.forget().toSeconds(),
         "limit=" + Math.min(Pipeline.FLOWS_MAX / 2, hosts * config.addresses()),
-        stage(own).is(FIND_PORT),
+        FIND_PORT.in(own),
         "NXM_OF_VLAN_TCI[0..11],NXM_OF_ETH_DST[]=NXM_OF_ETH_SRC[]",
-        "load:" + port.number() + "->" + outPort(own) + "[]");
+        "load:" + port.number() + "->" + L2Stage.port(own) + "[]");
   }
 
-  private static void output(Table own, Port port) {
-    String to = stage(own).is(OUTPUT) + "," + outPort(own).is(port.number());
+  /** The trees, and where the hosts with links to two switches are. */
+  private static String stateOfPaths(FabricView now, int unused) {
+    return now.vlans().stream().map(vlan -> SpanningTree.of(now, vlan).ends()).distinct().toList()
+        + " "
+        + Cabling.of(now).dualHomed().stream().map(host -> now.port(host).switchName()).toList();
+  }
+
+  private static void output(Table own, List<Port> aggregate) {
+    Port port = aggregate.getFirst();
+    String to = OUTPUT.in(own) + "," + L2Stage.port(own).is(port.number());
     if (!port.edge()) {
       own.add(320, to + ",arp", nothing(own)); // SPREAD_ARP has sent it.
     }
@@ -110,65 +138,81 @@ public class L2App implements SwitchApp<L2App.Config> {
       own.add(
           310,
           to + "," + Vlans.match(port.untagged()),
-          "clone(pop_vlan,output:" + port.number() + ")");
+          "clone(pop_vlan," + send(own, aggregate) + ")");
     }
-    own.add(300, to, "output:" + port.number());
+    own.add(300, to, send(own, aggregate));
+    if (aggregate.size() > 1) {
+      addAggregate(own, aggregate);
+    }
+  }
+
+  /** The switch itself picks a link that is live; a frame never returns by a parallel link. */
+  private static void addAggregate(Table own, List<Port> aggregate) {
+    int first = aggregate.getFirst().number();
+    int id = L2Stage.register(own).number() << Short.SIZE | first;
+    String to = AGGREGATE.in(own) + "," + L2Stage.port(own).is(first);
+    StringBuilder group = new StringBuilder("group_id=" + id + ",type=select");
+    for (Port port : aggregate) {
+      group.append(",bucket=watch_port:" + port.number() + ",actions=output:" + port.number());
+      own.add(310, to + ",in_port=" + port.number(), nothing(own));
+    }
+    own.addGroup(group.toString());
+    own.add(300, to, "group:" + id);
+  }
+
+  private static String send(Table own, List<Port> aggregate) {
+    int first = aggregate.getFirst().number();
+    return aggregate.size() == 1
+        ? "output:" + first
+        : "clone(" + L2Stage.port(own).set(first) + "," + AGGREGATE.run(own) + ")";
   }
 
   /**
    * ARP frames go to all switches, even if the first one answers them. Otherwise the others would
    * never learn a host that talks only to its gateway, and would flood all that they route to it.
    */
-  private static void flood(Table own, List<Port> ports, SpanningTree tree) {
-    Register stage = stage(own);
-    int vlan = tree.vlan();
+  private static void flood(Table own, SwitchView now, int vlan) {
+    SpanningTree tree = SpanningTree.of(now, vlan);
     String inVlan = vlan == 0 ? "" : "," + Vlans.match(vlan);
-    for (Port port : ports) {
-      if (port.carries(vlan) && !tree.forwards(port)) {
-        own.add(400, stage.is(LEARN) + ",in_port=" + port.number() + inVlan, "drop");
+    List<List<Port>> all = new ArrayList<>();
+    for (Port port : now.ports()) {
+      if (tree.forwards(port)) {
+        List<Port> aggregate = Cabling.aggregate(now, port);
+        if (aggregate.getFirst().number() == port.number()) {
+          all.add(aggregate);
+        }
+      } else if (port.carries(vlan)) {
+        own.add(400, LEARN.in(own) + ",in_port=" + port.number() + inVlan, "drop");
       }
     }
-    List<Port> all = ports.stream().filter(tree::forwards).toList();
     own.add(
         200,
-        stage.is(SPREAD_ARP) + inVlan,
-        outputs(own, all.stream().filter(port -> !port.edge()).toList(), vlan));
+        SPREAD_ARP.in(own) + inVlan,
+        outputs(own, all.stream().filter(each -> !each.getFirst().edge()).toList(), vlan));
     own.add(
         210,
-        stage.is(OUTPUT) + inVlan + ",arp",
-        outputs(own, all.stream().filter(Port::edge).toList(), vlan));
+        OUTPUT.in(own) + inVlan + ",arp",
+        outputs(own, all.stream().filter(each -> each.getFirst().edge()).toList(), vlan));
     own.add(
         200,
-        stage.is(OUTPUT) + inVlan,
+        OUTPUT.in(own) + inVlan,
         outputs(own, all, vlan),
         "set_field:" + FLOODED + "->metadata");
   }
 
-  private static String outputs(Table own, List<Port> ports, int vlan) {
-    if (ports.isEmpty()) {
+  private static String outputs(Table own, List<List<Port>> aggregates, int vlan) {
+    if (aggregates.isEmpty()) {
       return nothing(own);
     }
     StringJoiner unchanged = new StringJoiner(",");
     StringJoiner stripped = new StringJoiner(",", "clone(pop_vlan,", ")").setEmptyValue("");
-    ports.forEach(
-        port -> (port.stripsTag(vlan) ? stripped : unchanged).add("output:" + port.number()));
+    aggregates.forEach(
+        each -> (each.getFirst().stripsTag(vlan) ? stripped : unchanged).add(send(own, each)));
     return Table.join(unchanged.toString(), stripped.toString());
   }
 
   /** Ends a search without {@code drop}, which a sampler would take for the frame's end. */
   private static String nothing(Table own) {
-    return outPort(own).set(0);
-  }
-
-  private static String run(Table own, int stage) {
-    return stage(own).set(stage) + "," + own.resubmit();
-  }
-
-  private static Register stage(Table own) {
-    return own.register("stage");
-  }
-
-  private static Register outPort(Table own) {
-    return own.register("port");
+    return L2Stage.port(own).set(0);
   }
 }

@@ -1,6 +1,5 @@
 package io.quorate.fabric.apps;
 
-import io.quorate.fabric.Link;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Port;
 import java.util.Comparator;
@@ -8,9 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * The links between switches over which one VLAN is forwarded, by Kruskal's algorithm.
+ * The links between switches over which one VLAN is forwarded, by Kruskal's algorithm. Parallel
+ * links count as one.
  *
  * <p>Links that have been up longer come first, so a link that returns displaces no other (except a
  * backup link). Switches that still have the previous tree therefore form no loop with the rest.
@@ -18,24 +19,25 @@ import java.util.TreeSet;
 record SpanningTree(int vlan, SortedSet<String> ends) {
 
   static SpanningTree of(FabricView now, int vlan) {
-    Map<String, Port> ports = new LinkedHashMap<>();
-    now.allPorts().stream()
-        .filter(port -> port.carries(vlan))
-        .forEach(port -> ports.put(end(port), port));
+    return now.shared(SpanningTree::compute, vlan);
+  }
+
+  private static SpanningTree compute(FabricView now, int vlan) {
     Map<String, String> parents = new LinkedHashMap<>();
     SortedSet<String> ends = new TreeSet<>();
-    for (Link link : now.liveLinks().stream().sorted(Comparator.comparing(Link::backup)).toList()) {
-      Port a = ports.get(link.a() + ":" + link.b());
-      Port b = ports.get(link.b() + ":" + link.a());
-      if (a == null || b == null || a.stripsTag(vlan) != b.stripsTag(vlan)) {
-        continue;
-      }
-      String rootA = root(parents, link.a());
-      String rootB = root(parents, link.b());
-      if (!rootA.equals(rootB)) {
+    for (Cabling.Trunk trunk :
+        Cabling.liveTrunks(now).stream()
+            .sorted(Comparator.comparing(Cabling.Trunk::backup))
+            .toList()) {
+      Port a = now.port(trunk.a());
+      Port b = now.port(trunk.b());
+      String rootA = root(parents, a.switchName());
+      String rootB = root(parents, b.switchName());
+      if (!rootA.equals(rootB) && trunk.carries(now, vlan)) {
         parents.put(rootB, rootA);
-        ends.add(end(a));
-        ends.add(end(b));
+        Stream.of(a, b)
+            .flatMap(end -> Cabling.aggregate(now, end).stream())
+            .forEach(port -> ends.add(Cabling.name(port)));
       }
     }
     return new SpanningTree(vlan, ends);
@@ -43,11 +45,7 @@ record SpanningTree(int vlan, SortedSet<String> ends) {
 
   /** A host's port counts even while it is down, so that it returns without the controller. */
   boolean forwards(Port port) {
-    return port.edge() ? port.carries(vlan) : ends.contains(end(port));
-  }
-
-  private static String end(Port port) {
-    return port.switchName() + ":" + port.peer();
+    return port.edge() ? port.carries(vlan) : ends.contains(Cabling.name(port));
   }
 
   private static String root(Map<String, String> parents, String node) {

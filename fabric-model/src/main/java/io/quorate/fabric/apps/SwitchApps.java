@@ -4,6 +4,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.pipeline.App;
+import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.PipelineSource;
 import io.quorate.fabric.switchapp.AppPipeline;
 import io.quorate.fabric.switchapp.SwitchApp;
@@ -75,6 +76,12 @@ public final class SwitchApps {
     Map<String, BiConsumer<Table, SwitchView>> more = new LinkedHashMap<>(gotos);
     more.put(app, addGotos);
     return new SwitchApps(known, more);
+  }
+
+  /** True if no app of the pipeline comes from a jar or from the class path. */
+  public boolean hasAll(PipelineDesign design) {
+    return design.apps().stream()
+        .allMatch(app -> app.jar() == null && known.stream().anyMatch(each -> isKindOf(app, each)));
   }
 
   /**
