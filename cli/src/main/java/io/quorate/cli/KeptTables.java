@@ -62,13 +62,13 @@ final class KeptTables {
     return fabric.with(of(console, file, design, numbered -> new FlowBook(fabric.with(numbered))));
   }
 
-  /** As {@link #fabric}, for a verb that does not take a Paxos fabric. */
+  /** As {@link #fabric}, for a verb that needs ordinary hosts. */
   static Fabric plainNetwork(Console console, String name, String verb) {
     Fabric fabric = fabric(console, name);
-    if (fabric.hasPaxos()) {
+    if (!fabric.hasNetwork()) {
       throw BadFile.whole(
           name,
-          "has \"paxos\", but " + verb + " works only on plain networks",
+          "has only clients and service hosts, but " + verb + " needs ordinary hosts",
           "use run and trace, or a file like fabrics/campus.yaml");
     }
     return fabric;

@@ -68,7 +68,7 @@ final class PathVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     Fabric fabric = KeptTables.plainNetwork(console, fabricName, "path");
-    List<String> hosts = fabric.hosts().stream().map(Host::name).toList();
+    List<String> hosts = fabric.networkHosts().stream().map(Host::name).toList();
     if (!hosts.contains(from)) {
       throw BadFile.whole(
           fabricName, "has no host " + from, Nearest.advice(from, hosts, "its hosts are"));

@@ -99,7 +99,10 @@ final class ScenarioOptions {
     if (fabric.hasPaxos()) {
       checkPaxos(console, fabric, fabricName, asked);
     } else {
-      checkPlainNetwork(fabric, fabricName);
+      checkPlainNetwork(fabricName);
+    }
+    if (fabric.hasNetwork()) {
+      var _ = ReachProbe.all(fabric);
     }
     Application application = application(asked);
     boolean drawsKnobs = knobs && fabric.hasPaxos() && faultsName.equals(RANDOM);
@@ -133,14 +136,13 @@ final class ScenarioOptions {
     requireAnswers(fabric, fabricName, asked);
   }
 
-  private void checkPlainNetwork(Fabric fabric, String fabricName) {
+  private void checkPlainNetwork(String fabricName) {
     if (!workload.equals(WORKLOAD) || service != null || model != null) {
       throw BadFile.whole(
           fabricName,
           "is a plain network, which has no service",
           "leave out --workload, --service and --model");
     }
-    var _ = ReachProbe.all(fabric);
   }
 
   private Application application(Workload asked) {

@@ -67,6 +67,12 @@ public final class LinkPorts {
     return Objects.requireNonNull(ports.get(new LinkEnd(link.name(), node)), link.name());
   }
 
+  /** True if the port's link is monitored by BFD. */
+  public boolean hasBfd(String node, int port) {
+    Link link = link(node, port);
+    return link != null && link.bfdIntervalNs() > 0;
+  }
+
   /** Null if nothing is plugged into the port. */
   public @Nullable Link link(String node, int port) {
     return links.get(new NodePort(node, port));

@@ -1,6 +1,7 @@
 package io.quorate.fabric.scenario;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.app.Workload;
@@ -26,6 +27,9 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
    */
   private static final int REPEATED_SLOTS = 64;
 
+  /** BFD packets allowed until a healed link counts as up. */
+  private static final long BFD_INTERVALS = 3;
+
   /** Client timeouts allowed for an answer. */
   private static final long RETRIES_MAX = 10;
 
@@ -34,6 +38,7 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
             * fabric.group().tickNs()
         + RETRIES_MAX * workload.timeoutMaxNs()
         + changes() * changeNs()
+        + BFD_INTERVALS * fabric.links().stream().mapToLong(Link::bfdIntervalNs).max().orElse(0)
         + GroupCapacity.backlogNs(fabric, workload.processesPerClient());
   }
 

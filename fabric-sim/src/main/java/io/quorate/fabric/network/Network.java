@@ -1,20 +1,26 @@
 package io.quorate.fabric.network;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.controller.Update;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.plan.PaxosApps;
+import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.HostNode;
-import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.SimulatedController;
 import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.SwitchNode;
+import io.quorate.fabric.sim.Tap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,9 +30,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A plain network in a simulator of its own. The first violation stops its clock for good: a
+ * The ordinary hosts of a simulated fabric, and its apps. The first violation stops its clock: a
  * forwarding loop, an app that fails, or one that the caller reports.
  */
 public final class Network {
@@ -42,13 +51,15 @@ public final class Network {
   /** Hosts start one after the other, so that they get their leases in file order. */
   private static final long HOST_SPACING_NS = 1_000_000;
 
-  private final Simulator simulator = new Simulator();
+  private final Simulator simulator;
+  private final Consumer<Violation> onViolation;
   private final SeededRandom random;
   private final Controller controller;
   private final SimulatedController channels;
   private final SimulatedFabric fabric;
   private final Map<String, SimulatedProber> probers = new LinkedHashMap<>();
   private final List<Violation> violations = new ArrayList<>();
+  private final Map<String, HostNode> hosts = new LinkedHashMap<>();
 
   /**
    * Builds the network with the apps that its pipeline names.
@@ -59,9 +70,29 @@ public final class Network {
     this(description, seed, new Controller(description, Store.inMemory(), 0));
   }
 
-  /** Builds the network around a controller whose clock starts at 0. */
+  /**
+   * Builds the network around a controller whose clock starts at 0. A fabric with Paxos gets the
+   * entries of Paxos, but no replicas.
+   */
   public Network(Fabric description, long seed, Controller controller) {
-    this.random = new SeededRandom(seed);
+    this(new Simulator(), new SeededRandom(seed), description, controller, null, _ -> {});
+  }
+
+  /**
+   * The network within a larger simulation.
+   *
+   * @param build makes the switches, hosts and links; null for switches that only forward
+   */
+  public Network(
+      Simulator simulator,
+      SeededRandom random,
+      Fabric description,
+      Controller controller,
+      @Nullable Function<SimulatedController, SimulatedFabric> build,
+      Consumer<Violation> onViolation) {
+    this.simulator = simulator;
+    this.onViolation = onViolation;
+    this.random = random;
     this.controller = controller;
     this.channels =
         new SimulatedController(
@@ -70,21 +101,78 @@ public final class Network {
             description.controllerLatency(),
             controller,
             what -> violated("no app fails", what));
-    this.fabric = new SimulatedFabric(simulator, random, description, channels);
+    this.fabric =
+        build == null
+            ? new SimulatedFabric(simulator, random, description, channels)
+            : build.apply(channels);
+    if (build == null && description.hasPaxos()) {
+      addPaxosEntries(description);
+    }
+    description.networkHosts().forEach(each -> hosts.put(each.name(), host(each.name())));
+    LoopDetector loops = new LoopDetector(simulator, what -> violated("no forwarding loop", what));
     for (Cable cable : fabric.cables()) {
       if (cable.forth().from() instanceof SwitchNode && cable.forth().to() instanceof SwitchNode) {
-        for (Lane lane : List.of(cable.forth(), cable.back())) {
-          lane.addWatcher(
-              new LoopDetector(simulator, what -> violated("no forwarding loop", what)));
-        }
+        cable.forth().addWatcher(loops);
+        cable.back().addWatcher(loops);
       }
+    }
+  }
+
+  private void addPaxosEntries(Fabric description) {
+    FlowBook book = new FlowBook(description).withoutOtherApps();
+    Routes routes = new Routes(description, _ -> true);
+    List<Integer> noLeaders = Collections.nCopies(description.services().size(), 0);
+    for (SwitchNode node : fabric.switches().values()) {
+      FlowBook.Entries entries = book.all(node.description(), noLeaders, routes);
+      new Update(node.name(), entries, FlowBook.Entries.NONE, List.of())
+          .applyTo(node.pipeline(), 0);
+    }
+  }
+
+  /**
+   * From now on, checks every frame that reaches a host for isolation and needless flooding.
+   *
+   * @param calm false while floods may be due to a fault
+   * @param warn is told instead where the user's own flows or apps may mirror or flood on purpose
+   */
+  public void checkFrames(BooleanSupplier calm, Consumer<String> warn) {
+    Fabric description = fabric.description();
+    boolean shipped =
+        description.flows().isEmpty()
+            && PaxosApps.addTo(SwitchApps.shipped()).hasAll(description.apps());
+    Reachability expected = Reachability.expected(description);
+    IsolationCheck.Leak leak =
+        (from, to, what) -> {
+          if (shipped || !expected.results().getOrDefault(new ReachProbe(from, to, null), true)) {
+            violated("isolation", what);
+          } else {
+            warn.accept("isolation: " + from + " reaches " + to);
+          }
+        };
+    Consumer<String> flood =
+        what -> {
+          if (shipped) {
+            violated("no needless flooding", what);
+          } else {
+            warn.accept("needless flooding: " + what);
+          }
+        };
+    Tap checks =
+        Tap.both(
+            new IsolationCheck(controller, hosts.values(), leak),
+            new FloodCheck(
+                simulator, hosts.values(), () -> calm.getAsBoolean() && channels.isIdle(), flood));
+    for (Cable cable : fabric.cables()) {
+      Stream.of(cable.forth(), cable.back())
+          .filter(lane -> hosts.containsKey(lane.to().name()))
+          .forEach(lane -> lane.addWatcher(checks));
     }
   }
 
   /** Fills the tables and starts the hosts. No time passes. */
   public void powerOn() {
     fabric.powerOn();
-    for (HostNode host : fabric.hosts().values()) {
+    for (HostNode host : hosts.values()) {
       if (host.host().usesDhcp()) {
         DhcpClient client = new DhcpClient(simulator, random, host);
         host.addHandler(client);
@@ -150,14 +238,12 @@ public final class Network {
   }
 
   public List<String> hostsWithoutAddress() {
-    return fabric.hosts().values().stream()
-        .filter(host -> host.ipv4() == 0)
-        .map(HostNode::name)
-        .toList();
+    return hosts.values().stream().filter(host -> host.ipv4() == 0).map(HostNode::name).toList();
   }
 
   public void violated(String invariant, String what) {
     violations.add(new Violation(invariant, simulator.nowNs(), what));
+    onViolation.accept(violations.getLast());
     simulator.stop();
   }
 

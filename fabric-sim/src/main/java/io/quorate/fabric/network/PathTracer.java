@@ -1,5 +1,6 @@
 package io.quorate.fabric.network;
 
+import io.quorate.fabric.Host;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
@@ -33,7 +34,7 @@ public final class PathTracer {
     network.settle();
     resolveTunnels();
     for (HostNode host : network.fabric().hosts().values()) {
-      if (host.ipv4() != 0) {
+      if (host.ipv4() != 0 && host.host().role() != Host.Role.SERVICE) {
         host.transmit(Arp.request(host.mac(), host.ipv4(), host.ipv4()));
       }
     }

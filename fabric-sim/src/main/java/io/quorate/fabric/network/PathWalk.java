@@ -112,8 +112,10 @@ final class PathWalk {
     List<Lookup> lookups = new ArrayList<>();
     List<String> results = new ArrayList<>();
     if (!(lane.to() instanceof SwitchNode node)) {
-      results.add(atHost(network.host(lane.to().name()), frame));
-    } else if (!seen.add(lane.name() + HexFormat.of().formatHex(frame))) {
+      HostNode host = network.host(lane.to().name());
+      results.add(
+          host.uses(lane.toPort()) ? atHost(host, frame) : "ignored: this link is its standby");
+    } else if (!seen.add(lane.name() + lane.toPort() + " " + HexFormat.of().formatHex(frame))) {
       results.add("not followed: the same frame came this way before, as in a forwarding loop");
     } else if (hops.size() >= HOPS_MAX) {
       results.add("not followed: more than " + HOPS_MAX + " hops");
@@ -327,7 +329,7 @@ final class PathWalk {
 
     @Override
     public Verdict run(int program, Frame frame, int inPort) {
-      results.add("dropped: a plain network has no program " + program);
+      results.add("not followed: path does not run program " + program);
       return Verdict.STOP;
     }
 

@@ -15,6 +15,10 @@ record Responder(HostNode host) implements HostNode.PacketHandler {
 
   @Override
   public boolean handle(byte[] frame, int ip) {
+    int udp = Udp.at(frame, ip);
+    if (udp >= 0 && host.isOpen(Udp.destinationPort(frame, udp))) {
+      return false; // A client of a service waits there.
+    }
     byte[] answer = answer(frame, ip);
     if (answer != null) {
       host.sendIp(answer, Ipv4.source(frame, ip));

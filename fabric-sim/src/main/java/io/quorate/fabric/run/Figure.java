@@ -95,7 +95,7 @@ public enum Figure {
   DRAIN_NS("virtual time from healing to the last answer (ns)"),
   /** Virtual time from the last answer until all replicas had caught up, nanoseconds. */
   CATCH_UP_NS("virtual time from the last answer until all have caught up (ns)"),
-  /** The figures from here to {@link #RECONNECTS} are counted in plain networks only. */
+  /** The figures from here to {@link #RECONNECTS} are counted only with ordinary hosts. */
   PROBES("probes before healing that expect does not forbid"),
   PROBES_ANSWERED("of these, probes answered"),
   EXPECTATIONS("probes that expect checks"),

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * everything is healed, clients send nothing new, every pending request must be answered, and every
  * replica must catch up. Safety is checked throughout, and liveness at the end.
  *
- * <p>A plain network is probed and checked against its {@code expect} instead. A state machine for
- * nodes runs on the fabric's hosts, and the switches only forward.
+ * <p>A plain network is probed and checked against its {@code expect} instead, and a fabric with
+ * both gets both. A state machine for nodes runs on the fabric's hosts, and the switches only
+ * forward.
  *
  * <p>Runs on the calling thread; runs on several threads do not disturb each other.
  */
@@ -82,11 +83,15 @@ public final class Run {
   }
 
   private void simulate() {
-    context.fabric.powerOn();
+    NetworkChecks network = context.networkChecks;
+    context.powerOn();
     context.faults.schedule(context.scenario.faults());
     clients().forEach(ClientProcesses::start);
     while (goesOn() && context.simulator.nowNs() < context.scenario.durationNs() && !isDone()) {
       runSlice(context.scenario.durationNs());
+      if (network != null && network.roundDueNs() <= context.simulator.nowNs()) {
+        network.startRound();
+      }
     }
     heal();
     while (goesOn() && pending() > 0) {
@@ -101,6 +106,9 @@ public final class Run {
     awaitCalm();
     context.serviceRuns.forEach(ServiceRun::demandReports);
     context.serviceRuns.forEach(ServiceRun::demandWholeSnapshots);
+    if (network != null && goesOn()) {
+      network.checkRecovery();
+    }
   }
 
   /**

@@ -6,8 +6,11 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.controller.Controller;
+import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.invariant.RecoverySilence;
+import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.plan.Addressing;
@@ -19,6 +22,7 @@ import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.ServedPort;
+import io.quorate.fabric.sim.SimulatedController;
 import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.SimulatedSampling;
 import io.quorate.fabric.sim.Simulator;
@@ -34,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
@@ -57,6 +62,12 @@ final class RunContext {
   final List<ServiceRun> serviceRuns = new ArrayList<>();
 
   final SimulatedFabric fabric;
+
+  /** Null unless the fabric has ordinary hosts. */
+  final @Nullable Network network;
+
+  final @Nullable NetworkChecks networkChecks;
+
   final FlowTallies tallies;
   final @Nullable SimulatedSampling sampling;
   final FaultInjection faults;
@@ -83,15 +94,18 @@ final class RunContext {
     }
     SeededRandom random = new SeededRandom(scenario.seed());
     List<RunWatch> watches = serviceRuns.stream().map(each -> each.watch).toList();
-    this.fabric =
-        new SimulatedFabric(
-            simulator,
-            random,
-            scenario.fabric(),
-            watches,
-            scenario.application()::machine,
-            protocols,
-            null);
+    Function<@Nullable SimulatedController, SimulatedFabric> build =
+        apps ->
+            new SimulatedFabric(
+                simulator,
+                random,
+                scenario.fabric(),
+                watches,
+                scenario.application()::machine,
+                protocols,
+                apps);
+    this.network = scenario.fabric().hasNetwork() ? network(random, build::apply) : null;
+    this.fabric = network == null ? build.apply(null) : network.fabric();
     this.tallies = new FlowTallies(fabric);
     this.classifier = new Classifier(scenario.fabric());
     watchLanes(outputs);
@@ -107,7 +121,28 @@ final class RunContext {
             fabric.switches(),
             fabric::reconfigure,
             recorded(outputs.capture()));
+    this.networkChecks = network == null ? null : new NetworkChecks(network, faults);
     populate(random);
+  }
+
+  private Network network(
+      SeededRandom random, Function<SimulatedController, SimulatedFabric> build) {
+    Controller controller = new Controller(scenario.fabric(), Store.inMemory(), 0);
+    return new Network(
+        simulator,
+        random,
+        scenario.fabric(),
+        controller,
+        build,
+        each -> keep(each.invariant(), each.what()));
+  }
+
+  void powerOn() {
+    if (network == null) {
+      fabric.powerOn();
+    } else {
+      network.powerOn();
+    }
   }
 
   private void watchLanes(Outputs outputs) {
@@ -182,6 +217,14 @@ final class RunContext {
 
   /** Keeps a violation and stops the simulator. */
   void violated(String invariant, String what) {
+    if (network == null) {
+      keep(invariant, what);
+    } else {
+      network.violated(invariant, what);
+    }
+  }
+
+  private void keep(String invariant, String what) {
     if (violations.size() < RunResult.VIOLATIONS_MAX) {
       violations.add(new Violation(invariant, simulator.nowNs(), what));
       if (timeline.isOn()) {

@@ -57,9 +57,18 @@ final class RunEvaluator {
         failOvers(verdicts),
         drops(),
         context.tallies.counted(),
-        context.serviceRuns.stream().flatMap(ServiceRun::troubles).toList(),
+        troubles(),
         context.faults.moments(),
         context.sampling == null ? List.of() : context.sampling.finish());
+  }
+
+  private List<String> troubles() {
+    List<String> all =
+        new ArrayList<>(context.serviceRuns.stream().flatMap(ServiceRun::troubles).toList());
+    if (context.networkChecks != null) {
+      all.addAll(context.networkChecks.warnings());
+    }
+    return all;
   }
 
   static RunResult.Latencies percentiles(Histogram latenciesNs) {
@@ -161,6 +170,9 @@ final class RunEvaluator {
     long lastNs = verdicts.stream().mapToLong(each -> lastAnswerNs(each.history())).max().orElse(0);
     figures.put(Figure.DRAIN_NS, Math.max(0, lastNs - context.scenario.durationNs()));
     figures.put(Figure.CATCH_UP_NS, Math.max(0, caughtUpNs - drainedNs));
+    if (context.networkChecks != null) {
+      context.networkChecks.addFigures(figures);
+    }
     return figures;
   }
 

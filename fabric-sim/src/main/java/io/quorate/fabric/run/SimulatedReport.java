@@ -84,6 +84,7 @@ public final class SimulatedReport {
             RunLines.outcome(outcome),
             Line.fields(byWord(result.counts(), Figure::word)))
         .plus(scenario.fabric().hasPaxos() ? paxos() : network())
+        .plus(scenario.fabric().hasNetwork() ? expect() : List.of())
         .plus(samplers(), Line.of("invariants", "all held").when(held()), violations())
         .plus(histories())
         .plus(line("digest", digest + " over {events} events").with("digest", digest))
@@ -124,6 +125,12 @@ public final class SimulatedReport {
     List<Line> lines = new ArrayList<>(networkTraffic(result::count));
     lines.add(RunLines.faults(result.count(Figure.FAULTS)));
     lines.add(troubles("warning"));
+    return lines;
+  }
+
+  private List<Line> expect() {
+    List<Line> lines =
+        new ArrayList<>(scenario.fabric().hasPaxos() ? probes(result::count) : List.of());
     lines.add(
         has(Figure.EXPECTATIONS)
             ? line("expect", "holds for {expectations probe}").when(held())
@@ -135,11 +142,16 @@ public final class SimulatedReport {
   public static List<Line> networkTraffic(ToLongFunction<Figure> count) {
     String controller =
         "{packet-ins} packet-ins, {packet-outs} packet-outs, {bundles} bundles, {reconnects} reconnects";
+    List<Line> lines = new ArrayList<>(probes(count));
+    lines.add(line(count, "controller", controller));
+    return lines;
+  }
+
+  private static List<Line> probes(ToLongFunction<Figure> count) {
     return List.of(
         line(count, "probes", "{probes} before healing, {probes-answered} answered"),
         line(count, "DHCP", "{leases} of {dhcp-hosts} hosts have a lease")
-            .when(count.applyAsLong(Figure.DHCP_HOSTS) > 0),
-        line(count, "controller", controller));
+            .when(count.applyAsLong(Figure.DHCP_HOSTS) > 0));
   }
 
   /** What durable members wrote, in one run or many. */

@@ -114,11 +114,15 @@ final class ControlPlane implements SwitchControl {
     }
   }
 
+  private boolean isLive(Lane lane) {
+    return agent(lane.from().name()).node.isLive(lane.fromPort());
+  }
+
   private void announceLinks() {
     rerouting = false;
     linksDown.clear();
     switchCables.stream()
-        .filter(cable -> !cable.carrier())
+        .filter(cable -> !isLive(cable.forth()) || !isLive(cable.back()))
         .forEach(cable -> linksDown.add(cable.link().name()));
     for (Agent agent : agents.values()) {
       agent.reconciler.linksChanged(linksDown);

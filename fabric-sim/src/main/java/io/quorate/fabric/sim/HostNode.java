@@ -20,7 +20,6 @@ import io.quorate.paxos.wire.Decoded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A host with one interface and a small, real network stack: ARP, IPv4, ICMP echo and UDP. Packets
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("EnumOrdinal") // Only as an index of the counters, on the path of every frame.
 public final class HostNode implements FabricNode, ClientHost {
 
-  private static final int PORT = 1;
-
   private final Host host;
   private final int payloadBytesMax;
   private final ArpTable arp;
@@ -44,7 +41,7 @@ public final class HostNode implements FabricNode, ClientHost {
   private final List<PacketHandler> handlers = new ArrayList<>();
   private IpConfig config;
   private int identification;
-  private @Nullable Lane out;
+  private final HostLinks links;
 
   /**
    * Sees IPv4 packets before the stack checks their destination address, as a packet socket does.
@@ -68,6 +65,7 @@ public final class HostNode implements FabricNode, ClientHost {
    */
   public HostNode(Simulator simulator, SeededRandom random, Host host, int mtuBytes) {
     this.host = host;
+    this.links = new HostLinks(host.attachedTo());
     this.config = new IpConfig(host.ipv4(), host.prefixLength(), host.gateway());
     this.payloadBytesMax = mtuBytes - Ipv4.HEADER_BYTES - Udp.BYTES;
     this.arp = new ArpTable(simulator, this);
@@ -75,9 +73,9 @@ public final class HostNode implements FabricNode, ClientHost {
     this.identification = own.nextInt(1 << 16);
   }
 
-  /** Gives the host the direction of its link in which it sends; once, before anything is sent. */
+  /** Gives the host the direction of a link in which it sends, before anything is sent. */
   public void attach(Lane lane) {
-    out = lane;
+    links.add(lane);
   }
 
   @Override
@@ -133,6 +131,11 @@ public final class HostNode implements FabricNode, ClientHost {
     ports.put(port, handler);
   }
 
+  /** True if {@link #listen} has opened the UDP port. */
+  public boolean isOpen(int port) {
+    return ports.get(port) != null;
+  }
+
   /** Opens a session of our own protocol: its REPLYs go to the handler. */
   @Override
   public void open(long session, ReplyHandler handler) {
@@ -178,20 +181,22 @@ public final class HostNode implements FabricNode, ClientHost {
   @Override
   public void transmit(byte[] frame) {
     count(HostCount.FRAMES_OUT, 1);
-    lane().send(frame);
+    links.choose(frame).send(frame);
   }
 
-  /** The direction of its link in which it sends. */
+  /** The direction of its active link in which it sends. */
   public Lane lane() {
-    if (out == null) {
-      throw new IllegalStateException(name() + " is not attached to a link");
-    }
-    return out;
+    return links.active();
+  }
+
+  /** False for the port of a standby link. */
+  public boolean uses(int port) {
+    return links.uses(port);
   }
 
   @Override
   public void carrierChanged(int port, boolean up) {
-    if (!up) {
+    if (!lane().carrier()) {
       arp.clear();
     }
   }
@@ -206,9 +211,9 @@ public final class HostNode implements FabricNode, ClientHost {
 
   @Override
   public void receive(int port, byte[] frame) {
-    assert port == PORT : "a host has one port";
+
     count(HostCount.FRAMES_IN, 1);
-    if (!accepts(frame)) {
+    if (!uses(port) || !accepts(frame)) {
       count(HostCount.NOT_FOR_US, 1);
       return;
     }

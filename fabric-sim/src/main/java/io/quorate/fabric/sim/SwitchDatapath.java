@@ -29,6 +29,7 @@ final class SwitchDatapath implements Datapath {
   private int[] portNumbers = {};
 
   private final LongMap<TunnelPort> tunnels = new LongMap<>();
+  private final LongMap<BfdSession> bfd = new LongMap<>();
 
   SwitchDatapath(
       SwitchNode node,
@@ -50,6 +51,16 @@ final class SwitchDatapath implements Datapath {
     }
     lanes[port] = lane;
     portNumbers = IntStream.range(0, lanes.length).filter(each -> lane(each) != null).toArray();
+  }
+
+  void monitor(int port, BfdSession session) {
+    bfd.put(port, session);
+  }
+
+  /** True if the frame is a BFD packet, which the port handles itself. */
+  boolean takesBfd(int port, byte[] frame) {
+    BfdSession session = bfd.isEmpty() ? null : bfd.get(port);
+    return session != null && session.receive(frame);
   }
 
   @Nullable Lane lane(int port) {
@@ -105,7 +116,10 @@ final class SwitchDatapath implements Datapath {
   @Override
   public boolean isLive(int port) {
     Lane lane = lane(port);
-    return lane != null && (lane.carrier() || tunnel(port) != null);
+    BfdSession session = bfd.isEmpty() ? null : bfd.get(port);
+    return lane != null
+        && (lane.carrier() || tunnel(port) != null)
+        && (session == null || session.isUp());
   }
 
   @Override

@@ -95,6 +95,9 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     Lane lane = cable.from(this);
     VxlanPort vxlan = description.tunnel(port);
     datapath.plug(port, lane, vxlan == null ? null : new TunnelPort(simulator, vxlan, lane));
+    if (cable.link().bfdIntervalNs() > 0) {
+      datapath.monitor(port, new BfdSession(simulator, this, lane, cable.link().bfdIntervalNs()));
+    }
     if (lane.to() instanceof HostNode host && host.host().role() == Host.Role.SERVICE) {
       hostLanes.put(host.name(), lane);
     } else {
@@ -117,7 +120,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     datapath.output(port, frame);
   }
 
-  /** True if the port exists and has a carrier. */
+  /** True if the port exists and has a carrier, and BFD does not object. */
   public boolean isLive(int port) {
     return datapath.isLive(port);
   }
@@ -200,7 +203,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private void process(int port, byte[] frame) {
     TunnelPort tunnel = tunnel(port);
     TunnelKey key = tunnel == null ? TunnelKey.NONE : tunnel.receive(frame);
-    if (key != null) {
+    if (key != null && !datapath.takesBfd(port, frame)) {
       byte[] inner = tunnel == null ? frame : Vxlan.inner(frame, Vxlan.at(frame));
       pipeline.process(inner, port, key, 0, simulator.nowNs());
     }
@@ -246,8 +249,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   @Override
   public void carrierChanged(int port, boolean up) {
     if (tunnel(port) == null) {
-      control.portChanged(this, port, up);
-      hint(port, up);
+      control.portChanged(this, port, isLive(port));
+      hint(port, isLive(port));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.fabric.swarm;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -29,6 +30,27 @@ final class NetworkSwarm {
 
   FaultSchedule draw() {
     List<Supplier<Fault>> kinds = kinds();
+    List<TimedFault> drawn = drawSome(kinds);
+    if (drawn.isEmpty()) {
+      drawn.add(timed(random.pick(kinds).get()));
+    }
+    return FaultSchedule.inOrder(drawn);
+  }
+
+  /** The faults drawn for Paxos, without corruption, and with those that hit only the network. */
+  List<TimedFault> beside(List<TimedFault> ofPaxos) {
+    List<TimedFault> drawn = new ArrayList<>(ofPaxos);
+    drawn.removeIf(each -> each.fault() instanceof Fault.Corruption);
+    drawn.addAll(
+        drawSome(
+            List.of(
+                () -> new Fault.ControllerCut(anySwitch()),
+                () -> new Fault.ControllerDelay(anySwitch(), timeNs(8)),
+                () -> new Fault.LinkDown(plainHostLink()))));
+    return drawn;
+  }
+
+  private List<TimedFault> drawSome(List<Supplier<Fault>> kinds) {
     List<TimedFault> drawn = new ArrayList<>();
     for (Supplier<Fault> kind : kinds) {
       int count = random.oneIn(2) ? 1 + random.below(PER_KIND_MAX) : 0;
@@ -36,10 +58,7 @@ final class NetworkSwarm {
         drawn.add(timed(kind.get()));
       }
     }
-    if (drawn.isEmpty()) {
-      drawn.add(timed(random.pick(kinds).get()));
-    }
-    return FaultSchedule.inOrder(drawn);
+    return drawn;
   }
 
   /**
@@ -47,17 +66,25 @@ final class NetworkSwarm {
    * would move a frame to another VLAN, which real Ethernet does not allow.
    */
   private List<Supplier<Fault>> kinds() {
-    return List.of(
-        () -> new Fault.Crash(anySwitch()),
-        () -> new Fault.Pause(anySwitch()),
-        () -> new Fault.FlowWipe(anySwitch()),
-        () -> new Fault.ControllerCut(anySwitch()),
-        () -> new Fault.ControllerDelay(anySwitch(), timeNs(8)),
-        () -> new Fault.LinkDown(anyLink()),
-        () -> new Fault.Loss(anyLink(), random.probability()),
-        () -> new Fault.Duplication(anyLink(), random.probability()),
-        () -> new Fault.Reordering(anyLink(), random.probability(), timeNs(5)),
-        () -> new Fault.Delay(anyLink(), timeNs(5)));
+    List<Supplier<Fault>> kinds =
+        new ArrayList<>(
+            List.of(
+                () -> new Fault.Crash(anySwitch()),
+                () -> new Fault.Pause(anySwitch()),
+                () -> new Fault.FlowWipe(anySwitch()),
+                () -> new Fault.ControllerCut(anySwitch()),
+                () -> new Fault.ControllerDelay(anySwitch(), timeNs(8)),
+                () -> new Fault.LinkDown(anyLink()),
+                () -> new Fault.Loss(anyLink(), random.probability()),
+                () -> new Fault.Duplication(anyLink(), random.probability()),
+                () -> new Fault.Reordering(anyLink(), random.probability(), timeNs(5)),
+                () -> new Fault.Delay(anyLink(), timeNs(5))));
+    List<Link> monitored =
+        fabric.links().stream().filter(link -> link.bfdIntervalNs() > 0).toList();
+    if (!monitored.isEmpty()) {
+      kinds.add(() -> new Fault.Loss(random.pick(monitored).name(), 1));
+    }
+    return kinds;
   }
 
   private TimedFault timed(Fault fault) {
@@ -73,6 +100,19 @@ final class NetworkSwarm {
 
   private String anySwitch() {
     return random.pick(fabric.switches()).name();
+  }
+
+  private String plainHostLink() {
+    String host =
+        random
+            .pick(fabric.hosts().stream().filter(each -> each.role() == Host.Role.PLAIN).toList())
+            .name();
+    return random
+        .pick(
+            fabric.links().stream()
+                .filter(link -> link.a().equals(host) || link.b().equals(host))
+                .toList())
+        .name();
   }
 
   /** Mostly a link between switches. */

@@ -133,8 +133,13 @@ public final class Swarm {
     if (!fabric.hasPaxos()) {
       return new NetworkSwarm(fabric, new FaultRandom(random), startNs, endNs).draw();
     }
-    return FaultSchedule.inOrder(
-        new Swarm(fabric, new FaultRandom(random), startNs, endNs).draw(fabric));
+    FaultRandom draws = new FaultRandom(random);
+    List<TimedFault> drawn = new ArrayList<>(new Swarm(fabric, draws, startNs, endNs).draw(fabric));
+    if (fabric.hasNetwork()) {
+      draws.turnTo("network");
+      drawn = new NetworkSwarm(fabric, draws, startNs, endNs).beside(drawn);
+    }
+    return FaultSchedule.inOrder(drawn);
   }
 
   private List<TimedFault> draw(Fabric fabric) {

@@ -1,0 +1,153 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.controller.Controller;
+import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.network.Network;
+import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.reach.Difference;
+import io.quorate.fabric.reach.ReachProbe;
+import io.quorate.fabric.reach.Reachability;
+import io.quorate.fabric.sim.FaultInjection;
+import io.quorate.fabric.sim.HostNode;
+import io.quorate.fabric.sim.SwitchNode;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Checks the ordinary hosts' network during a run. While faults act, hosts probe each other in
+ * rounds, and no probe that {@code expect} forbids may be answered. After healing, all of {@code
+ * expect} must hold, and every switch must have the entries that the controller wants.
+ */
+final class NetworkChecks {
+  static final long ROUND_NS = 250_000_000;
+
+  private static final int WARNINGS_MAX = 10;
+
+  private final Network network;
+  private final List<ReachProbe> probes;
+  private final Reachability expected;
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private long sent;
+  private long answered;
+  private long roundDueNs = ROUND_NS;
+  private long faultsSeen;
+
+  NetworkChecks(Network network, FaultInjection faults) {
+    this.network = network;
+    this.probes = ReachProbe.all(network.fabric().description());
+    this.expected = Reachability.expected(network.fabric().description());
+    network.checkFrames(() -> isCalm(faults), this::warn);
+  }
+
+  /** True if no fault acts, and none has begun since the last call. */
+  private boolean isCalm(FaultInjection faults) {
+    long before = faultsSeen;
+    faultsSeen = faults.begunCount();
+    return before == faultsSeen && faults.active().isEmpty();
+  }
+
+  private void warn(String line) {
+    if (warnings.size() < WARNINGS_MAX) {
+      warnings.add(line);
+    }
+  }
+
+  long roundDueNs() {
+    return roundDueNs;
+  }
+
+  long answered() {
+    return answered;
+  }
+
+  /** Sends all probes once. */
+  void startRound() {
+    checkAddresses();
+    if (isFine()) {
+      sent += probes.stream().filter(this::isAllowed).count();
+      roundDueNs =
+          network.simulator().nowNs() + Math.max(ROUND_NS, network.send(probes, this::onAnswer));
+    }
+  }
+
+  private boolean isAllowed(ReachProbe probe) {
+    return expected.results().getOrDefault(probe, true);
+  }
+
+  private void onAnswer(ReachProbe probe) {
+    if (isAllowed(probe)) {
+      answered++;
+    } else {
+      network.violated("expect", new Difference(probe, true).toString());
+    }
+  }
+
+  private void checkAddresses() {
+    Map<Integer, String> owners = new LinkedHashMap<>();
+    for (HostNode host : network.fabric().hosts().values()) {
+      String other = host.ipv4() == 0 ? null : owners.put(host.ipv4(), host.name());
+      if (other != null) {
+        network.violated(
+            "unique addresses", other + " and " + host.name() + " have " + host.config());
+      }
+    }
+  }
+
+  /** Call after healing. */
+  void checkRecovery() {
+    network.settle();
+    Reachability reached = network.measure(probes);
+    network.settle();
+    if (!isFine()) {
+      return;
+    }
+    reached
+        .differencesFrom(expected)
+        .forEach(each -> network.violated("expect after healing", each.toString()));
+    checkAddresses();
+    if (network.channels().isIdle()) {
+      network.fabric().switches().values().forEach(this::checkEntries);
+    }
+  }
+
+  private void checkEntries(SwitchNode node) {
+    FlowBook.Entries entries = FlowBook.Entries.of(node.pipeline());
+    List<Long> stale = network.controller().sync(node.name(), entries).staleCookies();
+    Set<Flow> installed = new LinkedHashSet<>(entries.flows());
+    for (Flow wanted : network.controller().desired(node.name()).flows()) {
+      if (!installed.remove(wanted) && wanted.idleTimeoutS() + wanted.hardTimeoutS() == 0) {
+        network.violated("tables converge", node.name() + " lacks " + wanted);
+      }
+    }
+    installed.stream()
+        .filter(
+            flow ->
+                Controller.isLearned(flow)
+                    ? stale.contains(flow.cookie())
+                    : Controller.isAppEntry(flow))
+        .forEach(flow -> network.violated("tables converge", node.name() + " still has " + flow));
+  }
+
+  /** Those of the apps, and those about frames. */
+  List<String> warnings() {
+    return Stream.concat(network.channels().warnings().stream(), warnings.stream()).toList();
+  }
+
+  void addFigures(Map<Figure, Long> figures) {
+    long dhcpHosts = network.fabric().description().hosts().stream().filter(Host::usesDhcp).count();
+    figures.put(Figure.PROBES, sent);
+    figures.put(Figure.PROBES_ANSWERED, answered);
+    figures.put(Figure.EXPECTATIONS, (long) expected.results().size());
+    figures.put(Figure.DHCP_HOSTS, dhcpHosts);
+    figures.put(Figure.LEASES, dhcpHosts - network.hostsWithoutAddress().size());
+  }
+
+  private boolean isFine() {
+    return network.violations().isEmpty();
+  }
+}
