@@ -10,6 +10,7 @@ record PortCodec(OpenFlowVersion version) {
   private static final int NAME_BYTES = 16;
   private static final int DOWN = 1;
   private static final int LINK_DOWN = 1;
+  private static final int LIVE = 4;
   private static final int REST_10 = 16;
   private static final int REST_13 = 24;
 
@@ -30,7 +31,7 @@ record PortCodec(OpenFlowVersion version) {
     in.skipBytes(version == V10 ? REST_10 : REST_13);
     boolean down = (config & DOWN) != 0;
     boolean linkDown = (state & LINK_DOWN) != 0;
-    return new SwitchPort(number, name, mac, down, linkDown);
+    return new SwitchPort(number, name, mac, down, linkDown, version != V10 && (state & LIVE) != 0);
   }
 
   List<SwitchPort> readAll(ByteBuf in) {

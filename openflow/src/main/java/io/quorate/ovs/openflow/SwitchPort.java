@@ -8,8 +8,20 @@ package io.quorate.ovs.openflow;
  * @param mac its address
  * @param down true if it was taken down by configuration
  * @param linkDown true if there is no carrier
+ * @param markedLive true if fast-failover groups may use it; OpenFlow 1.0 does not tell
  */
-public record SwitchPort(int number, String name, long mac, boolean down, boolean linkDown) {
+public record SwitchPort(
+    int number, String name, long mac, boolean down, boolean linkDown, boolean markedLive) {
+
+  /** A port that is not marked live. */
+  public SwitchPort(int number, String name, long mac, boolean down, boolean linkDown) {
+    this(number, name, mac, down, linkDown, false);
+  }
+
+  /** As {@link #isLive()}; a port that runs BFD must also be marked live. */
+  public boolean isLive(boolean runsBfd) {
+    return isLive() && (markedLive || !runsBfd);
+  }
 
   public boolean isLive() {
     return !down && !linkDown;

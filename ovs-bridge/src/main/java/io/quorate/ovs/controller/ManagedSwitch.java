@@ -104,7 +104,7 @@ final class ManagedSwitch implements SwitchListener {
 
   @Override
   public void portChanged(PortChange change, SwitchPort port) {
-    submit(() -> reportPort(port.number(), change != PortChange.DELETED && port.isLive()));
+    submit(() -> reportPort(port.number(), change != PortChange.DELETED && owner.isLive(of, port)));
   }
 
   @Override
@@ -141,7 +141,10 @@ final class ManagedSwitch implements SwitchListener {
   /** Asks the switch for its ports, and reports for each number whether the port is up. */
   void readPorts(BiConsumer<Integer, Boolean> report) {
     List<Integer> up =
-        connection.ports().stream().filter(SwitchPort::isLive).map(SwitchPort::number).toList();
+        connection.ports().stream()
+            .filter(port -> owner.isLive(of, port))
+            .map(SwitchPort::number)
+            .toList();
     of.ports().forEach(port -> report.accept(port.number(), up.contains(port.number())));
   }
 

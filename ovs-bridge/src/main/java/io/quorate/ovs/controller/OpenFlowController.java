@@ -6,6 +6,7 @@ import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.switchapp.Table;
 import io.quorate.ovs.openflow.ChangeRefusedException;
@@ -14,6 +15,7 @@ import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchPort;
 import io.quorate.ovs.openflow.SwitchTables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,6 +61,7 @@ public final class OpenFlowController implements AutoCloseable {
       TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
   private volatile Fabric fabric;
+  private volatile LinkPorts plugs;
 
   /**
    * Loads the apps and starts to manage the switches.
@@ -69,6 +72,7 @@ public final class OpenFlowController implements AutoCloseable {
   public OpenFlowController(
       Fabric fabric, Store store, Function<String, OpenFlowSwitch> dial, Consumer<String> logger) {
     this.fabric = fabric;
+    this.plugs = new LinkPorts(fabric);
     this.logger = logger;
     this.apps = Controller.withSamplerEntries(fabric, store, nowNs());
     apps.enableCommands();
@@ -133,6 +137,7 @@ public final class OpenFlowController implements AutoCloseable {
           changed.name(), rejections.getFirst(), "the previous configuration stays in force");
     }
     fabric = changed;
+    plugs = new LinkPorts(changed);
     return counts;
   }
 
@@ -214,6 +219,10 @@ public final class OpenFlowController implements AutoCloseable {
       handle(Controller::advance);
     }
     switches.values().forEach(ManagedSwitch::auditIfDue);
+  }
+
+  boolean isLive(Switch of, SwitchPort port) {
+    return port.isLive(plugs.hasBfd(of.name(), port.number()));
   }
 
   void log(String line) {

@@ -53,7 +53,7 @@ public final class DhcpClients {
 
   /** Starts the clients, which renew their leases until the fabric is removed. */
   public static void start(Deployment live) {
-    Path scripts = RunFile.HOSTS.in(live.runDirectory());
+    Path scripts = RunFile.DHCP.in(live.runDirectory());
     try {
       Files.createDirectories(scripts);
       for (Map.Entry<String, String> each : SCRIPTS.entrySet()) {

@@ -2,8 +2,8 @@ package io.quorate.ovs.link;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.Switch;
 import io.quorate.fabric.link.DropReason;
+import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.link.Medium;
 import io.quorate.fabric.trace.PcapngWriter;
 import java.io.UncheckedIOException;
@@ -45,24 +45,17 @@ public final class LinkCapture implements LinkTap, AutoCloseable {
   /** Closes the writer in the end. */
   LinkCapture(Fabric fabric, PcapngWriter writer) {
     this.writer = writer;
+    LinkPorts plugs = new LinkPorts(fabric);
     for (Link link : fabric.links()) {
-      int a = addPort(fabric, link.a(), link.b());
-      int b = addPort(fabric, link.b(), link.a());
+      int a = addPort(link.a(), plugs.port(link, link.a()), link.b());
+      int b = addPort(link.b(), plugs.port(link, link.b()), link.a());
       senders.addAll(List.of(a, b));
       receivers.addAll(List.of(b, a));
     }
     thread = Thread.ofPlatform().name("capture").daemon().start(this::write);
   }
 
-  private int addPort(Fabric fabric, String node, String peer) {
-    int number =
-        fabric.switches().stream()
-            .filter(each -> each.name().equals(node))
-            .flatMap(each -> each.ports().stream())
-            .filter(each -> each.peer().equals(peer))
-            .mapToInt(Switch.Port::number)
-            .findFirst()
-            .orElse(1);
+  private int addPort(String node, int number, String peer) {
     return writer.addPort(node + ":" + number, node + " port " + number + ", to " + peer);
   }
 

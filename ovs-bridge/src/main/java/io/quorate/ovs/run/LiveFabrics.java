@@ -104,8 +104,10 @@ public final class LiveFabrics {
   public static void start(
       LiveFabric live, LaunchOptions launch, FaultSchedule faults, Consumer<String> logger) {
     live.warnings().forEach(each -> logger.accept("warning: " + each));
-    if (!live.fabric().hasPaxos()) {
+    if (live.fabric().hasNetwork()) {
       new LiveNetwork(live, logger).start();
+    }
+    if (!live.fabric().hasPaxos()) {
       return;
     }
     new RoundTrips(live.fabric()).warnings().forEach(each -> logger.accept("warning: " + each));
@@ -116,13 +118,15 @@ public final class LiveFabrics {
     }
   }
 
-  /** A heading, then a line for each switch, and for each host of a plain network. */
+  /** A heading, then a line for each switch, and for each ordinary host. */
   public static List<String> describe(LiveFabric live) {
     List<String> lines = new ArrayList<>(new ControllerProcess(live).describe());
-    lines.addAll(
-        live.fabric().hasPaxos()
-            ? new FabricProcesses(live, LaunchOptions.of(live)).describe()
-            : new LiveNetwork(live, _ -> {}).describeHosts());
+    if (live.fabric().hasPaxos()) {
+      lines.addAll(new FabricProcesses(live, LaunchOptions.of(live)).describe());
+    }
+    if (live.fabric().hasNetwork()) {
+      lines.addAll(new LiveNetwork(live, _ -> {}).describeHosts());
+    }
     lines.replaceAll(each -> "  " + each);
     lines.addFirst(live.fabric().name() + ", " + live.links() + " links");
     return lines;

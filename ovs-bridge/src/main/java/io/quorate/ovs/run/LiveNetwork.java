@@ -30,9 +30,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** A network without Paxos on Open vSwitch: starts it, and checks its {@code expect} rules. */
+/** The ordinary hosts of a live fabric: starts their network, and checks its {@code expect}. */
 public final class LiveNetwork {
   private static final Duration LEASE_TIMEOUT = Duration.ofSeconds(10);
   private static final int PROBE_TIMEOUT_MS = 500;
@@ -71,7 +72,7 @@ public final class LiveNetwork {
 
   /** One line for each host, with its address and namespace. */
   public List<String> describeHosts() {
-    return live.fabric().hosts().stream()
+    return live.fabric().networkHosts().stream()
         .map(
             each ->
                 "%s: %s, namespace %s"
@@ -91,11 +92,9 @@ public final class LiveNetwork {
   public LiveNetworkResult run(FaultSchedule faults, long durationNs, Path directory) {
     LiveRun.refuseMoments(faults);
     LinkFaultInjector.check(live.links(), faults, NetworkFaultInjector::needsEmulatedLinks);
-    Reachability expected = Reachability.expected(live.fabric());
     controller.start();
     controller.awaitSynced();
     try (LiveSampling sampling = LiveSampling.open(live, directory, logger);
-        Listeners _ = new Listeners(live);
         NetworkFaultInjector injector = new NetworkFaultInjector(live, controller)) {
       RunCounters counters = new RunCounters(live, Map.of(), logger);
       if (sampling != null) {
@@ -103,11 +102,39 @@ public final class LiveNetwork {
       }
       FaultPlayer player = new FaultPlayer(injector::inject, logger);
       long originNs = System.nanoTime();
-      Set<ReachProbe> earlier =
-          probeDuring(() -> player.play(faults, originNs, durationNs, _ -> false));
+      Probed probed = probeAround(() -> player.play(faults, originNs, durationNs, _ -> false));
       List<History> marks = List.of(MergedHistory.of(List.of(), player.marks(), originNs));
       new LiveTimeline(directory.resolve(LiveTimeline.FILE), live.fabric(), null, marks, originNs)
           .close();
+      List<SwitchTally> counted = counters.writeFlows(directory);
+      Files.copy(
+          RunFile.DESCRIPTION.in(live.runDirectory()), directory.resolve(LiveRunDirectory.FABRIC));
+      return new LiveNetworkResult(
+          live.fabric(),
+          durationNs,
+          player.injected(),
+          probed.reachability(),
+          probed.violations(),
+          controller.takeProblems(),
+          sampling == null ? Map.of() : sampling.finish(counted));
+    } catch (IOException e) {
+      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * What the probes found.
+   *
+   * @param reachability after healing
+   * @param violations of {@code expect}, one line each
+   */
+  record Probed(Reachability reachability, List<String> violations) {}
+
+  /** Probes during some work, which must heal its faults, and again afterwards. */
+  Probed probeAround(Runnable work) throws IOException {
+    Reachability expected = Reachability.expected(live.fabric());
+    try (Listeners _ = new Listeners(live)) {
+      Set<ReachProbe> earlier = probeDuring(work);
       controller.awaitSynced();
       Reachability found = probeUntil(expected);
       List<String> violations = new ArrayList<>();
@@ -118,19 +145,7 @@ public final class LiveNetwork {
               each ->
                   violations.add(
                       each.from() + " reached " + each.destination() + " during the run"));
-      List<SwitchTally> counted = counters.writeFlows(directory);
-      Files.copy(
-          RunFile.DESCRIPTION.in(live.runDirectory()), directory.resolve(LiveRunDirectory.FABRIC));
-      return new LiveNetworkResult(
-          live.fabric(),
-          durationNs,
-          player.injected(),
-          found,
-          violations,
-          controller.takeProblems(),
-          sampling == null ? Map.of() : sampling.finish(counted));
-    } catch (IOException e) {
-      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+      return new Probed(found, violations);
     }
   }
 
@@ -138,13 +153,22 @@ public final class LiveNetwork {
   private Set<ReachProbe> probeDuring(Runnable work) {
     List<ReachProbe> probes = ReachProbe.all(live.fabric());
     Set<ReachProbe> answered = new HashSet<>();
+    AtomicBoolean done = new AtomicBoolean();
+    Runnable probing =
+        () -> {
+          do {
+            answered.addAll(KernelProber.answered(live, probes, PROBE_TIMEOUT_MS));
+            Wait.sleep(PROBE_PAUSE_MS);
+          } while (!done.get());
+        };
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      CompletableFuture<Void> done = CompletableFuture.runAsync(work, thread);
-      do {
-        answered.addAll(KernelProber.answered(live, probes, PROBE_TIMEOUT_MS));
-        Wait.sleep(PROBE_PAUSE_MS);
-      } while (!done.isDone());
-      done.join();
+      CompletableFuture<Void> probed = CompletableFuture.runAsync(probing, thread);
+      try {
+        work.run();
+      } finally {
+        done.set(true);
+      }
+      probed.join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }

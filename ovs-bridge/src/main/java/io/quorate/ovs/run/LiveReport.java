@@ -47,7 +47,7 @@ public final class LiveReport {
   static Report of(LiveNetworkResult result) {
     Fabric fabric = result.fabric();
     RunOutcome outcome = result.isFine() ? RunOutcome.FINE : RunOutcome.VIOLATION;
-    String expect = result.violations().isEmpty() ? "holds" : "does NOT hold";
+
     return Report.compact(
             outcome, Line.each(null, result.reachability().matrix()), Line.each(null, List.of("")))
         .plus(begin(fabric, "live", result.durationNs(), outcome).lines())
@@ -61,8 +61,14 @@ public final class LiveReport {
             Line.each("APP FAILED", result.appFailures())
                 .with("app-failures", result.appFailures()),
             RunLines.violations(result.violations()).with("violations", result.violations()),
-            Line.of(
-                "expect", fabric.expect().isEmpty() ? "no rules, nothing was checked" : expect));
+            Line.of("expect", expect(fabric, result.violations())));
+  }
+
+  static String expect(Fabric fabric, List<String> violations) {
+    if (fabric.expect().isEmpty()) {
+      return "no rules, nothing was checked";
+    }
+    return violations.isEmpty() ? "holds" : "does NOT hold";
   }
 
   /** {@code version} is that of the program that recorded the run. */

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -133,8 +134,9 @@ public final class LiveRun {
     LiveLoad load =
         new LiveLoad(
             live, scenario, Files.createDirectory(directory.resolve("clients")), faults, () -> "");
-    load.run(LaunchOptions.of(live).service(), () -> begin(sampling), () -> false);
-    List<String> problems = new ArrayList<>(load.problems());
+    List<String> problems = new ArrayList<>();
+    Map<String, String> probed = runLoad(load, sampling, problems);
+    problems.addAll(load.problems());
     problems.addAll(faults.controller().takeProblems());
     Recordings recordings = new Recordings(live, faults.progress(), directory);
     recordings.awaitFlushed(problems.isEmpty());
@@ -142,6 +144,7 @@ public final class LiveRun {
     List<SwitchTally> counted = tally.writeFlows(directory);
     Map<String, String> sampled = sampling == null ? Map.of() : sampling.finish(counted);
     Map<String, String> figures = load.figures();
+    figures.putAll(probed);
     figures.putAll(sampled);
     recordings.copy();
     List<LiveResult.ServiceResult> services = new ArrayList<>();
@@ -160,6 +163,23 @@ public final class LiveRun {
     List<History> histories = services.stream().map(LiveResult.ServiceResult::history).toList();
     ReplayedRun replayed = recordings.replay(tally, scenario.workload(), histories, originNs);
     return new LiveResult(services, replayed, problems, List.of(), figures);
+  }
+
+  /** Ordinary hosts probe each other meanwhile; returns the report's lines about that. */
+  private Map<String, String> runLoad(
+      LiveLoad load, @Nullable LiveSampling sampling, List<String> problems) throws IOException {
+    Runnable work =
+        () -> load.run(LaunchOptions.of(live).service(), () -> begin(sampling), () -> false);
+    if (!live.fabric().hasNetwork()) {
+      work.run();
+      return Map.of();
+    }
+    LiveNetwork.Probed probed = new LiveNetwork(live, logger).probeAround(work);
+    probed.violations().forEach(each -> problems.add("expect: " + each));
+    Map<String, String> lines = new LinkedHashMap<>();
+    lines.put("reachability", probed.reachability().summary());
+    lines.put("expect", LiveReport.expect(live.fabric(), probed.violations()));
+    return lines;
   }
 
   private long begin(@Nullable LiveSampling sampling) {

@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
@@ -13,6 +14,7 @@ import io.quorate.ovs.topology.Deployment;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,17 +22,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Tracks the links between switches over OpenFlow: a link is up if both ports have a carrier. */
+/** Tracks the links between switches over OpenFlow: a link is up if both its ports are live. */
 final class LinkStates implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final Fabric fabric;
+  private final LinkPorts plugs;
   private final Switch own;
   private final BiConsumer<String, Boolean> ownLinkChanged;
   private final Map<String, OpenFlowSwitch> switches = new ConcurrentHashMap<>();
 
-  /** By switch, the ports that have a carrier. */
+  /** By switch, the ports that are live. */
   private final Map<String, Map<Integer, Boolean>> live = new HashMap<>();
 
   /** The neighbours of the own switch whose links were up at the last poll. */
@@ -44,6 +47,7 @@ final class LinkStates implements AutoCloseable {
   LinkStates(
       Deployment live, Switch own, Runnable changed, BiConsumer<String, Boolean> ownLinkChanged) {
     this.fabric = live.fabric();
+    this.plugs = new LinkPorts(fabric);
     this.own = own;
     this.ownLinkChanged = ownLinkChanged;
     for (Switch each : fabric.switches()) {
@@ -88,21 +92,23 @@ final class LinkStates implements AutoCloseable {
     for (Switch each : fabric.switches()) {
       OpenFlowSwitch connection = connection(each.name());
       if (connection.isConnected() || !each.equals(own)) {
-        live.put(each.name(), ports(connection));
+        live.put(each.name(), ports(each, connection));
       }
     }
     Set<String> down = new HashSet<>();
+    Map<String, Boolean> neighbours = new LinkedHashMap<>();
     for (Link link : fabric.links()) {
       if (switches.containsKey(link.a()) && switches.containsKey(link.b())) {
-        boolean up = isLive(link.a(), link.b()) && isLive(link.b(), link.a());
+        boolean up = isLive(link, link.a()) && isLive(link, link.b());
         if (!up) {
           down.add(link.name());
         }
         if (link.a().equals(own.name()) || link.b().equals(own.name())) {
-          noteOwnLink(link.a().equals(own.name()) ? link.b() : link.a(), up);
+          neighbours.merge(LinkPorts.peer(link, own.name()), up, Boolean::logicalOr);
         }
       }
     }
+    neighbours.forEach(this::noteOwnLink);
     return down;
   }
 
@@ -112,24 +118,24 @@ final class LinkStates implements AutoCloseable {
     }
   }
 
-  private static Map<Integer, Boolean> ports(OpenFlowSwitch connection) {
+  private Map<Integer, Boolean> ports(Switch of, OpenFlowSwitch connection) {
     if (!connection.isConnected()) {
       return Map.of();
     }
     try {
       return connection.ports().stream()
-          .collect(Collectors.toMap(SwitchPort::number, SwitchPort::isLive, (one, other) -> other));
+          .collect(
+              Collectors.toMap(
+                  SwitchPort::number,
+                  port -> port.isLive(plugs.hasBfd(of.name(), port.number())),
+                  (one, other) -> other));
     } catch (OpenFlowException gone) {
       return Map.of();
     }
   }
 
-  private boolean isLive(String end, String peer) {
-    return fabric.switches().stream()
-        .filter(each -> each.name().equals(end))
-        .flatMap(each -> each.ports().stream())
-        .filter(port -> port.peer().equals(peer))
-        .allMatch(port -> live.getOrDefault(end, Map.of()).getOrDefault(port.number(), false));
+  private boolean isLive(Link link, String end) {
+    return live.getOrDefault(end, Map.of()).getOrDefault(plugs.port(link, end), false);
   }
 
   @Override

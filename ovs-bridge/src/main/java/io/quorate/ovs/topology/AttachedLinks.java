@@ -1,14 +1,15 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.link.LinkPorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /** The interfaces with which a discovered network's links end at its switches. */
 public final class AttachedLinks {
@@ -20,14 +21,14 @@ public final class AttachedLinks {
   private AttachedLinks() {}
 
   AttachedLinks(Fabric fabric, Mininet found) {
+    LinkPorts plugs = new LinkPorts(fabric);
     for (Switch each : fabric.switches()) {
       for (Switch.Port port : each.ports()) {
-        fabric.links().stream()
-            .filter(link -> Set.of(link.a(), link.b()).equals(Set.of(each.name(), port.peer())))
-            .forEach(
-                link ->
-                    ends.computeIfAbsent(link.name(), _ -> new ArrayList<>())
-                        .add(found.port(each.name(), port.number())));
+        Link link = plugs.link(each.name(), port.number());
+        if (link != null) {
+          ends.computeIfAbsent(link.name(), _ -> new ArrayList<>())
+              .add(found.port(each.name(), port.number()));
+        }
       }
     }
     found

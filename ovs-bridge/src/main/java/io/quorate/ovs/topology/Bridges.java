@@ -1,9 +1,11 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.VxlanPort;
+import io.quorate.fabric.link.LinkPorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The switches of a fabric as bridges of one Open vSwitch. */
 final class Bridges {
@@ -20,6 +23,7 @@ final class Bridges {
   private static final Pattern COMMA = Pattern.compile(",");
 
   private final Fabric fabric;
+  private final LinkPorts plugs;
   private final LiveNames names;
   private final PortType portType;
   private final OvsDaemons daemons;
@@ -28,6 +32,7 @@ final class Bridges {
   Bridges(Fabric fabric, LiveNames names, PortType portType, OvsDaemons daemons, Shell shell) {
     this.tunnels = new TunnelBridges(names, portType, daemons, shell);
     this.fabric = fabric;
+    this.plugs = new LinkPorts(fabric);
     this.names = names;
     this.portType = portType;
     this.daemons = daemons;
@@ -120,6 +125,34 @@ final class Bridges {
     commands.addAll(List.of("--", "set", "interface", port));
     commands.add("ofport_request=" + number);
     commands.add("type=" + portType.word());
+    commands.addAll(bfd(plugs.link(each.name(), number)));
+  }
+
+  private static List<String> bfd(@Nullable Link link) {
+    if (link == null || link.bfdIntervalNs() == 0) {
+      return List.of();
+    }
+    long ms = Duration.ofNanos(link.bfdIntervalNs()).toMillis();
+    return List.of("bfd:enable=true", "bfd:min_rx=" + ms, "bfd:min_tx=" + ms);
+  }
+
+  /** Sessions take a second or two to come up. That of a link which loses all frames never does. */
+  void awaitBfd() {
+    if (fabric.links().stream().anyMatch(link -> link.bfdIntervalNs() > 0)) {
+      var _ =
+          Wait.atMost(
+              Duration.ofSeconds(10),
+              () ->
+                  daemons
+                      .vsctl(
+                          "--bare",
+                          "--columns=name",
+                          "find",
+                          "interface",
+                          "bfd:enable=true",
+                          "bfd_status:forwarding=false")
+                      .isBlank());
+    }
   }
 
   /** Number of the bridge, as OpenFlow has it: the switch's place in the description, from 1. */

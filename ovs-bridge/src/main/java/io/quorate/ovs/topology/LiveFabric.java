@@ -49,6 +49,7 @@ public final class LiveFabric implements Deployment {
   private final Shell shell;
   private final OvsDaemons daemons;
   private final Bridges bridges;
+  private final HostBonds bonds;
   private final VethPairs wiring;
   private final RunFiles files;
   private final List<String> warnings = new ArrayList<>();
@@ -63,6 +64,7 @@ public final class LiveFabric implements Deployment {
     this.files = new RunFiles(directory);
     this.daemons = new OvsDaemons(shell, directory, names.switchNamespace());
     this.bridges = new Bridges(fabric, names, state.portType(), daemons, shell);
+    this.bonds = new HostBonds(fabric, names, state.portType(), daemons);
     this.wiring = new VethPairs(fabric, names, state.links(), shell);
   }
 
@@ -125,6 +127,7 @@ public final class LiveFabric implements Deployment {
     if (state.links() == LinkMode.EMULATED) {
       files.awaitLinks(state.process(LINKS).orElseThrow(), shell);
     }
+    bridges.awaitBfd();
     beforeStep.accept("ready");
     remember(state.readyNow());
   }
@@ -141,6 +144,7 @@ public final class LiveFabric implements Deployment {
           beforeStep.accept("bridges");
           bridges.create(fabric.switches());
           bridges.verify(fabric.switches());
+          bonds.install();
           giveSockets();
         });
   }
@@ -330,6 +334,7 @@ public final class LiveFabric implements Deployment {
           daemons.vsctl("show");
           bridges.verify(present());
           bridges.restore(present());
+          bonds.install();
           giveSockets();
         });
   }

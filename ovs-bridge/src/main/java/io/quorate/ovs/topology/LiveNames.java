@@ -1,7 +1,9 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.plan.FlowPlan;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ public final class LiveNames {
   private final Set<String> taken = new LinkedHashSet<>(RESERVED);
   private final Map<String, String> bridges = new LinkedHashMap<>();
   private final Map<String, Map<Integer, String>> ports = new LinkedHashMap<>();
+  private final List<String> bonded = new ArrayList<>();
   private final Map<String, String> processEnds = new LinkedHashMap<>();
 
   public LiveNames(Fabric fabric, Path runDirectory) {
@@ -52,6 +55,28 @@ public final class LiveNames {
       bridges.put(each.name(), take(base, "sw" + number));
     }
     fabric.switches().forEach(this::namePorts);
+    LinkPorts plugs = new LinkPorts(fabric);
+    for (Host host : fabric.hosts()) {
+      if (plugs.link(host.name(), 2) != null) {
+        nameBond(host.name());
+      }
+    }
+  }
+
+  private void nameBond(String host) {
+    String bridge = take("bond" + (bonded.size() + 1), "bond");
+    Map<Integer, String> names = new LinkedHashMap<>();
+    for (int port = 1; port <= HostBonds.HOST_PORT; port++) {
+      names.put(port, take(bridge + "-" + port, "p"));
+    }
+    bonded.add(host);
+    bridges.put(host, bridge);
+    ports.put(host, names);
+  }
+
+  /** The hosts with two links. Each has a {@link #bridge} with {@link #ports} for its bond. */
+  List<String> bondedHosts() {
+    return bonded;
   }
 
   private void namePorts(Switch each) {

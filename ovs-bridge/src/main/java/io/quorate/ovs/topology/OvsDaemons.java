@@ -107,6 +107,12 @@ final class OvsDaemons {
     return shell.run(command.toArray(String[]::new));
   }
 
+  /** Applies the lines of an {@code ovs-ofctl bundle} file to a bridge. */
+  void bundle(String bridge, String lines) {
+    String target = "unix:" + RunFile.OVS.in(directory).resolve(bridge + ".mgmt");
+    shell.feed(lines, "ovs-ofctl", "--timeout=30", "-O", "OpenFlow14", "bundle", target, "-");
+  }
+
   /** Waits two revalidator rounds, since the current one may predate the last frame. */
   void awaitCounters() {
     for (int round = 0; round < 2; round++) {

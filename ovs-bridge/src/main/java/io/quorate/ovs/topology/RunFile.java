@@ -41,6 +41,8 @@ public enum RunFile {
   INPUTS("inputs"),
 
   HOSTS("hosts"),
+  /** The scripts of the DHCP clients. */
+  DHCP("dhcp"),
 
   LAUNCH_OPTIONS("crew.json");
 

@@ -5,6 +5,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.plan.FlowPlan;
@@ -30,6 +31,7 @@ final class VethPairs {
   private static final int[] PREFIX_BITS = {24, 16, 8};
 
   private final Fabric fabric;
+  private final LinkPorts plugs;
   private final LiveNames names;
   private final LinkMode mode;
   private final Shell shell;
@@ -37,6 +39,7 @@ final class VethPairs {
 
   VethPairs(Fabric fabric, LiveNames names, LinkMode mode, Shell shell) {
     this.fabric = fabric;
+    this.plugs = new LinkPorts(fabric);
     this.names = names;
     this.mode = mode;
     this.shell = shell;
@@ -52,10 +55,14 @@ final class VethPairs {
         host.role() == Host.Role.CLIENT
             && fabric.services().stream()
                 .anyMatch(each -> each.service().delivery() == Service.Delivery.STATE_MACHINE);
-    return speaks ? fabric.mtuBytes() : valueBytesMax;
+    return speaks || isOrdinary(host) ? fabric.mtuBytes() : valueBytesMax;
   }
 
-  /** All pairs: links in the description's order, then the switches' Paxos ports. */
+  private boolean isOrdinary(Host host) {
+    return fabric.hasNetwork() && host.role() != Host.Role.SERVICE;
+  }
+
+  /** All pairs: links in the description's order, then bonds, then the switches' Paxos ports. */
   List<VethPair> wires() {
     List<VethPair> wires = new ArrayList<>();
     for (Link link : fabric.links()) {
@@ -64,22 +71,31 @@ final class VethPairs {
         wires.add(
             new VethPair(
                 namespace(link.a()),
-                end(link.a(), link.b()),
+                end(link, link.a()),
                 namespace(link.b()),
-                end(link.b(), link.a()),
+                end(link, link.b()),
                 mtu));
       } else {
         int place = fabric.links().indexOf(link);
         String relay = names.linkNamespace();
         wires.add(
             new VethPair(
-                relay, LinkRelay.endA(place), namespace(link.a()), end(link.a(), link.b()), mtu));
+                relay, LinkRelay.endA(place), namespace(link.a()), end(link, link.a()), mtu));
         wires.add(
             new VethPair(
-                relay, LinkRelay.endB(place), namespace(link.b()), end(link.b(), link.a()), mtu));
+                relay, LinkRelay.endB(place), namespace(link.b()), end(link, link.b()), mtu));
       }
     }
     String switches = names.switchNamespace();
+    for (String host : names.bondedHosts()) {
+      wires.add(
+          new VethPair(
+              switches,
+              names.port(host, HostBonds.HOST_PORT),
+              names.hostNamespace(host),
+              LiveNames.HOST_INTERFACE,
+              fabric.mtuBytes()));
+    }
     for (Switch each : fabric.hasPaxos() ? fabric.switches() : List.<Switch>of()) {
       wires.add(
           new VethPair(
@@ -101,21 +117,16 @@ final class VethPairs {
   }
 
   private String namespace(String node) {
-    return host(node).isPresent() ? names.hostNamespace(node) : names.switchNamespace();
+    return isOnBridge(node) ? names.switchNamespace() : names.hostNamespace(node);
   }
 
-  /** The interface of a node that leads to another one. */
-  private String end(String node, String peer) {
-    for (Switch each : fabric.switches()) {
-      if (each.name().equals(node)) {
-        return each.ports().stream()
-            .filter(port -> port.peer().equals(peer))
-            .map(port -> names.port(node, port.number()))
-            .findFirst()
-            .orElseThrow();
-      }
-    }
-    return LiveNames.HOST_INTERFACE;
+  private boolean isOnBridge(String node) {
+    return host(node).isEmpty() || names.bondedHosts().contains(node);
+  }
+
+  /** The interface at one end of a link. */
+  private String end(Link link, String node) {
+    return isOnBridge(node) ? names.port(node, plugs.port(link, node)) : LiveNames.HOST_INTERFACE;
   }
 
   /** Makes all pairs, their ends up and without offloads, and gives hosts their addresses. */
@@ -163,7 +174,7 @@ final class VethPairs {
     String device = LiveNames.HOST_INTERFACE;
     String ip = Ipv4Address.format(host.ipv4());
     script.add("link set " + device + " address " + MacAddress.format(host.mac()));
-    if (!fabric.hasPaxos()) {
+    if (isOrdinary(host)) {
       if (!host.usesDhcp()) {
         script.add("addr add " + ip + "/" + host.prefixLength() + " dev " + device);
       }
@@ -192,7 +203,9 @@ final class VethPairs {
     for (int bits : PREFIX_BITS) {
       int mask = mask(bits);
       boolean all =
-          fabric.hosts().stream().allMatch(each -> (each.ipv4() & mask) == (first & mask))
+          fabric.hosts().stream()
+                  .filter(each -> each.role() != Host.Role.PLAIN)
+                  .allMatch(each -> (each.ipv4() & mask) == (first & mask))
               && fabric.services().stream()
                   .allMatch(each -> (each.service().ipv4() & mask) == (first & mask));
       if (all) {
