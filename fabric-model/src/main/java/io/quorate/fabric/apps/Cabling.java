@@ -60,17 +60,16 @@ record Cabling(
     Map<Neighbour, List<String>> ports = new LinkedHashMap<>();
     Map<String, String> switchOfHost = new LinkedHashMap<>();
     for (Link link : fabric.links()) {
-      if (Stream.of(link.a(), link.b())
-          .anyMatch(end -> plugs.facesTunnel(end, plugs.port(link, end)))) {
-        continue; // It carries a tunnel, and is an edge of the network at both ends.
-      }
+      boolean tunnel =
+          Stream.of(link.a(), link.b())
+              .anyMatch(end -> plugs.facesTunnel(end, plugs.port(link, end)));
       for (String node : List.of(link.a(), link.b())) {
         String peer = LinkPorts.peer(link, node);
-        if (switches.contains(node)) {
+        if (switches.contains(node) && !tunnel) {
           ports
               .computeIfAbsent(new Neighbour(node, peer, link.backup()), _ -> new ArrayList<>())
               .add(node + ":" + plugs.port(link, node));
-        } else if (!switchOfHost.computeIfAbsent(node, _ -> peer).equals(peer)) {
+        } else if (!tunnel && !switchOfHost.computeIfAbsent(node, _ -> peer).equals(peer)) {
           cabling.dualHomed.add(node);
         }
       }
