@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The changes to one switch, to be applied as one bundle in the order of {@link #applyTo}.
@@ -40,6 +41,25 @@ public record Update(String switchName, Entries add, Entries remove, List<Long> 
     Set<Object> excluded = LinkedHashSet.newLinkedHashSet(others.size());
     others.forEach(each -> excluded.add(key.apply(each)));
     return all.stream().filter(each -> !excluded.contains(key.apply(each))).toList();
+  }
+
+  Update withFlows(List<Flow> added, List<Flow> removed) {
+    return new Update(
+        switchName,
+        new Entries(add.groups(), added, add.meters()),
+        new Entries(remove.groups(), removed, remove.meters()),
+        staleCookies);
+  }
+
+  /** This update and then another, which has only flows and re-adds none that this one removes. */
+  Update and(Update later) {
+    List<Flow> kept =
+        without(add.flows(), both(later.add.flows(), later.remove.flows()), Flow::key);
+    return withFlows(both(kept, later.add.flows()), both(remove.flows(), later.remove.flows()));
+  }
+
+  private static List<Flow> both(List<Flow> first, List<Flow> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   public boolean isEmpty() {

@@ -203,7 +203,8 @@ public record SamplerTables(
         .toList();
   }
 
-  private static Flow withoutVisits(Flow flow) {
+  /** An entry as it was before {@link #addTo}. */
+  public static Flow withoutVisits(Flow flow) {
     List<Action> actions = new ArrayList<>(flow.actions());
     actions.removeIf(
         action ->

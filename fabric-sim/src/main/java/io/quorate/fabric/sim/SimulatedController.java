@@ -7,6 +7,7 @@ import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.controller.Update;
+import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.PacketText;
@@ -49,6 +50,7 @@ public final class SimulatedController implements SwitchControl {
   private final SeededRandom random;
   private final Latency latency;
   private final Controller controller;
+  private final UpdateOrder order;
   private final Consumer<String> problems;
   private final Map<String, Session> sessions = new LinkedHashMap<>();
   private final Set<String> warnings = new LinkedHashSet<>();
@@ -71,6 +73,7 @@ public final class SimulatedController implements SwitchControl {
     this.latency = latency;
     this.controller = controller;
     this.problems = problems;
+    this.order = new UpdateOrder(controller);
     controller.enableCommands();
   }
 
@@ -90,7 +93,7 @@ public final class SimulatedController implements SwitchControl {
     for (Session session : sessions.values()) {
       session.channel.open();
       session.synced = true;
-      install(session, controller.sync(session.node.name(), Entries.of(session.node.pipeline())));
+      installAtOnce(order.sync(session.node.name(), Entries.of(session.node.pipeline())));
     }
     setTimer();
   }
@@ -133,7 +136,7 @@ public final class SimulatedController implements SwitchControl {
     Output output =
         controller.packetIn(node.name(), about.inPort(), about.table(), frame, simulator.nowNs());
     collectMessages(output);
-    output.updates().forEach(update -> install(session(update.switchName()), update));
+    order.submit(output.updates()).forEach(this::installAtOnce);
     setTimer();
     return output;
   }
@@ -185,6 +188,7 @@ public final class SimulatedController implements SwitchControl {
     if (on) {
       session.channel.close();
       session.synced = false;
+      order.disconnected(node.name()).forEach(this::send);
     } else {
       simulator.at(simulator.nowNs() + RECONNECT_NS, () -> connect(session));
     }
@@ -214,7 +218,7 @@ public final class SimulatedController implements SwitchControl {
           ports.forEach(
               (port, up) -> send(controller.portStatus(node.name(), port, up, simulator.nowNs())));
           session.synced = true;
-          send(controller.sync(node.name(), installed));
+          send(order.sync(node.name(), installed));
         });
   }
 
@@ -236,17 +240,28 @@ public final class SimulatedController implements SwitchControl {
 
   private void send(Output output) {
     collectMessages(output);
-    output.updates().forEach(this::send);
+    order.submit(output.updates()).forEach(this::send);
     controller.takeCommands().forEach(this::send);
     output.packetOuts().forEach(this::send);
     setTimer();
   }
 
-  private void send(Update update) {
-    Session session = session(update.switchName());
-    if (session.synced && !update.isEmpty()) {
-      session.channel.toSwitch(() -> install(session, update));
+  private void send(UpdateOrder.Step step) {
+    Session session = session(step.update().switchName());
+    if (session.synced && (step.awaited() || !step.update().isEmpty())) {
+      session.channel.toSwitch(
+          () -> {
+            install(session, step.update());
+            if (step.awaited()) {
+              session.channel.toController(() -> order.confirmed(step).forEach(this::send));
+            }
+          });
     }
+  }
+
+  private void installAtOnce(UpdateOrder.Step step) {
+    install(session(step.update().switchName()), step.update());
+    order.confirmed(step).forEach(this::installAtOnce);
   }
 
   private void send(PacketOut out) {

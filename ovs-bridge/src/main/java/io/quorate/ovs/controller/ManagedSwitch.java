@@ -4,6 +4,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.controller.Update;
+import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Ports;
 import io.quorate.ovs.openflow.Bytes;
@@ -61,6 +62,10 @@ final class ManagedSwitch implements SwitchListener {
   private final AtomicLong changes = new AtomicLong();
   private volatile long nextAuditNs = System.nanoTime();
   private volatile boolean synced;
+
+  /** An audit has installed all steps before this one. Only the channel's thread uses it. */
+  private long auditedStep;
+
   private volatile String lastFailure = "";
   private volatile String error = "";
 
@@ -73,6 +78,9 @@ final class ManagedSwitch implements SwitchListener {
 
   void start() {
     connection.listen(this);
+    if (!connection.isConnected()) {
+      owner.outOfStep(of.name());
+    }
     requestAudit();
   }
 
@@ -85,7 +93,7 @@ final class ManagedSwitch implements SwitchListener {
     return new SwitchStatus(
         of.name(),
         connected,
-        connected && synced && pendingUpdates.get() == 0,
+        connected && synced && !owner.withholdsFrom(of.name()) && pendingUpdates.get() == 0,
         packetIns.get(),
         changes.get(),
         error);
@@ -99,6 +107,7 @@ final class ManagedSwitch implements SwitchListener {
   @Override
   public void disconnected(String reason) {
     synced = false;
+    submit(() -> owner.outOfStep(of.name()));
     owner.log(of.name() + " is disconnected: " + reason);
   }
 
@@ -182,13 +191,21 @@ final class ManagedSwitch implements SwitchListener {
     }
   }
 
-  /** Sends an update as one bundle. The future gives the number of changes. */
-  CompletableFuture<Integer> install(Update update) {
+  /** Sends a step as one bundle. The future gives the number of changes. */
+  CompletableFuture<Integer> install(UpdateOrder.Step step) {
     pendingUpdates.incrementAndGet();
     return channel.submit(
         () -> {
           try {
-            return apply(UpdateTranslator.of(update, connection), update.staleCookies());
+            if (step.number() < auditedStep) {
+              return 0; // It would take the switch back to an older state.
+            }
+            Update update = step.update();
+            int count = apply(UpdateTranslator.of(update, connection), update.staleCookies());
+            if (step.awaited()) {
+              owner.confirmed(step);
+            }
+            return count;
           } catch (OpenFlowException e) {
             failed(e);
             throw e;
@@ -223,8 +240,10 @@ final class ManagedSwitch implements SwitchListener {
     auditQueued.set(false);
     readPorts(this::reportPort);
     SwitchTables installed = connection.readTables();
-    OpenFlowController.Target target = owner.target(of.name(), UpdateTranslator.entries(installed));
-    if (synced && pendingUpdates.get() > 0) {
+    OpenFlowController.Target target =
+        owner.target(of.name(), UpdateTranslator.entries(installed), synced);
+    UpdateOrder.Step sync = target.sync();
+    if (sync == null && pendingUpdates.get() > 0) {
       return; // The differences are already queued.
     }
     List<Change> repairs =
@@ -241,6 +260,10 @@ final class ManagedSwitch implements SwitchListener {
               + " is synchronised: "
               + repairs.size()
               + (repairs.size() == 1 ? " change" : " changes"));
+    }
+    if (sync != null) {
+      auditedStep = sync.number();
+      owner.confirmed(sync);
     }
     ownDeletions.set(0);
     lastFailure = "";
@@ -282,6 +305,7 @@ final class ManagedSwitch implements SwitchListener {
             : failure.toString();
     boolean repeated = message.equals(lastFailure);
     synced = false;
+    owner.outOfStep(of.name());
     nextAuditNs = System.nanoTime() + (lastFailure.isEmpty() ? 0 : AUDIT_INTERVAL_NS);
     lastFailure = message;
     error = repeated && OpenFlowController.isRejection(failure) ? message : "";

@@ -5,6 +5,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.plan.FlowBook.Entries;
@@ -23,15 +24,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a fabric's apps against real switches. Thread-safe; the apps are called one at a time. */
 public final class OpenFlowController implements AutoCloseable {
@@ -46,10 +50,18 @@ public final class OpenFlowController implements AutoCloseable {
   private static final long TICK_MS = 20;
   private static final int PROBLEMS_MAX = 20;
 
-  /** What a switch should hold, and what may be deleted from it. */
-  record Target(Entries entries, Scope scope) {}
+  /**
+   * What a switch should hold, and what may be deleted from it.
+   *
+   * @param sync the step that this stands for, if the switch was not in step before
+   */
+  record Target(Entries entries, Scope scope, UpdateOrder.@Nullable Step sync) {}
+
+  /** A step on its way; the future gives the number of changes. */
+  private record Sent(String switchName, CompletableFuture<Integer> changes) {}
 
   private final Controller apps;
+  private final UpdateOrder order;
   private final Consumer<String> logger;
   private final Map<String, ManagedSwitch> switches = new LinkedHashMap<>();
   private final Set<String> problems = new LinkedHashSet<>();
@@ -63,6 +75,9 @@ public final class OpenFlowController implements AutoCloseable {
   private volatile Fabric fabric;
   private volatile LinkPorts plugs;
 
+  /** While a reconfiguration waits, the steps that it has yet to wait for. */
+  private @Nullable Queue<Sent> reconfiguring;
+
   /**
    * Loads the apps and starts to manage the switches.
    *
@@ -75,6 +90,7 @@ public final class OpenFlowController implements AutoCloseable {
     this.plugs = new LinkPorts(fabric);
     this.logger = logger;
     this.apps = Controller.withSamplerEntries(fabric, store, nowNs());
+    this.order = new UpdateOrder(apps);
     apps.enableCommands();
     for (Switch each : fabric.switches()) {
       switches.put(each.name(), new ManagedSwitch(each, this, dial.apply(each.name())));
@@ -99,6 +115,7 @@ public final class OpenFlowController implements AutoCloseable {
         (name, each) -> {
           try {
             each.readPorts((port, up) -> report(apps.portStatus(name, port, up, nowNs())));
+            order.expect(name);
           } catch (OpenFlowException unreachable) {
             log(
                 name
@@ -122,8 +139,8 @@ public final class OpenFlowController implements AutoCloseable {
   }
 
   /**
-   * Switches to a changed configuration, with one bundle for each switch whose entries differ.
-   * Calls must not overlap.
+   * Switches to a changed configuration, with one bundle for each switch whose entries differ, and
+   * a second one if the {@link UpdateOrder} withholds a part. Calls must not overlap.
    *
    * @return the number of changes by switch; unreachable switches are absent and catch up later
    * @throws BadFile if the pipeline is invalid or a switch rejects it; the old one is in force
@@ -142,20 +159,27 @@ public final class OpenFlowController implements AutoCloseable {
   }
 
   private List<String> install(Fabric wanted, Map<String, Integer> counts) {
-    Map<String, CompletableFuture<Integer>> sent;
+    Queue<Sent> sent = new ConcurrentLinkedQueue<>();
     synchronized (this) {
-      sent = dispatch(apps.reconfigure(wanted, nowNs()));
+      sent.addAll(dispatch(apps.reconfigure(wanted, nowNs())));
+      reconfiguring = sent;
     }
+    switches.keySet().forEach(name -> counts.put(name, 0));
     List<String> rejections = new ArrayList<>();
-    for (String name : switches.keySet()) {
+    for (Sent next = sent.poll(); next != null; next = sent.poll()) {
       try {
-        counts.put(name, sent.getOrDefault(name, CompletableFuture.completedFuture(0)).join());
+        int changes = next.changes().join();
+        counts.computeIfPresent(next.switchName(), (_, before) -> before + changes);
       } catch (CompletionException e) {
+        counts.remove(next.switchName());
         Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
         if (isRejection(cause)) {
-          rejections.add(name + ": " + cause.getMessage());
+          rejections.add(next.switchName() + ": " + cause.getMessage());
         }
       }
+    }
+    synchronized (this) {
+      reconfiguring = null;
     }
     return rejections;
   }
@@ -173,6 +197,10 @@ public final class OpenFlowController implements AutoCloseable {
     return switches.values().stream().map(ManagedSwitch::status).toList();
   }
 
+  synchronized boolean withholdsFrom(String switchName) {
+    return !order.withheldKeys(switchName).isEmpty();
+  }
+
   /** The first failures of apps since the last call. */
   public synchronized List<String> takeProblems() {
     List<String> taken = List.copyOf(problems);
@@ -181,24 +209,49 @@ public final class OpenFlowController implements AutoCloseable {
   }
 
   synchronized void handle(BiFunction<Controller, Long, Output> event) {
-    var _ = dispatch(event.apply(apps, nowNs()));
+    dispatch(event.apply(apps, nowNs()));
   }
 
-  synchronized Target target(String switchName, Entries installed) {
-    return new Target(
-        apps.desired(switchName),
-        UpdateTranslator.scope(apps.sync(switchName, installed), fabric.hasPaxos()));
+  synchronized Target target(String switchName, Entries installed, boolean synced) {
+    UpdateOrder.Step sync =
+        synced && !order.needsSync(switchName) ? null : order.sync(switchName, installed);
+    Scope scope =
+        UpdateTranslator.scope(
+            apps.sync(switchName, installed), order.withheldKeys(switchName), fabric.hasPaxos());
+    return new Target(order.wanted(switchName), scope, sync);
+  }
+
+  synchronized void confirmed(UpdateOrder.Step step) {
+    release(order.confirmed(step));
+  }
+
+  /** The switch may have missed steps. */
+  synchronized void outOfStep(String switchName) {
+    release(order.disconnected(switchName));
+  }
+
+  private void release(List<UpdateOrder.Step> steps) {
+    List<Sent> sent = send(steps);
+    if (reconfiguring != null) {
+      reconfiguring.addAll(sent);
+    }
   }
 
   /** Runs under the lock, so that every switch gets its updates in the controller's order. */
-  private Map<String, CompletableFuture<Integer>> dispatch(Output output) {
-    Map<String, CompletableFuture<Integer>> sent = new LinkedHashMap<>();
-    output
-        .updates()
-        .forEach(each -> sent.put(each.switchName(), named(each.switchName()).install(each)));
+  private List<Sent> dispatch(Output output) {
+    List<Sent> sent = send(order.submit(output.updates()));
     apps.takeCommands().forEach(each -> named(each.switchName()).send(each));
     output.packetOuts().forEach(each -> named(each.switchName()).send(each));
     report(output);
+    return sent;
+  }
+
+  private List<Sent> send(List<UpdateOrder.Step> steps) {
+    List<Sent> sent = new ArrayList<>();
+    for (UpdateOrder.Step step : steps) {
+      String name = step.update().switchName();
+      sent.add(new Sent(name, named(name).install(step)));
+    }
     return sent;
   }
 

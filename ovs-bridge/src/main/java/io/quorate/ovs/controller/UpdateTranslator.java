@@ -1,12 +1,16 @@
 package io.quorate.ovs.controller;
 
 import io.quorate.fabric.controller.Update;
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.flow.Ports;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.ovs.openflow.Change;
 import io.quorate.ovs.openflow.FlowSync;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchAction;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
 import java.util.List;
@@ -15,6 +19,10 @@ import java.util.stream.Collectors;
 
 /** Translates between the controller's entries and OpenFlow changes. */
 final class UpdateTranslator {
+  /** Stands for actions that the controller cannot read. */
+  private static final List<SwitchAction> UNREADABLE =
+      SwitchAction.of(List.of(new Action.Output(Ports.NORMAL)));
+
   private UpdateTranslator() {}
 
   /** The flows ask for flow-removed messages, so that the controller notices a wipe at once. */
@@ -47,22 +55,26 @@ final class UpdateTranslator {
     return FlowSync.diff(have, add, removed, OpenFlowVersion.V13);
   }
 
-  /** The flows that the controller can read; it needs no actions to decide which may stay. */
+  /** The flows whose match the controller can read. Of their actions it needs only the drops. */
   static Entries entries(SwitchTables installed) {
     return new Entries(
         List.of(),
-        installed.flows().stream().flatMap(each -> each.doing(List.of()).flow().stream()).toList());
+        installed.flows().stream()
+            .flatMap(each -> each.flow().or(() -> each.doing(UNREADABLE).flow()).stream())
+            .toList());
   }
 
   /**
    * What an audit may delete.
    *
    * @param verdict the controller's answer to {@link #entries}
+   * @param withheld the entries that must stay for the time being
    * @param shared whether the switch also holds the entries of Paxos
    */
-  static Scope scope(Update verdict, boolean shared) {
+  static Scope scope(Update verdict, Set<Flow.Key> withheld, boolean shared) {
     Set<SwitchFlow.Key> unwanted =
         verdict.remove().flows().stream()
+            .filter(each -> !withheld.contains(each.key()))
             .map(each -> SwitchFlow.of(each).key())
             .collect(Collectors.toSet());
     return new Scope(
