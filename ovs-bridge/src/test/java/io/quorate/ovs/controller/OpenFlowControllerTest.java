@@ -35,6 +35,13 @@ final class OpenFlowControllerTest {
     hosts: [{host: h1, on: a}, {host: h2, on: b}]
     links: [{between: [a, b]}]
     """;
+  private static final String RING =
+      """
+    fabric: ring
+    switches: [w, x, y, z]
+    hosts: [{host: h1, on: w}, {host: h2, on: x}, {host: h3, on: y}, {host: h4, on: z}]
+    links: [{between: [w, x]}, {between: [x, y]}, {between: [z, w]}, {between: [y, z]}]
+    """;
   private static final String FULL_TABLE =
       "ovs-vsctl -- --id=@t create Flow_Table flow_limit=0 -- set bridge b flow_tables:77=@t";
   private static final String SENDER = "02:00:00:00:99:01";
@@ -50,11 +57,15 @@ final class OpenFlowControllerTest {
   }
 
   private void startController() {
+    startController(fabric(""));
+  }
+
+  private void startController(Fabric fabric) {
     SwitchSettings settings =
         SwitchSettings.of(List.of(OpenFlowVersion.V13), Duration.ofSeconds(30));
     controller =
         new OpenFlowController(
-            fabric(""),
+            fabric,
             Store.inMemory(),
             name -> OpenFlowSwitch.seek(ovs.bridgeSocket(name), settings),
             _ -> {});
@@ -141,6 +152,47 @@ final class OpenFlowControllerTest {
         .containsOnlyKeys("a");
     controller.impair("b", false, 0);
     Wait.until("not updated", () -> flows("b").toString().contains("table=77"));
+  }
+
+  @Test
+  void theReserveLinkOpensOnlyAfterTheOneThatFailedIsClosed() throws IOException {
+    controller.close();
+    for (String name : List.of("w", "x", "y", "z")) {
+      ovs.addBridge(name, 1, 2, 3);
+    }
+    Fabric ring = FabricFile.parse(new TextFile("ring.yaml", RING));
+    startController(ring);
+    assertThat(List.of(admits(ring, "w", "x"), admits(ring, "y", "z")))
+        .containsExactly(true, false);
+    for (String name : List.of("w", "x")) {
+      controller.impair(name, false, 700_000_000);
+    }
+    ovs.control("netdev-dummy/set-admin-state", "w-" + port(ring, "w", "x"), "down");
+    ovs.control("netdev-dummy/set-admin-state", "w-" + port(ring, "w", "x"), "up");
+    Wait.until("the reserve stays closed", () -> admits(ring, "y", "z"));
+    assertThat(List.of(admits(ring, "w", "x"), admits(ring, "x", "w"))).contains(false);
+  }
+
+  private static int port(Fabric fabric, String bridge, String peer) {
+    return fabric.switches().stream()
+        .filter(each -> each.name().equals(bridge))
+        .flatMap(each -> each.ports().stream())
+        .filter(each -> each.peer().equals(peer))
+        .findFirst()
+        .orElseThrow()
+        .number();
+  }
+
+  /** True if the switch passes on a broadcast that comes from this neighbour. */
+  private boolean admits(Fabric fabric, String bridge, String peer) {
+    String frame =
+        "in_port=%d,dl_src=%s,dl_dst=ff:ff:ff:ff:ff:ff"
+            .formatted(port(fabric, bridge, peer), SENDER);
+    try {
+      return !ovs.control("ofproto/trace", bridge, frame).contains("Datapath actions: drop");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Fabric fabric(String more) {
