@@ -88,7 +88,7 @@ final class NodeVerb implements Runnable {
       throw BadFile.whole(file.toString(), FileErrors.of(file, e), "check the path");
     } catch (UncheckedIOException e) {
       throw BadFile.whole(
-          file.toString(), String.valueOf(e.getMessage()), "use another backup, or correct that");
+          file.toString(), String.valueOf(e.getMessage()), "correct that, or use another backup");
     }
   }
 

@@ -159,6 +159,18 @@ final class BackupsTest {
   }
 
   @Test
+  void aRemovedMemberCanBeTheSurvivor() throws IOException {
+    cluster.found();
+    cluster.propose(1, "a");
+    cluster.get(cluster.group(1).remove(3));
+    cluster.run(Duration.ofSeconds(2));
+    List.of(1, 2, 3).forEach(cluster::crash);
+    restore(backUpFiles(cluster.disk(3)), 3);
+    cluster.start(3);
+    assertThat(cluster.propose(3, "b")).isEqualTo("2");
+  }
+
+  @Test
   void aRetryAtTheNewGroupDoesNotRunACommandAgain() throws IOException {
     cluster.found();
     cluster.loss = (_, to, _) -> to == 3;

@@ -3,8 +3,10 @@ package io.quorate.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -116,6 +118,9 @@ final class ControlSocket {
       };
     } catch (ConnectException _) {
       return Optional.empty(); // The node was killed.
+    } catch (BindException e) { // This is how Java reports a lack of permission.
+      throw BadFile.whole(
+          file.toString(), String.valueOf(e.getMessage()), "run this as the node's user");
     } catch (AsynchronousCloseException e) {
       throw new IOException("its node has not answered in " + timeoutSeconds + " s", e);
     } finally {

@@ -17,6 +17,10 @@
  * from creating it twice. {@code Roster} and {@code Reconfigurer} change its members, and {@code
  * Compaction}, {@code CatchUpServer} and {@code CatchUpClient} handle snapshots.
  *
+ * <p>{@code BackupJob} backs up a running member and {@code StoredMember} a stopped one; {@code
+ * Founding} begins a new group with either. An operator's tools use {@link
+ * io.quorate.node.DataDirectory}, which reaches a running node through its {@code ControlServer}.
+ *
  * <p>Offered to programs; {@code docs/nodes.md} is the manual.
  */
 @NullMarked
