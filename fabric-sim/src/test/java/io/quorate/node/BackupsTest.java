@@ -42,15 +42,19 @@ final class BackupsTest {
   private void restore(byte[] backup, Integer... founders) throws IOException {
     cluster.founders = List.of(founders);
     for (int id : founders) {
-      BackupFormat source = new BackupFormat(new ByteArrayInputStream(backup));
-      Founding founding = new Founding(source, NEW_CLUSTER, Formats.NEWEST, cluster.founders);
-      MemoryDisk disk = cluster.disk(id);
-      SnapshotFiles.Writer file = disk.snapshots().create(source.header().name().fileName());
-      founding.writeSnapshot(List.of(file));
-      file.commit();
-      try (SharedLog log = SharedLog.open(disk, _ -> {})) {
-        founding.writeLog(log, id);
-      }
+      restoreAt(id, backup);
+    }
+  }
+
+  private void restoreAt(int id, byte[] backup) throws IOException {
+    BackupFormat source = new BackupFormat(new ByteArrayInputStream(backup));
+    Founding founding = new Founding(source, NEW_CLUSTER, Formats.NEWEST, cluster.founders);
+    MemoryDisk disk = cluster.disk(id);
+    SnapshotFiles.Writer file = disk.snapshots().create(source.header().name().fileName());
+    founding.writeSnapshot(List.of(file));
+    file.commit();
+    try (SharedLog log = SharedLog.open(disk, _ -> {})) {
+      founding.writeLog(log, id);
     }
   }
 
@@ -156,6 +160,25 @@ final class BackupsTest {
         assertThat(contentOf(backUpFiles(pair.disk(id)))).isEqualTo(answered);
       }
     }
+  }
+
+  @Test
+  void foundersCanBeRestoredOneAtATimeWhileTheOldMembersRun() throws IOException {
+    cluster.found();
+    cluster.propose(1, "a");
+    byte[] backup = backUp(1);
+    cluster.propose(1, "old");
+    for (int id : cluster.founders) {
+      cluster.wipe(id);
+      restoreAt(id, backup);
+      cluster.start(id);
+      cluster.run(Duration.ofSeconds(20));
+      if (id > 1) {
+        cluster.propose(1, "new");
+      }
+    }
+    assertThat(cluster.read(3)).isEqualTo("a new new");
+    assertThat(cluster.group(1).status().problem()).isEmpty();
   }
 
   @Test

@@ -196,8 +196,8 @@ public final class Group {
   /**
    * Writes a {@link Backup} that has every command answered anywhere before this call. It needs a
    * majority, and takes a {@link #snapshot}; commands go on meanwhile. Another thread then writes
-   * and flushes the stream, without a deadline, and leaves it open. After a failure the stream
-   * holds no valid backup.
+   * and flushes the stream, without a deadline, and leaves it open. After a failure, discard what
+   * was written.
    */
   public CompletableFuture<Backup> backup(OutputStream out) {
     BackupJob job = new BackupJob(Objects.requireNonNull(out));
