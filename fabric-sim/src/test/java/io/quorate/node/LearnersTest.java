@@ -4,6 +4,8 @@ import static io.quorate.node.VirtualCluster.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -91,6 +93,39 @@ final class LearnersTest {
     cluster.crash(1);
     cluster.get(cluster.group(2).transferLeadership(4));
     assertThat(cluster.propose(2, "b")).isEqualTo("2");
+  }
+
+  @Test
+  void aLearnerThatMissedItsPromotionHelpsToReplaceTheLeader() {
+    cluster.founders = List.of(1, 2);
+    foundWithLearner();
+    cluster.loss =
+        (_, to, frame) ->
+            to == 4
+                && frame instanceof NodeFrame.Paxos(Envelope envelope)
+                && !(envelope.message() instanceof Message.Trust);
+    var _ = cluster.group(1).promote(4);
+    cluster.runUntil(() -> cluster.group(2).status().voters().contains(4));
+    assertThat(cluster.group(4).status().voters()).doesNotContain(4);
+    cluster.crash(1);
+    cluster.loss = (_, _, _) -> false;
+    assertThat(cluster.propose(2, "b")).isEqualTo("2");
+  }
+
+  @Test
+  void nodesLearnFromASnapshotThatTheyAreLearners() {
+    cluster.settings = config -> config.withSnapshotAfterBytes(4096);
+    cluster.found();
+    cluster.crash(3);
+    cluster.get(cluster.group(1).remove(3));
+    List.of(3, 4).forEach(id -> cluster.get(cluster.group(1).addLearner(id, address(id))));
+    IntStream.range(0, 300).forEach(count -> cluster.propose(1, "x" + count));
+    for (int id : List.of(3, 4)) {
+      cluster.start(id);
+      cluster.run(Duration.ofSeconds(10));
+      assertThat(cluster.read(id)).endsWith("x299");
+      assertThat(cluster.group(id).status().learners()).containsExactly(3, 4);
+    }
   }
 
   @Test

@@ -30,6 +30,7 @@ final class RandomFaultsTest {
   /** Each read, with the highest position that had been answered when it began. */
   private final Map<CompletableFuture<byte[]>, Integer> reads = new LinkedHashMap<>();
 
+  private final AddressFaults addressFaults = new AddressFaults(cluster);
   private int answered;
   private int lastId = 3;
 
@@ -78,7 +79,7 @@ final class RandomFaultsTest {
     if (members.contains(id)) {
       cluster.wipe(id);
     } else {
-      cluster.group(anyMember()).add(id, VirtualCluster.address(id));
+      cluster.group(anyMember()).add(id, cluster.addresses.apply(id));
       members.add(id);
     }
     cluster.founders = List.copyOf(members);
@@ -87,7 +88,7 @@ final class RandomFaultsTest {
   }
 
   private void finishChange(int id) {
-    cluster.get(cluster.group(members.getFirst()).add(id, VirtualCluster.address(id)));
+    cluster.get(cluster.group(members.getFirst()).add(id, cluster.addresses.apply(id)));
     if (members.size() > 3 && draw(3) > 0) {
       Group asked = cluster.group(anyMember());
       int leaving = members.remove(/* index */ draw(members.size()));
@@ -125,6 +126,8 @@ final class RandomFaultsTest {
       case 9 -> commands.replaceAll(this::retryIfUnknown);
       case 10 -> cluster.hangDisk(id);
       case 11, 12 -> cluster.resumeDisks();
+      case 18 -> addressFaults.move(members);
+      case 19 -> addressFaults.cross(id, draw(2) == 0);
       default -> {}
     }
   }
@@ -148,6 +151,7 @@ final class RandomFaultsTest {
 
   /** Requests at a node that crashed never end, and may or may not have run. */
   private void check(List<String> journal) {
+    addressFaults.checkStranger();
     assertThat(journal).doesNotHaveDuplicates();
     members.forEach(id -> assertThat(cluster.read(id)).isEqualTo(String.join(" ", journal)));
     commands.forEach(

@@ -114,4 +114,14 @@ final class UnreliableTransport implements Transport, Transport.Listener {
   public void removePeer(int peer) {
     paced.removePeer(peer);
   }
+
+  @Override
+  public boolean verify(int peer) {
+    return paced.verify(peer);
+  }
+
+  @Override
+  public void reject(int peer, String reason) {
+    paced.reject(peer, reason);
+  }
 }

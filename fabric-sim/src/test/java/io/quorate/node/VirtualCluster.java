@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
@@ -49,12 +50,15 @@ final class VirtualCluster {
   static final long SYNC_NS = 1_000_000;
 
   private static final Duration PATIENCE = Duration.ofSeconds(200);
-  private static final Fabric FABRIC = star(8);
+  private static final Fabric FABRIC = star(24);
 
   List<Integer> founders = List.of(1, 2, 3);
 
   /** The nodes that a starting node's file lists beside the founders. */
   List<Integer> otherPeers = List.of();
+
+  /** Where a starting node listens, and where its file says that its peers do. */
+  IntFunction<String> addresses = VirtualCluster::address;
 
   UnaryOperator<NodeConfig> settings = UnaryOperator.identity();
   Supplier<StateMachine> machines = Journal::new;
@@ -75,9 +79,9 @@ final class VirtualCluster {
   /** For each hung disk, the syncs that wait. */
   private final Map<Integer, List<Runnable>> hung = new TreeMap<>();
 
-  private final Simulator simulator = new Simulator();
-  private final NodeNetwork network = new NodeNetwork(simulator, new SeededRandom(1), FABRIC);
-  private final Iterator<HostNode> unusedHosts = network.fabric().hosts().values().iterator();
+  private final Simulator simulator;
+  private final NodeNetwork network;
+  private final Iterator<HostNode> unusedHosts;
   private final Map<String, HostNode> hostsByAddress = new TreeMap<>();
   private final Map<Integer, UnreliableTransport> transports = new TreeMap<>();
   private final Map<Integer, Node> nodes = new TreeMap<>();
@@ -85,7 +89,19 @@ final class VirtualCluster {
   private final Map<Integer, MemoryDisk> disks = new TreeMap<>();
 
   VirtualCluster() {
+    simulator = new Simulator();
+    network = new NodeNetwork(simulator, new SeededRandom(1), FABRIC);
+    unusedHosts = network.fabric().hosts().values().iterator();
     network.fabric().powerOn();
+  }
+
+  /** Another cluster on the same network, with the same ids and other addresses. */
+  VirtualCluster(VirtualCluster neighbour) {
+    simulator = neighbour.simulator;
+    network = neighbour.network;
+    unusedHosts = neighbour.unusedHosts;
+    random = new SplittableRandom(-1);
+    addresses = id -> "other-" + address(id);
   }
 
   private static Fabric star(int hosts) {
@@ -109,7 +125,7 @@ final class VirtualCluster {
   }
 
   Group start(int id) {
-    open(id, address(id));
+    open(id, addresses.apply(id));
     return join(id);
   }
 
@@ -120,7 +136,7 @@ final class VirtualCluster {
 
   Node open(int id, String address) {
     List<Integer> peers = Stream.concat(founders.stream(), otherPeers.stream()).distinct().toList();
-    NodeConfig config = settings.apply(NodeNetwork.config(id, peers, VirtualCluster::address));
+    NodeConfig config = settings.apply(NodeNetwork.config(id, peers, addresses));
     HostNode host = hostsByAddress.computeIfAbsent(address, _ -> unusedHosts.next());
     SimulatedLoop loop = new SimulatedLoop(simulator);
     UnreliableTransport transport =
@@ -185,6 +201,10 @@ final class VirtualCluster {
   /** The bytes of all frames that have reached a node since its start. */
   long receivedBytes(int id) {
     return transport(id).receivedBytes;
+  }
+
+  boolean isConnected(int id, int peer) {
+    return transport(id).connections.isWritable(peer);
   }
 
   void crash(int id) {

@@ -45,6 +45,15 @@ final class AddressBook {
     return nodes;
   }
 
+  /** True for a question from a node that lacks the group, unless that node may be a stranger. */
+  boolean mayAnswer(int peer, int clusterId, NodeFrame frame) {
+    boolean isFounder =
+        frame instanceof NodeFrame.Discover discover
+            && Objects.requireNonNull(metadata.identity()).wasFoundedBy(peer, discover.diskId());
+    return Discovery.isQuestion(clusterId, frame)
+        && (isFounder || group.peers().checks().isVerified(peer));
+  }
+
   NodeFrame describe(long votingAt) {
     return new NodeFrame.Description(
         Objects.requireNonNull(metadata.identity()),

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A group may have grown beyond its founders. So a founder announces itself only after all its
  * other peers have said that they do not have the group, or the program has declared it new. No
  * time-out replaces an answer: a silent peer may hold every write.
+ *
+ * <p>Only peers that {@link PeerChecks} has verified take part; others may be of another cluster.
  */
 final class Discovery {
 
@@ -67,11 +69,18 @@ final class Discovery {
     if (metadata.identity() != null) {
       return;
     }
-    if (frame instanceof NodeFrame.Description description) {
-      adopt(description.identity(), description.addresses());
-    } else if (frame instanceof NodeFrame.Absent || isQuestion(clusterId, frame)) {
+    if (frame instanceof NodeFrame.Description(GroupIdentity identity, var addresses, long _)) {
+      if (identity.wasFoundedBy(group.self(), own.diskId()) || isVerified(peer)) {
+        adopt(identity, addresses);
+      }
+    } else if ((frame instanceof NodeFrame.Absent || isQuestion(clusterId, frame))
+        && isVerified(peer)) {
       onAbsent(peer, frame instanceof NodeFrame.Discover discover ? discover : null);
     }
+  }
+
+  private boolean isVerified(int peer) {
+    return group.peers().checks().isVerified(peer);
   }
 
   private void onAbsent(int peer, NodeFrame.@Nullable Discover announcement) {
@@ -110,7 +119,9 @@ final class Discovery {
       create(agreeing());
     } else if (group.now() >= nextAnnouncement) {
       nextAnnouncement = group.now() + Ticks.HEARTBEAT;
-      group.send(group.peers().connected(), takesForNew() ? own : new NodeFrame.Describe());
+      group.send(
+          group.peers().connected().stream().filter(this::isVerified).toList(),
+          takesForNew() ? own : new NodeFrame.Describe());
     }
   }
 
@@ -173,6 +184,16 @@ final class Discovery {
 
   /** What the node is waiting for. */
   String obstacle() {
+    List<Integer> unverified =
+        group.peers().connected().stream().filter(peer -> !isVerified(peer)).toList();
+    return awaited()
+        + (unverified.isEmpty()
+            ? ""
+            : "; nodes %s have connected, but do not answer at their addresses: correct these under peers"
+                .formatted(unverified));
+  }
+
+  private String awaited() {
     if (own.founders().contains(group.self()) && !takesForNew()) {
       return group.node().config().autoCreate()
           ? "waiting for the peers " + silentPeers() + " to say whether they have the group"

@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.base.disk.FileErrors;
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,6 +92,15 @@ final class GroupHost {
     return member == null ? founders : member.nodes();
   }
 
+  /** True if the group is running here, and needs to reach the node. */
+  boolean hasMember(int node) {
+    return member != null && member.nodes().contains(node);
+  }
+
+  void askForDescription(int peer) {
+    run(() -> group.send(peer, new NodeFrame.Describe()));
+  }
+
   boolean hasBackgroundTasks() {
     return group.hasBackgroundTasks();
   }
@@ -157,6 +167,9 @@ final class GroupHost {
   }
 
   void receive(int peer, int clusterId, NodeFrame frame) {
+    if (group.clusterId() != Envelope.NO_CLUSTER_ID) {
+      group.peers().checks().shown(peer, clusterId, group.clusterId());
+    }
     run(
         () -> {
           if (member != null) {

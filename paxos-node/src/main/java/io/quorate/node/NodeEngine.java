@@ -278,6 +278,7 @@ final class NodeEngine implements Transport.Listener {
     loop.schedule(this::tick, tickNs);
     long now = ++node.ticks;
     node.health().tick();
+    node.peers().checks().tick(groups.values());
     for (GroupHost host : groups.values()) {
       host.tickIfDue(now);
     }
@@ -316,6 +317,7 @@ final class NodeEngine implements Transport.Listener {
     } else if (host != null) {
       host.receive(peer, addressed.clusterId(), addressed.frame());
     } else {
+      node.peers().checks().shown(peer, addressed.clusterId(), Envelope.NO_CLUSTER_ID);
       unjoined.receive(peer, addressed);
       scheduleTurn();
     }

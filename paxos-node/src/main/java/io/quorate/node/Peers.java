@@ -11,16 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The other nodes: their addresses, which of them are connected, and the way to send to them. */
 final class Peers {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
-
   private final int self;
   private final Transport transport;
+  private final Routes routes;
+  private final PeerChecks checks;
   private final Set<Integer> configured = new TreeSet<>();
   private final Map<Integer, PeerAddress> addresses = new TreeMap<>();
 
@@ -33,6 +31,8 @@ final class Peers {
   Peers(NodeConfig config, Transport transport) {
     this.self = config.id();
     this.transport = transport;
+    this.routes = new Routes(config, transport);
+    this.checks = new PeerChecks(self, transport, routes);
     for (PeerConfig peer : config.trunk().peers()) {
       configured.add(peer.id());
       Address address = peer.address();
@@ -42,11 +42,21 @@ final class Peers {
     }
   }
 
+  Routes routes() {
+    return routes;
+  }
+
+  PeerChecks checks() {
+    return checks;
+  }
+
   void up(int peer, int format) {
+    checks.linkChanged(peer, true);
     formats.put(peer, format);
   }
 
   void down(int peer) {
+    checks.linkChanged(peer, false);
     formats.remove(peer);
   }
 
@@ -102,19 +112,9 @@ final class Peers {
           PeerAddress known = addresses.get(node);
           if (known == null || known.generation() < address.generation()) {
             addresses.put(node, address);
-            connect(node, address.address());
+            routes.record(node, address.address());
           }
         });
-  }
-
-  private void connect(int node, Address address) {
-    try {
-      if (node != self) {
-        transport.putPeer(node, address);
-      }
-    } catch (IllegalArgumentException | IllegalStateException e) {
-      LOG.warn("node {} cannot connect to node {} at {}: {}", self, node, address, e.getMessage());
-    }
   }
 
   /** The address with a generation that supersedes what is known of the node. */
@@ -139,7 +139,7 @@ final class Peers {
     for (int node : unused) {
       if (unusedAtLastSweep.contains(node)) {
         addresses.remove(node);
-        transport.removePeer(node);
+        routes.remove(node);
       }
     }
     unusedAtLastSweep = unused;

@@ -114,6 +114,9 @@ final class RunningMember implements ReplicaDriver.Listener {
   }
 
   private void submit(Request request, Command.Change change) {
+    if (change instanceof Command.Add add) {
+      group.peers().routes().suggest(add.node(), add.address().address());
+    }
     switch (change) {
       case Command.Add add when add.asLearner() -> gate.pass(request, proposals::add);
       case Command.Add _ -> proposeVoter(request, change.node());
@@ -134,7 +137,7 @@ final class RunningMember implements ReplicaDriver.Listener {
   }
 
   void receive(int peer, int clusterId, NodeFrame frame) {
-    if (clusterId == group.clusterId() || Discovery.isQuestion(clusterId, frame)) {
+    if (clusterId == group.clusterId() || addresses.mayAnswer(peer, clusterId, frame)) {
       receive(peer, frame);
     } else if (frame instanceof NodeFrame.Paxos(Envelope envelope)) {
       driver.step(new Event.Received(envelope)); // The replica drops it, and reports the mismatch.

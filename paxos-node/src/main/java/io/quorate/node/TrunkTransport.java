@@ -117,6 +117,16 @@ final class TrunkTransport implements Transport, EventLoop, PeerListener {
   }
 
   @Override
+  public boolean verify(int peer) {
+    return trunk.verify(peer);
+  }
+
+  @Override
+  public void reject(int peer, String reason) {
+    trunk.reject(peer, reason);
+  }
+
+  @Override
   public void execute(Runnable task) {
     try {
       trunk.executor().execute(task);

@@ -50,10 +50,6 @@ public record ClusterContext(
             () -> new IllegalArgumentException(member + " has no service host to run its node"));
   }
 
-  String address(int id) {
-    return host(id).host().ip() + ":" + NodeNetwork.PORT;
-  }
-
   void log(String node, TraceEvent.Kind kind, Supplier<String> text) {
     if (watcher.timeline().isOn()) {
       watcher.timeline().log(TraceEvent.at(simulator().nowNs(), node, kind, text.get()));

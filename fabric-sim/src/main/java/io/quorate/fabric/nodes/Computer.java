@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,8 @@ final class Computer implements SwitchFaults {
   private final ClusterContext context;
   private final Ledger ledger;
   private final SwitchNode attachedTo;
-  private final NodeConfig config;
+  private final Addresses addresses;
+  private final BooleanSupplier mayMove;
   private final SeededRandom random;
   private final SimulatedDisk disk;
   private final List<Double> clockRates = new ArrayList<>();
@@ -43,12 +46,18 @@ final class Computer implements SwitchFaults {
   private boolean paused;
 
   /** A computer whose node does not run before {@link #powerOn}. */
-  Computer(String name, ClusterContext context, Ledger ledger) {
+  Computer(
+      String name,
+      ClusterContext context,
+      Ledger ledger,
+      Addresses addresses,
+      BooleanSupplier mayMove) {
     this.name = name;
     this.context = context;
     this.ledger = ledger;
     this.attachedTo = Objects.requireNonNull(context.network().fabric().switches().get(name));
-    this.config = config(context, context.group().node(name));
+    this.addresses = addresses;
+    this.mayMove = mayMove;
     this.random = context.random().split("node/" + name);
     this.process = newProcess();
     this.disk =
@@ -59,11 +68,11 @@ final class Computer implements SwitchFaults {
             completion -> process.loop.execute(completion));
   }
 
-  private static NodeConfig config(ClusterContext context, int id) {
+  static NodeConfig config(ClusterContext context, int id, IntFunction<String> addresses) {
     PaxosGroup group = context.group();
     Duration election = Duration.ofNanos(group.electionTicksMin() * group.tickNs());
     SeededRandom shared = context.random().split("snapshots");
-    return NodeNetwork.config(id, group.nodes(group.members()), context::address)
+    return NodeNetwork.config(id, group.nodes(group.members()), addresses)
         .withFounders(group.nodes(group.acceptors()))
         .withElectionTimeout(election)
         .withRequestTimeout(election.multipliedBy(10))
@@ -82,7 +91,8 @@ final class Computer implements SwitchFaults {
     context.log(name, TraceEvent.Kind.NOTE, () -> "starts");
     started.loop.setPaused(paused);
     setClockRate();
-    started.open(config, disk.content(), random, why -> stopped(started, why));
+    started.open(
+        config(context, id(), addresses::of), disk.content(), random, why -> stopped(started, why));
   }
 
   /** Only a full disk may stop a node. */
@@ -93,12 +103,17 @@ final class Computer implements SwitchFaults {
   }
 
   int id() {
-    return config.id();
+    return context.group().node(name);
   }
 
   /** True if a program on it could make a request now. */
   boolean isUp() {
     return powered && !paused && process.hasJoined();
+  }
+
+  /** True if its node may depend on the addresses that its file had when it started. */
+  boolean mayLackTheGroup() {
+    return powered && !(process.hasJoined() && !status().voters().isEmpty());
   }
 
   /** Only while it {@link #isUp}. */
@@ -145,6 +160,9 @@ final class Computer implements SwitchFaults {
 
   private void startAgain() {
     if (powered) {
+      if (mayMove.getAsBoolean()) {
+        addresses.perhapsMove(id(), name);
+      }
       process.halt();
       process.loop.close();
       process = newProcess();

@@ -33,6 +33,7 @@ public final class NodeCluster {
   private final ClusterContext context;
   private final Ledger ledger;
   private final List<Computer> computers;
+  private final Addresses addresses;
   private final NodeOperator operator;
   private final List<NodeClient> clients = new ArrayList<>();
 
@@ -47,14 +48,22 @@ public final class NodeCluster {
   public NodeCluster(ClusterContext context) {
     this.context = context;
     this.ledger = new Ledger(context);
+    this.addresses = new Addresses(context);
     this.computers =
         context.group().members().stream()
-            .map(name -> new Computer(name, context, ledger))
+            .map(name -> new Computer(name, context, ledger, addresses, () -> mayMove(name)))
             .toList();
-    this.operator = new NodeOperator(context, computers);
+    this.operator = new NodeOperator(context, computers, addresses);
     for (int process = 0; process < context.workload().processesPerClient(); process++) {
       clients.add(new NodeClient(process, context, operator, ledger, serving::add));
     }
+  }
+
+  /** Nobody restarts a node with an empty disk whose file is out of date, so none may arise. */
+  private boolean mayMove(String name) {
+    return ledger.size() > 0
+        && computers.stream()
+            .noneMatch(each -> !each.toString().equals(name) && each.mayLackTheGroup());
   }
 
   /** What faults act on, by the names of the switches. */
@@ -79,7 +88,10 @@ public final class NodeCluster {
     repeat(
         computers.get(leader - 1),
         group -> group.transferLeadership(leader),
-        () -> clients.forEach(NodeClient::start));
+        () -> {
+          clients.forEach(NodeClient::start);
+          new Stranger(context).perhapsStart(computers, addresses);
+        });
   }
 
   /**

@@ -9,6 +9,7 @@ enum NodeInvariant {
   EQUAL_AFTER_RESTORE("restored copies are equal"),
   ONLY_COMMANDS_WRITE("only commands change the state"),
   SAME_COMMANDS("members apply the same commands once"),
+  CLUSTERS_APART("clusters stay apart"),
   NODES_RUN("nodes keep running");
 
   final String text;

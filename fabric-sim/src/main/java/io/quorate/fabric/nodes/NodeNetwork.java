@@ -92,11 +92,12 @@ public final class NodeNetwork {
    * Gives a starting node its transport, which lasts until the loop is closed. A host runs one node
    * at a time.
    *
-   * @param address resolves to this host from now on
+   * @param address resolves to this host from now on, in place of its earlier address
    */
   public SimulatedTransport attach(
       HostNode host, Address address, NodeConfig config, SimulatedLoop loop) {
     SimulatedTransport transport = new SimulatedTransport(this, host, address, config, loop);
+    resolved.values().removeIf(ip -> ip == host.ipv4());
     resolved.put(address, host.ipv4());
     if (transports.put(host.name(), transport) == null) {
       host.listen(
@@ -119,7 +120,7 @@ public final class NodeNetwork {
     return controller;
   }
 
-  /** The IPv4 address for a node's address; 0 if no node has ever listened there. */
+  /** The IPv4 address for a node's address; 0 if no host has it. */
   int resolve(Address address) {
     return resolved.getOrDefault(address, 0);
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Adds and removes nodes until the group has the members that the schedule requests. A lost disk is
- * left to the group.
+ * left to the group, which is told of new addresses.
  */
 final class NodeOperator {
 
@@ -24,11 +24,13 @@ final class NodeOperator {
 
   private final ClusterContext context;
   private final List<Computer> computers;
+  private final Addresses addresses;
   private Set<Integer> wanted;
 
   /** The computers include the spare ones. */
-  NodeOperator(ClusterContext context, List<Computer> computers) {
+  NodeOperator(ClusterContext context, List<Computer> computers, Addresses addresses) {
     this.context = context;
+    this.addresses = addresses;
     this.computers = computers;
     this.wanted = new TreeSet<>(context.group().nodes(context.group().acceptors()));
   }
@@ -104,9 +106,11 @@ final class NodeOperator {
     List<Integer> present =
         Stream.concat(status.voters().stream(), status.learners().stream()).toList();
     for (int id : wanted) {
-      if (!present.contains(id)) {
+      if (!present.contains(id) || (addresses.isUnrecorded(id) && computers.get(id - 1).isUp())) {
         log("adds", id);
-        return Optional.of(group -> group.add(id, context.address(id)));
+        String address = addresses.of(id);
+        return Optional.of(
+            group -> group.add(id, address).thenRun(() -> addresses.recorded(id, address)));
       }
     }
     for (int id : present) {

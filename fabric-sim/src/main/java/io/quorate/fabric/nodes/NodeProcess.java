@@ -28,7 +28,7 @@ final class NodeProcess {
     }
   }
 
-  private static final String GROUP = "trial";
+  static final String GROUP = "trial";
   private static final long BACKGROUND_NS_LEAST = 50_000;
   private static final int BACKGROUND_SCALES = 8;
 
@@ -47,7 +47,7 @@ final class NodeProcess {
 
   /** Opens the node and joins the group. {@code onStopped} is told why the node has stopped. */
   void open(NodeConfig config, Disk disk, SeededRandom random, Consumer<String> onStopped) {
-    Address address = Address.parse(context.address(config.id()));
+    Address address = config.trunk().listen();
     SimulatedEnvironment environment =
         new SimulatedEnvironment(
             loop,

@@ -10,7 +10,9 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +137,9 @@ public final class SimulatedTransport implements Transport {
   @Override
   public void putPeer(int peer, Address where) {
     Remote remote = remotes.computeIfAbsent(peer, _ -> new Remote(peer, where));
+    if (remote.isAtItsAddress() && network.resolve(where) != remote.ip) {
+      remote.reset();
+    }
     remote.dialed = where;
     if (listener != null && remote.stream == null) {
       remote.dial();
@@ -145,6 +150,23 @@ public final class SimulatedTransport implements Transport {
   public void removePeer(int peer) {
     Remote remote = remotes.remove(peer);
     if (remote != null) {
+      remote.reset();
+    }
+  }
+
+  @Override
+  public boolean verify(int peer) {
+    Remote remote = remotes.get(peer);
+    return remote != null && remote.verify();
+  }
+
+  @Override
+  public void reject(int peer, String reason) {
+    Remote remote = remotes.get(peer);
+    if (remote != null && remote.stream != null) {
+      int ip = remote.ip;
+      remote.rejected.add(ip);
+      loop.after(3 * config.electionTimeout().toNanos(), () -> remote.rejected.remove(ip));
       remote.reset();
     }
   }
@@ -161,6 +183,14 @@ public final class SimulatedTransport implements Transport {
     private int token = network.newToken();
     private int peerToken;
     private int silentTicks;
+
+    /** The host that {@link #peerToken} came from. */
+    private int tokenIp;
+
+    /** True if the host at the dialed address may take the connection from another. */
+    private boolean isVerifying;
+
+    final Set<Integer> rejected = new TreeSet<>();
 
     /** Frames behind a limited rate; the first one is crossing the link. */
     private Queue<byte[]> crossing = new ArrayDeque<>();
@@ -185,8 +215,39 @@ public final class SimulatedTransport implements Transport {
       signal(StreamPacket.OPEN);
     }
 
+    boolean isAtItsAddress() {
+      return stream != null && ip == network.resolve(dialed);
+    }
+
+    boolean verify() {
+      isVerifying = stream != null && !isAtItsAddress();
+      if (isVerifying) {
+        int connectedIp = ip;
+        dial();
+        ip = connectedIp;
+      }
+      return isAtItsAddress();
+    }
+
+    /** While one host is connected, another one with the same id is refused. */
+    private boolean admits(int sourceIp) {
+      if (rejected.contains(sourceIp)) {
+        return false;
+      }
+      if (sourceIp != tokenIp) {
+        if (stream != null && !(isVerifying && sourceIp == network.resolve(dialed))) {
+          return false;
+        }
+        reset();
+        isVerifying = false;
+        tokenIp = sourceIp;
+        peerToken = 0;
+      }
+      return true;
+    }
+
     void receive(int sourceIp, StreamPacket packet) {
-      if (packet.token() < peerToken) {
+      if (!admits(sourceIp) || packet.token() < peerToken) {
         return;
       }
       if (packet.token() > peerToken || packet.has(StreamPacket.RESET)) {

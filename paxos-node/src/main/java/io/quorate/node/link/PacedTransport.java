@@ -169,4 +169,14 @@ public final class PacedTransport implements Transport {
   public void removePeer(int peer) {
     connections.removePeer(peer);
   }
+
+  @Override
+  public boolean verify(int peer) {
+    return connections.verify(peer);
+  }
+
+  @Override
+  public void reject(int peer, String reason) {
+    connections.reject(peer, reason);
+  }
 }

@@ -62,4 +62,15 @@ public interface Transport {
   void putPeer(int peer, Address address);
 
   void removePeer(int peer);
+
+  /**
+   * False while the connected peer is not known to listen at the address that the transport has for
+   * it. The transport then tries that address, and prefers a process that answers there.
+   */
+  default boolean verify(int peer) {
+    return true;
+  }
+
+  /** Ends the connection to a node of another cluster, and refuses that process for a while. */
+  default void reject(int peer, String reason) {}
 }
