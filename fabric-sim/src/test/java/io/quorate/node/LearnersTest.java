@@ -9,6 +9,7 @@ import io.quorate.paxos.message.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -99,11 +100,16 @@ final class LearnersTest {
   void aLearnerThatMissedItsPromotionHelpsToReplaceTheLeader() {
     cluster.founders = List.of(1, 2);
     foundWithLearner();
+    AtomicBoolean proposed = new AtomicBoolean();
     cluster.loss =
-        (_, to, frame) ->
-            to == 4
-                && frame instanceof NodeFrame.Paxos(Envelope envelope)
-                && !(envelope.message() instanceof Message.Trust);
+        (_, to, frame) -> {
+          if (frame instanceof NodeFrame.Paxos(Envelope envelope)
+              && envelope.message() instanceof Message.Accept accept
+              && accept.value().isChange()) {
+            proposed.set(true);
+          }
+          return to == 4 && proposed.get();
+        };
     var _ = cluster.group(1).promote(4);
     cluster.runUntil(() -> cluster.group(2).status().voters().contains(4));
     assertThat(cluster.group(4).status().voters()).doesNotContain(4);
