@@ -46,13 +46,22 @@ final class MovedGroupTest {
     PAIR.forEach(cluster::start);
   }
 
+  /** Node 4 has loaded the recorded addresses by the time that node 5 can be reached. */
+  private void restartWithNode5InTheFileOfNode4() {
+    PAIR.forEach(cluster::crash);
+    cluster.otherPeers = List.of(5);
+    cluster.start(4);
+    cluster.otherPeers = List.of();
+    cluster.run(Duration.ofMillis(500));
+    cluster.start(5);
+  }
+
   @Test
   void newFilesAreEnoughAtEveryStart() {
     replaceTheFoundersByAPair();
     cluster.addresses = MovedGroupTest::moved;
-    cluster.otherPeers = PAIR;
     for (int start = 0; start < 2; start++) {
-      restartThePair();
+      restartWithNode5InTheFileOfNode4();
       assertThat(cluster.read(5)).isEqualTo("a");
     }
   }
@@ -83,8 +92,7 @@ final class MovedGroupTest {
   void afterARestartOfBothTheFilesOvercomeMistypedAddresses() {
     replaceTheFoundersByAPair();
     mistypeBothAddresses();
-    cluster.otherPeers = PAIR;
-    restartThePair();
+    restartWithNode5InTheFileOfNode4();
     assertThat(cluster.read(5)).isEqualTo("a b");
   }
 
