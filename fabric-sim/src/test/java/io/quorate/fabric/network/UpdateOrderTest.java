@@ -150,7 +150,7 @@ final class UpdateOrderTest {
       SeededRandom random = new SeededRandom(seed);
       List<SwitchNode> nodes = switches("A", "B", "C", "D", "E", "F");
       List<Link> links = network.fabric().description().switchLinks();
-      nodes.forEach(each -> each.delayController(random.nextInt(2) * 200 * MS));
+      nodes.forEach(each -> each.delayController(random.nextInt(2) * 200L * MS));
       for (int step = 0; step < 20; step++) {
         SwitchNode node = nodes.get(random.nextInt(nodes.size()));
         switch (random.nextInt(4)) {

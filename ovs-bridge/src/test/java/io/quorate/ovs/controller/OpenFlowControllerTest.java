@@ -53,10 +53,6 @@ final class OpenFlowControllerTest {
     ovs = DummyOvs.start(directory);
     ovs.addBridge("a", 1, 2);
     ovs.addBridge("b", 1, 2);
-    startController();
-  }
-
-  private void startController() {
     startController(fabric(""));
   }
 
@@ -113,10 +109,10 @@ final class OpenFlowControllerTest {
     ovs.control("netdev-dummy/set-admin-state", "b-1", "down");
     ovs.control("netdev-dummy/set-admin-state", "b-2", "down");
     ovs.tool("ovs-vsctl", "set", "bridge", "b", "external-ids:ports=down");
-    startController();
+    startController(fabric(""));
     assertThat(controller.status()).extracting(SwitchStatus::changes).doesNotContain(0L);
     controller.close();
-    startController();
+    startController(fabric(""));
     assertThat(controller.status()).extracting(SwitchStatus::changes).containsOnly(0L);
   }
 
