@@ -143,6 +143,8 @@ public class L2App implements SwitchApp<L2App.Config> {
     own.add(300, to, send(own, aggregate));
     if (aggregate.size() > 1) {
       addAggregate(own, aggregate);
+    } else if (!port.edge()) {
+      own.add(300, toAggregate(own, port), "output:" + port.number());
     }
   }
 
@@ -150,7 +152,7 @@ public class L2App implements SwitchApp<L2App.Config> {
   private static void addAggregate(Table own, List<Port> aggregate) {
     int first = aggregate.getFirst().number();
     int id = L2Stage.register(own).number() << Short.SIZE | first;
-    String to = AGGREGATE.in(own) + "," + L2Stage.port(own).is(first);
+    String to = toAggregate(own, aggregate.getFirst());
     StringBuilder group = new StringBuilder("group_id=" + id + ",type=select");
     for (Port port : aggregate) {
       group.append(",bucket=watch_port:" + port.number() + ",actions=output:" + port.number());
@@ -160,11 +162,32 @@ public class L2App implements SwitchApp<L2App.Config> {
     own.add(300, to, "group:" + id);
   }
 
+  private static String toAggregate(Table own, Port first) {
+    return AGGREGATE.in(own) + "," + L2Stage.port(own).is(first.number());
+  }
+
   private static String send(Table own, List<Port> aggregate) {
-    int first = aggregate.getFirst().number();
     return aggregate.size() == 1
-        ? "output:" + first
-        : "clone(" + L2Stage.port(own).set(first) + "," + AGGREGATE.run(own) + ")";
+        ? "output:" + aggregate.getFirst().number()
+        : sendByLookup(own, aggregate);
+  }
+
+  private static String sendByLookup(Table own, List<Port> aggregate) {
+    int first = aggregate.getFirst().number();
+    return "clone(" + L2Stage.port(own).set(first) + "," + AGGREGATE.run(own) + ")";
+  }
+
+  /**
+   * Both directions have an entry that drops, so that a link stays closed until the controller
+   * removes them, even if the switch at its other end has missed an update.
+   */
+  private static void close(Table own, Port port, int vlan) {
+    String inVlan = vlan == 0 ? "" : Vlans.match(vlan);
+    own.add(400, Table.join(LEARN.in(own), "in_port=" + port.number(), inVlan), "drop");
+    own.add(
+        400,
+        Table.join(toAggregate(own, port), port.stripsTag(vlan) ? Vlans.UNTAGGED : inVlan),
+        "drop");
   }
 
   /**
@@ -182,7 +205,7 @@ public class L2App implements SwitchApp<L2App.Config> {
           all.add(aggregate);
         }
       } else if (port.carries(vlan)) {
-        own.add(400, LEARN.in(own) + ",in_port=" + port.number() + inVlan, "drop");
+        close(own, port, vlan);
       }
     }
     own.add(
@@ -206,8 +229,11 @@ public class L2App implements SwitchApp<L2App.Config> {
     }
     StringJoiner unchanged = new StringJoiner(",");
     StringJoiner stripped = new StringJoiner(",", "clone(pop_vlan,", ")").setEmptyValue("");
-    aggregates.forEach(
-        each -> (each.getFirst().stripsTag(vlan) ? stripped : unchanged).add(send(own, each)));
+    for (List<Port> each : aggregates) {
+      Port first = each.getFirst();
+      (first.stripsTag(vlan) ? stripped : unchanged)
+          .add(first.edge() ? send(own, each) : sendByLookup(own, each));
+    }
     return Table.join(unchanged.toString(), stripped.toString());
   }
 

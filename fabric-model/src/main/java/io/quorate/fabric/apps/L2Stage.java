@@ -11,7 +11,7 @@ enum L2Stage {
   FIND_PORT(3),
   OUTPUT(4),
   SPREAD_ARP(5),
-  /** Picks one of several parallel links. */
+  /** Picks one of several parallel links, or stops a flood at a link that is closed. */
   AGGREGATE(6),
   /** Hashes a frame that follows a shortest path. */
   HASH(7),

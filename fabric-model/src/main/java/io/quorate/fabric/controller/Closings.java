@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The closings of an {@link UpdateOrder} that are not confirmed yet, and which of them must be
@@ -45,12 +44,17 @@ final class Closings {
     this.liveLinks = liveLinks;
   }
 
-  void add(long number, int table, String switchName, @Nullable Link link) {
-    if (link != null || reachable.containsKey(switchName)) {
+  /**
+   * A switch gains entries that drop in a table.
+   *
+   * @param links those whose ports they match; if there are any, all the entries are taken to close
+   *     these
+   */
+  void add(long number, int table, String switchName, Set<Link> links) {
+    boolean awaited = reachable.containsKey(switchName);
+    for (Object subject : links.isEmpty() && awaited ? Set.of(switchName) : links) {
       pending
-          .computeIfAbsent(
-              new Closing(number, table, link == null ? switchName : link),
-              _ -> new LinkedHashSet<>())
+          .computeIfAbsent(new Closing(number, table, subject), _ -> new LinkedHashSet<>())
           .add(switchName);
       toConfirm.add(switchName);
     }
@@ -63,7 +67,7 @@ final class Closings {
 
   void expect(String switchName) {
     reachable.put(switchName, Long.MAX_VALUE);
-    add(0, ANY_TABLE, switchName, null);
+    add(0, ANY_TABLE, switchName, Set.of());
   }
 
   void connected(String switchName, long number) {

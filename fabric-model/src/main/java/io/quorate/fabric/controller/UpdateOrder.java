@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -142,6 +143,7 @@ public final class UpdateOrder {
     String name = update.switchName();
     Map<Flow.Key, Flow> has = drops.computeIfAbsent(name, _ -> new LinkedHashMap<>());
     Map<Flow.Key, Opening> openings = withheldOf(name);
+    Map<Integer, Set<Link>> closedLinks = new LinkedHashMap<>();
     List<Flow> add = new ArrayList<>(restored);
     List<Flow> remove = new ArrayList<>();
     for (Flow flow : update.remove().flows()) {
@@ -158,7 +160,8 @@ public final class UpdateOrder {
         openings.remove(key);
         add.add(flow);
         if (has.put(key, flow) == null) {
-          closings.add(number, flow.table(), name, link);
+          Set<Link> links = closedLinks.computeIfAbsent(flow.table(), _ -> new LinkedHashSet<>());
+          Optional.ofNullable(link).ifPresent(links::add);
         }
       } else if (has.containsKey(key)
           || openings.containsKey(key)
@@ -168,6 +171,7 @@ public final class UpdateOrder {
         add.add(flow);
       }
     }
+    closedLinks.forEach((table, links) -> closings.add(number, table, name, links));
     keep(name, openings);
     return update.withFlows(add, remove);
   }

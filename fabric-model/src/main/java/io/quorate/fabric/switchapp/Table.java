@@ -54,8 +54,8 @@ public final class Table {
    *
    * <p>Entries whose action is {@code drop} order the updates of different switches: the controller
    * removes one only after the other switches have confirmed the new ones of this table. So an app
-   * that closes a link with such an entry at both ends, and stops sending on it, has closed the old
-   * link before a new one opens.
+   * that closes both directions of a link with such entries, at both ends, has closed the old link
+   * before a new one opens.
    *
    * @param priority up to 65535; the highest wins, and the gotos have 1 to 99
    * @param match empty for all packets

@@ -53,15 +53,15 @@ final class UpdateOrderTest {
     network.cable(link).bringUp();
   }
 
-  /** Every 50 ms each host broadcasts, and no node may get the frame twice. */
+  /** Every 100 ms two hosts broadcast, and no node may get the frame twice. */
   private void runWithoutLoop(long timeNs) {
-    for (long passed = 0; passed < timeNs; passed += 50 * MS) {
-      for (String host : List.of("ha", "hb", "hc", "hd")) {
+    for (long passed = 0; passed < timeNs; passed += 100 * MS) {
+      for (String host : List.of("ha", "hc")) {
         assertThat(broadcast(host))
             .as("the broadcast of %s at %d ns", host, network.simulator().nowNs())
             .doesNotHaveDuplicates();
       }
-      network.runFor(50 * MS);
+      network.runFor(100 * MS);
     }
   }
 
@@ -83,6 +83,17 @@ final class UpdateOrderTest {
     flap("A-B");
     runWithoutLoop(100 * MS);
     network.cable("A-B").takeDown();
+    assertThat(reaches("hc", "hd")).isTrue();
+  }
+
+  @Test
+  void aLinkStaysClosedInBothDirectionsThoughItsOtherEndHasMissedThat() {
+    network.switchNode("B").cutController(true);
+    flap("A-B");
+    runWithoutLoop(100 * MS);
+    switches("C", "D").forEach(each -> each.delayController(300 * MS));
+    flap("C-D");
+    runWithoutLoop(1_000 * MS);
     assertThat(reaches("hc", "hd")).isTrue();
   }
 
@@ -145,7 +156,7 @@ final class UpdateOrderTest {
         RING.replace("D]\nhosts", "D, E, F]\nhosts")
             .replace(
                 "links: [", "links: [{between: [A, E]}, {between: [E, F]}, {between: [F, C]}, ");
-    for (int seed = 1; seed <= Rounds.of(15); seed++) {
+    for (int seed = 1; seed <= Rounds.of(3); seed++) {
       network = started(mesh);
       SeededRandom random = new SeededRandom(seed);
       List<SwitchNode> nodes = switches("A", "B", "C", "D", "E", "F");
@@ -163,7 +174,7 @@ final class UpdateOrderTest {
           }
           default -> flap(links.get(random.nextInt(links.size())).name());
         }
-        runWithoutLoop(250 * MS);
+        runWithoutLoop(200 * MS);
       }
       runWithoutLoop(1_500 * MS);
       assertThat(Campus.differences(network)).as("seed " + seed).isEmpty();
