@@ -92,6 +92,13 @@ public sealed interface Action {
    */
   record Note(String hex) implements Action {}
 
+  /**
+   * Shortens the timeouts of its own entry when the frame is a TCP segment with FIN or RST.
+   *
+   * @param idleS seconds; 0 leaves the timeout as it is, and so for {@code hardS}
+   */
+  record FinTimeout(int idleS, int hardS) implements Action {}
+
   /** Runs a program on the frame; an extension of Quorate. */
   record RunCode(int program) implements Action {}
 

@@ -56,6 +56,7 @@ final class ActionSet {
           case Action.Output _, Action.ToGroup _, Action.Resubmit _ -> true;
           case Action.OutputField _, Action.GotoTable _, Action.WriteMetadata _ -> false;
           case Action.WriteActions _, Action.ClearActions _, Action.Clone _ -> false;
+          case Action.FinTimeout _ -> false;
           case Action.Learn _, Action.Note _, Action.RunCode _, Action.Exit _ -> false;
           case Action.OutputTruncated _, Action.ToController _, Action.Metered _ -> false;
           case Action.Push _, Action.Pop _, Action.Conjunction _, Action.Multipath _ -> false;

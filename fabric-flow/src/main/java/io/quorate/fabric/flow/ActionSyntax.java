@@ -67,6 +67,7 @@ record ActionSyntax(Names names, WriteSyntax writes) {
       case "clone" -> actions.add(new Action.Clone(read(value)));
       case "learn" -> actions.add(new Action.Learn(new LearnSyntax(names).read(value)));
       case "note" -> actions.add(new Action.Note(note(value)));
+      case "fin_timeout" -> actions.add(finTimeout(value));
       case "controller" -> actions.add(new ControllerSyntax(names).read(item));
       case "ct" -> actions.add(new TrackSyntax(this).read(item));
       case "ct_clear" -> actions.add(new Action.ClearTracking());
@@ -81,6 +82,21 @@ record ActionSyntax(Names names, WriteSyntax writes) {
       case "exit" -> actions.add(new Action.Exit());
       default -> actions.add(bare(item));
     }
+  }
+
+  private static Action finTimeout(String arguments) {
+    int idleS = 0;
+    int hardS = 0;
+    for (KeyValue item : KeyValue.split(arguments)) {
+      switch (item.key().toLowerCase(Locale.ROOT)) {
+        case "idle_timeout" -> idleS = FieldValue.numberTo(item.key(), item.value(), 65535);
+        case "hard_timeout" -> hardS = FieldValue.numberTo(item.key(), item.value(), 65535);
+        default ->
+            throw new FlowSyntaxException(
+                "'" + item.text() + "': fin_timeout takes idle_timeout and hard_timeout");
+      }
+    }
+    return new Action.FinTimeout(idleS, hardS);
   }
 
   /** A port by itself, or something that we do not know. */

@@ -51,6 +51,7 @@ record ActionText(String transport, Names names) {
       case Action.ToGroup(long group) -> "group:" + group;
       case Action.Clone(List<Action> inner) -> "clone(" + list(inner) + ")";
       case Action.Learn(LearnTemplate template) -> learn(template);
+      case Action.FinTimeout fin -> "fin_timeout(" + timeouts("", fin) + ")";
       case Action.Note(String hex) -> "note:" + hex;
       case Action.RunCode(int program) -> "run_code:" + program;
       case Action.Sample(int probability, long set, long domain, long point) ->
@@ -170,8 +171,16 @@ record ActionText(String transport, Names names) {
       case Part.LoadFrame(Subfield from, Subfield to) -> "load:" + part(from) + "->" + part(to);
       case Part.LoadValue(long value, Subfield to) ->
           "load:0x" + Long.toHexString(value) + "->" + part(to);
+      case Part.OnFin(Action.FinTimeout fin) -> timeouts("fin_", fin);
       case Part.OutputFrame(Subfield from) -> "output:" + part(from);
     };
+  }
+
+  private static String timeouts(String prefix, Action.FinTimeout fin) {
+    StringJoiner text = new StringJoiner(",");
+    addUnlessZero(text, prefix + "idle_timeout=", Integer.toString(fin.idleS()));
+    addUnlessZero(text, prefix + "hard_timeout=", Integer.toString(fin.hardS()));
+    return text.toString();
   }
 
   String part(Subfield part) {

@@ -67,14 +67,19 @@ record ConnectionKey(
     int protocol = (int) key.get(Field.IP_PROTO);
     Bits128 source = key.wide(v6 ? Field.IPV6_SRC : Field.IP_SRC);
     Bits128 destination = key.wide(v6 ? Field.IPV6_DST : Field.IP_DST);
-    int type = (int) key.get(Field.ETH_TYPE);
+    return of((int) key.get(Field.ETH_TYPE), protocol, source, destination, frame, at, zone);
+  }
+
+  /** With the transport header at an offset; null for an ICMP message that has no answer. */
+  static @Nullable ConnectionKey of(
+      int type, int protocol, Bits128 source, Bits128 destination, byte[] frame, int at, int zone) {
     if (protocol != Ipv4.PROTOCOL_ICMP && protocol != Ipv6.PROTOCOL_ICMP) {
       int from = BigEndian.u16(frame, at);
       int to = BigEndian.u16(frame, at + 2);
       return new ConnectionKey(type, protocol, source, from, destination, to, zone);
     }
     int message = Icmp.type(frame, at);
-    int answer = answer(message, v6);
+    int answer = answer(message, protocol == Ipv6.PROTOCOL_ICMP);
     if (answer < 0 || Icmp.code(frame, at) != 0) {
       return null;
     }

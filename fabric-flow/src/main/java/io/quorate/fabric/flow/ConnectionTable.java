@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connections that {@code ct} has committed (ovs-actions(7), "ct"). It does what the userspace
  * datapath of Open vSwitch does, with two exceptions: fragments are invalid rather than
- * reassembled, and ICMP errors are invalid rather than related to their connection.
+ * reassembled, and ICMPv6 errors are invalid rather than related to their connection.
  */
 final class ConnectionTable {
   private static final int CONNECTIONS_MAX = 65_536;
@@ -35,7 +35,7 @@ final class ConnectionTable {
     }
     ConnectionKey seen = ConnectionKey.read(frame.bytes(), key, zone);
     if (seen == null) {
-      key.setTracked(ConnectionState.INVALID | ConnectionState.TRACKED, zone, null);
+      relate(frame, key, action, zone, nowNs);
       return;
     }
     TrackedConnection found = find(seen, nowNs);
@@ -64,6 +64,27 @@ final class ConnectionTable {
     }
     if (found != null && action.translation() != null) {
       state |= translate(frame, key, found, reply, state);
+    }
+    key.setTracked(state | ConnectionState.TRACKED, zone, found);
+  }
+
+  /**
+   * An ICMP error belongs to the connection of the packet that it quotes, and does not renew it.
+   */
+  private void relate(Frame frame, FlowKey key, Action.Track action, int zone, long nowNs) {
+    QuotedPacket quoted = QuotedPacket.of(frame.bytes(), key);
+    ConnectionKey seen = quoted == null ? null : quoted.reversedKey(frame.bytes(), zone);
+    TrackedConnection found = seen == null ? null : find(seen, nowNs);
+    if (quoted == null || found == null) {
+      key.setTracked(ConnectionState.INVALID | ConnectionState.TRACKED, zone, null);
+      return;
+    }
+    boolean reply = !found.forward.equals(seen);
+    int state = ConnectionState.RELATED | (reply ? ConnectionState.REPLY : 0);
+    if (action.translation() != null && found.translation != Translation.Kind.AS_COMMITTED) {
+      boolean source = (found.translation == Translation.Kind.SOURCE) != reply;
+      quoted.translate(frame, reply ? found.forward : found.backward, source);
+      state |= source ? ConnectionState.SOURCE_TRANSLATED : ConnectionState.DESTINATION_TRANSLATED;
     }
     key.setTracked(state | ConnectionState.TRACKED, zone, found);
   }

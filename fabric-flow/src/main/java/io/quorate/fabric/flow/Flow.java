@@ -44,6 +44,10 @@ public record Flow(
     return new Flow(table, priority, cookie, idleTimeoutS, hardTimeoutS, match, others);
   }
 
+  Flow withTimeouts(int idleS, int hardS) {
+    return new Flow(table, priority, cookie, idleS, hardS, match, actions);
+  }
+
   /** In canonical syntax, with names where there are; reads back equal with the same names. */
   public String text(Names names) {
     return FlowText.of(this, names);

@@ -98,6 +98,7 @@ final class FlowCheck {
       case Action.Clone copy -> nested(copy.actions());
       case Action.Learn learn -> learn(learn.template());
       case Action.Output _, Action.Resubmit _, Action.WriteMetadata _, Action.ClearActions _ -> {}
+      case Action.FinTimeout _ -> {}
       case Action.ToGroup _, Action.Note _, Action.RunCode _, Action.Exit _ -> {}
       case Action.DecTtl _, Action.OutputTruncated _, Action.ToController _ -> {}
       case Action.Push(Subfield source) -> needs(source.field(), action);
@@ -211,6 +212,9 @@ final class FlowCheck {
       }
       case LearnTemplate.Part.LoadValue(long _, Subfield to) -> {
         learnNeeds(to.field(), learned);
+        return learned;
+      }
+      case LearnTemplate.Part.OnFin _ -> {
         return learned;
       }
       case LearnTemplate.Part.OutputFrame(Subfield from) -> {

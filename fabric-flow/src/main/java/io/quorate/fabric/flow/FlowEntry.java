@@ -93,6 +93,17 @@ public final class FlowEntry {
     modifiedNs = nowNs;
   }
 
+  /** A timeout can only become shorter. */
+  void shorten(Action.FinTimeout to) {
+    flow =
+        flow.withTimeouts(
+            shorter(flow.idleTimeoutS(), to.idleS()), shorter(flow.hardTimeoutS(), to.hardS()));
+  }
+
+  private static int shorter(int timeoutS, int otherS) {
+    return timeoutS == 0 || otherS == 0 ? Math.max(timeoutS, otherS) : Math.min(timeoutS, otherS);
+  }
+
   boolean hasTimeout() {
     return flow.idleTimeoutS() != 0 || flow.hardTimeoutS() != 0;
   }

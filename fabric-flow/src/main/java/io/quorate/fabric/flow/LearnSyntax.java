@@ -15,6 +15,8 @@ final class LearnSyntax {
   private long cookie;
   private int idleTimeoutS;
   private int hardTimeoutS;
+  private int finIdleS;
+  private int finHardS;
   private int limit;
 
   LearnSyntax(Names names) {
@@ -24,6 +26,9 @@ final class LearnSyntax {
   LearnTemplate read(String text) {
     for (KeyValue item : KeyValue.split(text)) {
       readOne(item);
+    }
+    if (finIdleS != 0 || finHardS != 0) {
+      parts.addFirst(new Part.OnFin(new Action.FinTimeout(finIdleS, finHardS)));
     }
     return new LearnTemplate(table, priority, cookie, idleTimeoutS, hardTimeoutS, limit, parts);
   }
@@ -36,6 +41,8 @@ final class LearnSyntax {
       case "cookie" -> cookie = FieldValue.number("cookie", value, 64);
       case "idle_timeout" -> idleTimeoutS = FieldValue.numberTo("idle_timeout", value, 65535);
       case "hard_timeout" -> hardTimeoutS = FieldValue.numberTo("hard_timeout", value, 65535);
+      case "fin_idle_timeout" -> finIdleS = FieldValue.numberTo(item.key(), value, 65535);
+      case "fin_hard_timeout" -> finHardS = FieldValue.numberTo(item.key(), value, 65535);
       case "limit" -> limit = FieldValue.numberTo("limit", value, Integer.MAX_VALUE);
       case "load" -> load(item);
       case "output" -> parts.add(new Part.OutputFrame(FieldSyntax.subfield(value)));

@@ -43,5 +43,8 @@ public record LearnTemplate(
 
     /** The entry outputs to the port whose number {@code source} holds when it is learned. */
     record OutputFrame(Subfield source) implements Part {}
+
+    /** The entry has this action. At most one part is of this kind, and it is the first. */
+    record OnFin(Action.FinTimeout action) implements Part {}
   }
 }

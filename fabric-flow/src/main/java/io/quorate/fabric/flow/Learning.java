@@ -18,6 +18,7 @@ final class Learning {
         case Part.MatchValue(Subfield to, long value) -> match = with(match, to, Bits128.of(value));
         case Part.LoadFrame(Subfield from, Subfield to) -> actions.add(to.write(key.read(from)));
         case Part.LoadValue(long value, Subfield to) -> actions.add(to.write(Bits128.of(value)));
+        case Part.OnFin(Action.FinTimeout action) -> actions.add(action);
         case Part.OutputFrame(Subfield from) -> output(actions, key.read(from).low());
       }
     }

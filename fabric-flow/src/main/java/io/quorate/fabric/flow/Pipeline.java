@@ -361,15 +361,21 @@ public final class Pipeline {
     FlowTable table = table(flow.table());
     FlowEntry there = table.findExactly(flow.match(), flow.priority());
     if (there != null) {
-      if (there.isPart() || (!there.hasTimeout() && !there.flow().equals(flow))) {
+      if (there.isPart()) {
         table.modified();
       }
-      there.modify(flow, nowNs);
+      // As any modification in OpenFlow, this one leaves the timeouts as they are.
+      Flow old = there.flow();
+      there.modify(flow.withTimeouts(old.idleTimeoutS(), old.hardTimeoutS()), nowNs);
     } else if (flows == FLOWS_MAX || (limit > 0 && learnedBy(flow, table) >= limit)) {
       unlearned++;
     } else {
       insert(flow, nowNs);
     }
+  }
+
+  void timeoutsChanged(FlowEntry entry) {
+    table(entry.flow().table()).modified();
   }
 
   private static long learnedBy(Flow flow, FlowTable table) {

@@ -2,6 +2,7 @@ package io.quorate.fabric.flow;
 
 import io.quorate.fabric.packet.Bits128;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.packet.Tcp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -203,6 +204,7 @@ final class PipelineExecution {
         case Action.ClearActions _ -> actionSet.clear();
         case Action.Clone(List<Action> inner) -> onCopyWithOwnSet(inner);
         case Action.Learn(LearnTemplate template) -> learn(template);
+        case Action.FinTimeout fin -> shortenOnFin(fin);
         case Action.OutputTruncated(int port, int bytes) -> outputTruncated(port, bytes);
         case Action.ToController to ->
             sendToController(to.bytesMax(), to.reason(), to.controller());
@@ -224,8 +226,16 @@ final class PipelineExecution {
     return -1;
   }
 
+  private void shortenOnFin(Action.FinTimeout fin) {
+    key.readPayload(frame.bytes());
+    if (current != null && (key.get(Field.TCP_FLAGS) & (Tcp.FIN | Tcp.RST)) != 0) {
+      current.shorten(fin);
+      pipeline.timeoutsChanged(current);
+    }
+  }
+
   private void meter(long meter) {
-    if (!pipeline.passes(meter, frame.length(), nowNs)) {
+    if (!stopped && !pipeline.passes(meter, frame.length(), nowNs)) {
       stopped = true;
       noteDrop(FrameObserver.Fate.METERED);
     }

@@ -38,7 +38,6 @@ final class UnsupportedWords {
   /** Why {@code learn} cannot take this; null if Open vSwitch does not know it either. */
   static @Nullable String learned(String name) {
     return switch (name.toLowerCase(Locale.ROOT)) {
-      case "fin_idle_timeout", "fin_hard_timeout" -> "a FIN or RST cannot change a flow's timeouts";
       case "delete_learned" -> "learned flows are removed only by their own timeouts";
       case "result_dst" -> "the result of learn cannot be stored in a field";
       default -> null;
@@ -56,7 +55,6 @@ final class UnsupportedWords {
           "port queues are not supported; output:N sends frames in arrival order";
 
       case "bundle", "bundle_load" -> "write multipath(…) into a register, and output:reg0[…]";
-      case "fin_timeout" -> "a FIN or RST cannot change a flow's timeouts; write idle_timeout=…";
       case "encap", "decap", "dec_nsh_ttl" -> "only Ethernet frames are supported";
       case "delete_field" -> "Geneve options (tun_metadata) are not supported";
       case "debug_recirc", "debug_slow" -> "it is only for testing Open vSwitch; remove it";

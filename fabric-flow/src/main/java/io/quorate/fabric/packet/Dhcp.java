@@ -24,12 +24,17 @@ public final class Dhcp {
   public static final int SUBNET_MASK = 1;
   public static final int ROUTER = 3;
   public static final int DNS = 6;
+  public static final int DOMAIN = 15;
+  public static final int MTU = 26;
   public static final int REQUESTED_ADDRESS = 50;
   public static final int LEASE_TIME = 51;
   public static final int SERVER_ID = 54;
   public static final int RENEWAL_TIME = 58;
   public static final int REBINDING_TIME = 59;
   public static final int CLIENT_ID = 61;
+
+  /** Classless static routes (RFC 3442). */
+  public static final int ROUTES = 121;
 
   private static final int PAD = 0;
   private static final int OVERLOAD = 52;

@@ -8,6 +8,7 @@ public final class Tcp {
   /** Bytes of a header without options. */
   public static final int HEADER_BYTES = 20;
 
+  public static final int FIN = 0x01;
   public static final int SYN = 0x02;
   public static final int RST = 0x04;
   public static final int ACK = 0x10;

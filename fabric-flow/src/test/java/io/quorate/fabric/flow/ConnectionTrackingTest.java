@@ -8,10 +8,16 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Tcp;
 import io.quorate.fabric.packet.Udp;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code ct} knows of connections, and how it translates them. */
 class ConnectionTrackingTest {
@@ -149,6 +155,44 @@ class ConnectionTrackingTest {
     s1.pipeline.flushConnections(1);
     assertThat(Ipv4.destination(only(s1.send(1, stream), 3), IP)).isEqualTo(SERVER + 1);
     assertThat(Ipv4.destination(only(s1.send(2, stream), 3), IP)).isEqualTo(SERVER);
+  }
+
+  @Test
+  void aFinShortensALearnedEntryAndLearningItAgainDoesNotUndoThat() {
+    RecordingSwitch s1 =
+        RecordingSwitch.with(
+            "in_port=1,actions=learn(table=1,idle_timeout=60,fin_idle_timeout=2,eth_src)",
+            "in_port=2,actions=resubmit(,1)");
+    s1.send(1, tcp(CLIENT, SERVER, 1, 1, 1, FIN));
+    s1.send(2, tcp(SERVER, CLIENT, 1, 1, 1, ACK));
+    s1.send(2, udp(SERVER, CLIENT, 1, 1));
+    assertThat(s1.pipeline.nextExpiryNs()).isEqualTo(60 * SECOND);
+    s1.send(2, tcp(SERVER, CLIENT, 1, 1, 1, FIN | ACK));
+    s1.send(1, tcp(CLIENT, SERVER, 1, 1, 1, ACK));
+    assertThat(s1.pipeline.nextExpiryNs()).isEqualTo(2 * SECOND);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"src=10.0.0.9:2000", "dst=10.0.0.8:8053"})
+  void anErrorIsTranslatedAsByOpenVSwitch(String nat, @TempDir Path directory) throws IOException {
+    String[] flows = {
+      "in_port=1,udp,actions=ct(commit,nat(" + nat + ")),output:2",
+      "in_port=2,ip,actions=ct(nat,table=1)",
+      "table=1,ip,ct_state=+trk+rel+rpl,actions=output:1",
+      "table=1,ip,ct_state=+trk+inv,actions=output:4"
+    };
+    RecordingSwitch ours = RecordingSwitch.with(flows);
+    try (DummyOvs real = DummyOvs.start(directory)) {
+      real.load(List.of(), List.of(flows));
+      byte[] request = udp(CLIENT, SERVER, 999, 53);
+      byte[] sent = only(ours.send(1, request), 2);
+      assertThat(only(real.send(1, request), 2)).isEqualTo(sent);
+      byte[] error = Icmp.routerError(sent, IP, SERVER + 5, Icmp.TIME_EXCEEDED, 0);
+      assertThat(ours.send(2, error)).containsOnlyKeys(1).isEqualTo(real.send(2, error));
+      byte[] stray = Icmp.portUnreachable(udp(CLIENT, SERVER, 998, 53), IP);
+      assertThat(ours.send(2, stray)).containsOnlyKeys(4).isEqualTo(real.send(2, stray));
+    }
   }
 
   private static byte[] only(Map<Integer, List<String>> out, int port) {

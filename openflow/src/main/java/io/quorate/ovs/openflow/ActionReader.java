@@ -170,6 +170,7 @@ record ActionReader(OpenFlowVersion version, boolean inGroup) {
       case 16, 45 -> learn(in, subtype == 45);
       case 17 -> plain(new Action.Exit());
       case 18 -> plain(new Action.DecTtl());
+      case 19 -> plain(new Action.FinTimeout(in.readUnsignedShort(), in.readUnsignedShort()));
       case 29, 38 -> sample(in, subtype == 38);
       case 33 -> plain(setField(in));
       case 40 -> plain(new Action.ToGroup(in.skipBytes(2).readUnsignedInt()));

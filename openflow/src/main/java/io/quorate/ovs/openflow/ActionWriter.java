@@ -62,6 +62,8 @@ record ActionWriter(OpenFlowVersion version, int protocol) {
       case Action.Note(String hex) -> note(out, hex);
       case Action.Sample(int probability, long set, long domain, long point) ->
           sample(out, new SwitchAction.Sample(probability, set, domain, point));
+      case Action.FinTimeout(int idleS, int hardS) ->
+          nicira(out, 19, 16).writeShort(idleS).writeShort(hardS).writeZero(2);
       case Action.Exit _ -> nicira(out, 17, 16).writeZero(6);
       case Action.Track track ->
           ConntrackCodec.write(out, track, this, new FieldWriter(version, protocol));

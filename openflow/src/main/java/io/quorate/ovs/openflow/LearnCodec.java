@@ -1,6 +1,7 @@
 package io.quorate.ovs.openflow;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.LearnTemplate;
 import io.quorate.fabric.flow.LearnTemplate.Part;
@@ -33,7 +34,12 @@ final class LearnCodec {
     ActionWriter.nicira(out, limited ? LEARN_LIMITED : LEARN, 0);
     out.writeShort(template.idleTimeoutS()).writeShort(template.hardTimeoutS());
     out.writeShort(template.priority()).writeLong(template.cookie()).writeShort(FLAGS_KNOWN);
-    out.writeByte(template.table()).writeByte(0).writeShort(0).writeShort(0);
+    out.writeByte(template.table()).writeByte(0);
+    if (!template.parts().isEmpty() && template.parts().getFirst() instanceof Part.OnFin fin) {
+      out.writeShort(fin.action().idleS()).writeShort(fin.action().hardS());
+    } else {
+      out.writeInt(0);
+    }
     if (limited) {
       out.writeInt(template.limit()).writeShort(0).writeShort(0);
     }
@@ -69,6 +75,7 @@ final class LearnCodec {
         value(out, LOAD, value, to.bits());
         place(out, to, learned);
       }
+      case Part.OnFin _ -> {} // It is in the action's header.
       case Part.OutputFrame(Subfield from) -> {
         out.writeShort(OUTPUT | from.bits());
         place(out, from, frame);
@@ -96,17 +103,20 @@ final class LearnCodec {
     int flags = in.readUnsignedShort();
     int table = in.readUnsignedByte();
     in.skipBytes(1);
-    int finTimeouts = in.readInt();
+    Action.FinTimeout fin = new Action.FinTimeout(in.readUnsignedShort(), in.readUnsignedShort());
     long limit = 0;
     int result = 0;
     if (limited) {
       limit = in.readUnsignedInt();
       result = in.readInt();
     }
-    if (flags != FLAGS_KNOWN || finTimeouts != 0 || result != 0 || limit > Integer.MAX_VALUE) {
+    if (flags != FLAGS_KNOWN || result != 0 || limit > Integer.MAX_VALUE) {
       return null;
     }
     List<Part> parts = new ArrayList<>();
+    if (fin.idleS() != 0 || fin.hardS() != 0) {
+      parts.add(new Part.OnFin(fin));
+    }
     while (in.readableBytes() >= 2) {
       int spec = in.readUnsignedShort();
       if (spec == 0) {

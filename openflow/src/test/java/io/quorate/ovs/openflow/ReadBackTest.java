@@ -93,6 +93,7 @@ class ReadBackTest {
           "ip,actions=conjunction(16,1/2),conjunction(3,2/3)",
           "actions=multipath(symmetric_l4,1024,hrw,5,7,reg0[0..3]),output:1",
           "sctp,tp_src=5,actions=mod_tp_src:6,move:in_port_oxm[]->reg0[],output:1",
+          "tcp,actions=fin_timeout(idle_timeout=3),learn(fin_idle_timeout=2,fin_hard_timeout=9,eth_src)",
           "udp,actions=learn(eth_type=0x800,ip_proto=17,udp_src=udp_dst,output:in_port[]),output:1");
 
   private static final List<String> NEWER =
