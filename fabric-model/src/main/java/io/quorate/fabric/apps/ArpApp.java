@@ -5,7 +5,6 @@ import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.LocalAddress;
 import io.quorate.fabric.switchapp.Mac;
-import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Register;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
@@ -24,11 +23,10 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
    */
   public record Responder() {}
 
-  private record Known(Ip ip, Mac mac, String where) {
-    String request() {
-      return Table.join("arp,arp_op=1,arp_tpa=" + ip, where);
-    }
-  }
+  // A frame passes the table several times; a register holds the stage.
+  private static final int NEW = 0;
+  private static final int ANSWERED = 1;
+  private static final int SHOWN_TO_ROUTER = 2;
 
   @Override
   public List<String> names() {
@@ -52,57 +50,97 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
     }
   }
 
+  /** L2 forwards what is not answered; L3 sees what its neighbours say about themselves. */
+  @Override
+  public List<String> impliedLookups() {
+    return List.of("L2", "L3");
+  }
+
   @Override
   public List<String> wants(SwitchView now, Config config) {
-    return known(now, config).stream().map(Known::request).toList();
+    List<String> matches = new ArrayList<>();
+    now.facts(LocalAddress.class).forEach(local -> matches.add(requestsFor(local)));
+    hosts(now, config).forEach(host -> matches.add(requestsFor(host)));
+    now.facts(Neighbours.Found.class).forEach(neighbour -> matches.add(neighbour.frames()));
+    return matches;
   }
 
   @Override
   public void entries(Table own, SwitchView now, Config config) {
-    Register answered = own.register("answered");
-    for (Known known : known(now, config)) {
-      boolean local = known.mac().equals(FabricView.MAC);
-      if (!local) {
-        // A host that probes for its own address (RFC 5227) would see a conflict in an answer.
-        own.add(300, known.request() + ",arp_sha=" + known.mac(), "drop");
-      }
-      own.add(local ? 210 : 200, known.request(), reply(known), answered.set(1), own.resubmit());
+    Register stage = stage(own);
+    own.forEachFact(
+        Neighbours.Found.class,
+        neighbour ->
+            own.add(
+                300,
+                stage.is(NEW) + "," + neighbour.frames(),
+                own.canLookUp("L3") ? own.lookUp("L3") : "",
+                stage.set(SHOWN_TO_ROUTER),
+                own.resubmit()));
+    own.forEachFact(
+        LocalAddress.class,
+        local -> own.add(220, requestsFor(local), reply(own, local.ip(), FabricView.MAC)));
+    for (StaticHost host : hosts(now, config)) {
+      own.piece(() -> host.knownVlan(now).ifPresent(vlan -> addHost(own, host, vlan)));
     }
-    for (Port port : now.ports()) {
-      String from = answered.is(1) + ",in_port=" + port.number();
-      if (!port.edge()) {
-        own.add(410, from, "drop");
-      } else if (port.untagged() != 0) {
-        own.add(410, from + "," + Vlans.match(port.untagged()), "pop_vlan,IN_PORT");
-      }
-    }
-    own.add(400, answered.is(1), "IN_PORT");
+    // RFC 5227: a probe is for whoever has the address, which the file may not know.
+    own.add(210, "arp,arp_spa=0.0.0.0", passOn(own));
+    own.forEachPort(
+        port -> {
+          String from = stage.is(ANSWERED) + ",in_port=" + port.number();
+          if (!port.edge()) {
+            own.add(410, from, "drop");
+          } else if (port.untagged() != 0) {
+            own.add(410, from + "," + Vlans.match(port.untagged()), "pop_vlan,IN_PORT");
+          }
+        });
+    own.add(400, stage.is(ANSWERED), "IN_PORT");
+    own.add(0, "arp", passOn(own));
   }
 
-  private static List<Known> known(SwitchView now, Config config) {
-    List<Known> known = new ArrayList<>();
-    for (LocalAddress local : now.facts(LocalAddress.class)) {
-      String where = local.vlan().isPresent() ? Vlans.match(local.vlan().getAsInt()) : "";
-      known.add(new Known(local.ip(), FabricView.MAC, where));
-    }
-    for (StaticHost host : StaticHost.all(now)) {
-      if (config.hosts() && host.isKnown()) {
-        // A unicast request checks that the host is alive, so the host answers that itself.
-        String where = Vlans.match(host.port().untagged()) + ",dl_dst=ff:ff:ff:ff:ff:ff";
-        known.add(new Known(host.ip(), host.mac(), where));
-      }
-    }
-    return known;
+  /** An announcement is for the other hosts' caches, and no host wants to hear of itself. */
+  private static void addHost(Table own, StaticHost host, int vlan) {
+    String requests = requestsFor(host) + "," + Vlans.match(vlan);
+    own.add(210, requests + ",arp_spa=" + host.ip(), passOn(own));
+    own.add(210, requests + ",arp_sha=" + host.mac(), passOn(own));
+    own.add(200, requests, reply(own, host.ip(), host.mac()));
   }
 
-  private static String reply(Known known) {
+  private static List<StaticHost> hosts(FabricView now, Config config) {
+    return config.hosts() ? StaticHost.all(now) : List.of();
+  }
+
+  private static String requestsFor(LocalAddress local) {
+    String where = local.vlan().isPresent() ? Vlans.match(local.vlan().getAsInt()) : "";
+    return Table.join("arp,arp_op=1,arp_tpa=" + local.ip(), where);
+  }
+
+  /** A unicast request checks that the host is alive, so the host answers that itself. */
+  private static String requestsFor(StaticHost host) {
+    return "arp,arp_op=1,arp_tpa=" + host.ip() + ",dl_dst=ff:ff:ff:ff:ff:ff";
+  }
+
+  private static String passOn(Table own) {
+    if (own.hasNext()) {
+      return own.next();
+    }
+    return own.canLookUp("L2") ? own.lookUp("L2") : "drop";
+  }
+
+  private static String reply(Table own, Ip ip, Mac mac) {
     return Table.join(
         "move:NXM_OF_ETH_SRC[]->NXM_OF_ETH_DST[]",
-        "set_field:" + known.mac() + "->eth_src",
+        "set_field:" + mac + "->eth_src",
         "set_field:2->arp_op",
         "move:NXM_NX_ARP_SHA[]->NXM_NX_ARP_THA[]",
         "move:NXM_OF_ARP_SPA[]->NXM_OF_ARP_TPA[]",
-        "set_field:" + known.mac() + "->arp_sha",
-        "set_field:" + known.ip() + "->arp_spa");
+        "set_field:" + mac + "->arp_sha",
+        "set_field:" + ip + "->arp_spa",
+        stage(own).set(ANSWERED),
+        own.resubmit());
+  }
+
+  private static Register stage(Table own) {
+    return own.register("stage");
   }
 }

@@ -1,7 +1,5 @@
 package io.quorate.fabric.apps;
 
-import io.quorate.fabric.switchapp.FabricView;
-import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
@@ -36,10 +34,15 @@ public class ClassifierApp implements SwitchApp<SwitchApp.NoConfig> {
     // IEEE 802.1Q 8.6.3 confines these destinations (STP, LACP, LLDP) to one link.
     own.add(100, "dl_dst=01:80:c2:00:00:00/ff:ff:ff:ff:ff:f0", "drop");
     own.add(100, "dl_src=01:00:00:00:00:00/01:00:00:00:00:00", "drop");
-    for (Port port : now.ports()) {
-      if (port.edge()) {
-        own.add(100, "in_port=" + port.number() + ",dl_src=" + FabricView.MAC, "drop");
-      }
+    own.forEachPort(
+        port -> {
+          if (port.edge()) {
+            own.add(100, "in_port=" + port.number() + ",dl_src=" + Relays.OWN_ADDRESSES, "drop");
+          }
+        });
+    // Without a VLAN app, the other apps know only untagged frames.
+    if (now.vlans().equals(List.of(0))) {
+      own.add(110, Vlans.PRIORITY_TAGGED, "pop_vlan", own.resubmit());
     }
   }
 }

@@ -15,9 +15,13 @@ import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -58,56 +62,84 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
     }
   }
 
+  /** A route that clients get with their lease (RFC 3442). */
+  public record Route(Prefix to, Ip via) {}
+
   /**
    * The addresses of one subnet.
    *
    * @param server the server's own address, which may be the gateway's
    * @param gateway by default that of the L3 app in this subnet, if there is one
+   * @param reservations fixed addresses, by the name of a host or by an Ethernet address
+   * @param dns replaces that of all pools, as does {@code domain}
    */
   public record Pool(
       Prefix server,
       Addresses range,
       @Range(min = 0, max = Vlans.ID_MAX) @Default("0") int vlan,
-      Optional<Ip> gateway) {
+      Optional<Ip> gateway,
+      Map<String, Ip> reservations,
+      @Range(min = 68, max = 65_535) Optional<Integer> mtu,
+      List<Route> routes,
+      List<Ip> dns,
+      Optional<String> domain) {
     public Pool {
-      for (Ip ip : List.of(server.ip(), range.first(), range.last(), gateway.orElse(server.ip()))) {
+      DhcpOptions.check(routes, dns, domain);
+      List<Ip> addresses = new ArrayList<>(List.of(server.ip(), range.first(), range.last()));
+      gateway.ifPresent(addresses::add);
+      addresses.addAll(reservations.values());
+      routes.forEach(route -> addresses.add(route.via()));
+      for (Ip ip : addresses) {
         if (!server.hasHost(ip)) {
           throw new IllegalArgumentException(
               ip
                   + " is not a host's address in "
                   + server.subnet()
-                  + "; keep server, range and gateway inside one subnet");
+                  + "; keep all addresses of a pool inside its subnet");
         }
       }
     }
+
+    public Pool(Prefix server, Addresses range, int vlan, Optional<Ip> gateway) {
+      this(
+          server,
+          range,
+          vlan,
+          gateway,
+          Collections.emptyMap(),
+          Optional.empty(),
+          List.of(),
+          List.of(),
+          Optional.empty());
+    }
   }
 
-  /** The lease time and the name servers hold for all pools. */
+  /** The lease time, the name servers and the domain hold for all pools. */
   public record Config(
       List<Pool> pools,
       @Range(min = 1, max = 31_536_000) @Default("3600s") Duration lease,
-      List<Ip> dns) {
-    private static final int DNS_MAX = 8;
+      List<Ip> dns,
+      Optional<String> domain) {
 
     public Config {
-      for (int i = 0; i < pools.size(); i++) {
-        Pool pool = pools.get(i);
-        if (pools.subList(0, i).stream()
-            .anyMatch(
-                other -> other.vlan() == pool.vlan() || other.server().overlaps(pool.server()))) {
+      DhcpOptions.check(List.of(), dns, domain);
+      Set<Integer> vlans = new TreeSet<>();
+      for (Pool pool : pools) {
+        if (!vlans.add(pool.vlan())) {
           throw new IllegalArgumentException(
               "the pool of "
                   + pool.server()
-                  + " shares a VLAN or a subnet with another; give each pool its own");
+                  + " shares a VLAN with another; give each pool its own");
         }
       }
-      if (dns.size() > DNS_MAX) {
-        throw new IllegalArgumentException(dns.size() + " name servers; list at most " + DNS_MAX);
-      }
+    }
+
+    public Config(List<Pool> pools, Duration lease, List<Ip> dns) {
+      this(pools, lease, dns, Optional.empty());
     }
   }
 
-  private static final int PACKET_INS_PER_SECOND = 1000;
+  private static final PacketIns REQUESTS = new PacketIns(0);
 
   @Override
   public List<String> names() {
@@ -121,12 +153,17 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
 
   @Override
   public List<Record> facts(FabricView now, Config config) {
-    List<Record> facts = new ArrayList<>(LeaseTable.leases(now));
+    List<Record> facts = new ArrayList<>();
     config
         .pools()
         .forEach(
             pool -> facts.add(new LocalAddress(pool.server().ip(), OptionalInt.of(pool.vlan()))));
     return facts;
+  }
+
+  @Override
+  public List<Record> factsOf(String key, String value, Config config) {
+    return LeaseTable.factsOf(key, value, config);
   }
 
   @Override
@@ -149,20 +186,35 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
   @Override
   public void entries(Table own, SwitchView now, Config config) {
     for (Pool pool : config.pools()) {
-      Vlans.require(now, pool.vlan(), "the pool of " + pool.server());
-      StaticHost.requireFree(now, pool.server().ip());
-      ArpApp.requireResponder(now, pool.server().ip());
-      for (L3App.Gateway gateway : now.facts(L3App.Gateway.class)) {
-        if (gateway.address().overlaps(pool.server()) && gateway.vlan() != pool.vlan()) {
-          throw new IllegalArgumentException(
-              "the pool of %s is in VLAN %d, but that subnet's gateway is not; give both the same VLAN"
-                  .formatted(pool.server(), pool.vlan()));
-        }
-      }
+      var _ = now.shared(DhcpApp::checked, pool);
     }
     for (String match : wants(now, config)) {
-      own.add(100, match, own.limit(PACKET_INS_PER_SECOND), "CONTROLLER:65535");
+      own.add(100, match, REQUESTS.send(own));
     }
+    if (!config.pools().isEmpty()) {
+      REQUESTS.addEntries(own, _ -> true);
+    }
+  }
+
+  private static Pool checked(FabricView now, Pool pool) {
+    Vlans.require(now, pool.vlan(), "the pool of " + pool.server());
+    StaticHost.requireFree(now, pool.server().ip(), pool.vlan());
+    ArpApp.requireResponder(now, pool.server().ip());
+    var _ = FixedAddresses.of(now, pool);
+    List<L3App.Gateway> gateways = now.facts(L3App.Gateway.class);
+    List<Integer> vlansOfSubnet =
+        gateways.stream()
+            .filter(gateway -> gateway.address().overlaps(pool.server()))
+            .map(L3App.Gateway::vlan)
+            .toList();
+    if (!vlansOfSubnet.isEmpty()
+        && !vlansOfSubnet.contains(pool.vlan())
+        && gateways.stream().anyMatch(gateway -> gateway.vlan() == pool.vlan())) {
+      throw new IllegalArgumentException(
+          "the pool of %s is in VLAN %d, but that subnet's gateway is not; give both the same VLAN"
+              .formatted(pool.server(), pool.vlan()));
+    }
+    return pool;
   }
 
   @Override

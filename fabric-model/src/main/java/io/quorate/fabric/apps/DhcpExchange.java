@@ -9,7 +9,6 @@ import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Reaction;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The server's answer to one DHCP message, by RFC 2131 4.3. */
 final class DhcpExchange {
@@ -32,7 +31,7 @@ final class DhcpExchange {
     this.now = now;
     this.config = config;
     this.pool = pool;
-    this.leases = new LeaseTable(now, pool, request, reaction);
+    this.leases = new LeaseTable(now, config, pool, request, reaction);
   }
 
   Reaction reaction() {
@@ -64,7 +63,7 @@ final class DhcpExchange {
   }
 
   private void warnFull() {
-    String key = "full " + pool.server();
+    String key = "full " + pool.vlan();
     if (!now.timers().containsKey(key)) {
       reaction
           .startTimer(key, "", WARNING_INTERVAL)
@@ -74,8 +73,8 @@ final class DhcpExchange {
 
   /** RFC 2131 4.3.2. An unknown client on the right subnet may belong to another server. */
   private void onRequest(Ip ip, boolean selecting) {
-    boolean renewing = request.clientIp() != 0 && pool.range().contains(ip);
-    Optional<Ip> recorded = leases.recorded();
+    boolean renewing = request.clientIp() != 0 && leases.manages(ip);
+    Optional<Ip> recorded = leases.reserved().or(leases::recorded);
     if ((selecting || renewing || recorded.equals(Optional.of(ip))) && leases.isAvailable(ip)) {
       leases.lease(ip, config.lease());
       send(withLease(reply(Dhcp.ACK), ip));
@@ -104,17 +103,7 @@ final class DhcpExchange {
   }
 
   private Dhcp withParameters(Dhcp reply) {
-    Stream<Ip> routers =
-        now.facts(L3App.Gateway.class).stream()
-            .filter(gateway -> gateway.vlan() == pool.vlan())
-            .map(gateway -> gateway.address().ip())
-            .filter(pool.server()::contains);
-    return reply
-        .with(Dhcp.SUBNET_MASK, pool.server().mask())
-        .with(
-            Dhcp.ROUTER,
-            pool.gateway().or(routers::findFirst).stream().mapToInt(Ip::bits).toArray())
-        .with(Dhcp.DNS, config.dns().stream().mapToInt(Ip::bits).toArray());
+    return DhcpOptions.addTo(reply, now, config, pool);
   }
 
   /** RFC 2131 4.1 says which replies are broadcast. */

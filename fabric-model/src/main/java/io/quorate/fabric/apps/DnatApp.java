@@ -1,21 +1,22 @@
 package io.quorate.fabric.apps;
 
 import io.quorate.fabric.file.Entry;
-import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.LocalAddress;
-import io.quorate.fabric.switchapp.Port;
+import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Range;
-import io.quorate.fabric.switchapp.Register;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -58,8 +59,19 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
     }
   }
 
-  /** What clients send to {@code from} goes to the server {@code to}. */
-  public record Forward(@Default("tcp") Transport protocol, Endpoint from, Endpoint to) {
+  /** What the tenant's clients send to {@code from} goes to the server {@code to}. */
+  public record Forward(
+      @Default("tcp") Transport protocol, Endpoint from, Endpoint to, Optional<String> tenant) {
+
+    public Forward(Transport protocol, Endpoint from, Endpoint to) {
+      this(protocol, from, to, Optional.empty());
+    }
+
+    boolean leadsTo(Packet packet) {
+      return packet.destinationIp().equals(Optional.of(to.ip()))
+          && packet.destinationPort().equals(OptionalInt.of(to.port()));
+    }
+
     String requestsTo(Endpoint endpoint) {
       return protocol.word() + ",nw_dst=" + endpoint.ip() + ",tp_dst=" + endpoint.port();
     }
@@ -82,9 +94,9 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
 
     public Config {
       Set<String> taken = new LinkedHashSet<>();
-      forward.forEach(rule -> taken.add(rule.requestsTo(rule.to())));
+      forward.forEach(rule -> taken.add(rule.tenant() + rule.requestsTo(rule.to())));
       for (Forward rule : forward) {
-        if (!taken.add(rule.requestsTo(rule.from()))) {
+        if (!taken.add(rule.tenant() + rule.requestsTo(rule.from()))) {
           throw new IllegalArgumentException(
               rule.from()
                   + " is forwarded twice, or is also a server; give each rule its own \"from\"");
@@ -92,12 +104,6 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
       }
     }
   }
-
-  // A packet passes the table several times; a register holds the stage. DONE reaches the gotos.
-  private static final int NEW = 0;
-  private static final int RESTORE = 1;
-  private static final int DIRECT = 2;
-  private static final int DONE = 3;
 
   @Override
   public List<String> names() {
@@ -114,12 +120,37 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
     return false;
   }
 
+  static List<Forward> rulesOf(FabricView now, Router router) {
+    return now.configs(Config.class).stream()
+        .flatMap(config -> config.forward().stream())
+        .filter(rule -> rule.tenant().equals(router.tenant()))
+        .toList();
+  }
+
+  /** The VLANs from which a rule can be used: those inside, and outside that of its address. */
+  static Stream<Integer> vlansOf(Forward rule, Router router) {
+    return router.gateways().stream()
+        .filter(gateway -> !gateway.snat() || gateway.address().contains(rule.from().ip()))
+        .map(L3App.Gateway::vlan)
+        .distinct();
+  }
+
+  /** Facts cannot see the gateways of a router other than L3; with one, all VLANs are named. */
   @Override
   public List<LocalAddress> facts(FabricView now, Config config) {
-    return config.forward().stream()
-        .map(rule -> new LocalAddress(rule.from().ip(), OptionalInt.empty()))
-        .distinct()
-        .toList();
+    List<Router> routers = Router.configured(now);
+    Set<LocalAddress> addresses = new LinkedHashSet<>();
+    for (Forward rule : config.forward()) {
+      Stream<OptionalInt> vlans =
+          routers.isEmpty()
+              ? Stream.of(OptionalInt.empty())
+              : routers.stream()
+                  .filter(router -> router.tenant().equals(rule.tenant()))
+                  .flatMap(router -> vlansOf(rule, router))
+                  .map(OptionalInt::of);
+      vlans.forEach(vlan -> addresses.add(new LocalAddress(rule.from().ip(), vlan)));
+    }
+    return List.copyOf(addresses);
   }
 
   @Override
@@ -127,7 +158,11 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
     return config.forward().stream()
         .flatMap(
             rule ->
-                Stream.of(rule.requestsTo(rule.from()), rule.requestsTo(rule.to()), rule.replies()))
+                Stream.concat(
+                    Stream.of(
+                        rule.requestsTo(rule.from()), rule.requestsTo(rule.to()), rule.replies()),
+                    DnatEntries.ERRORS.stream()))
+        .distinct()
         .toList();
   }
 
@@ -136,34 +171,43 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
     if (config.forward().isEmpty()) {
       return;
     }
-    if (now.facts(L3App.Gateway.class).isEmpty()) {
-      throw new IllegalArgumentException(
-          "translated packets must be routed; add an L3 app with a gateway");
-    }
-    Register stage = own.register("stage");
-    facts(now, config).forEach(address -> StaticHost.requireFree(now, address.ip()));
+    List<Router> routers = Router.all(now.facts(L3App.Gateway.class), List.of());
     for (Forward rule : config.forward()) {
-      own.add(
-          220,
-          stage.is(NEW) + "," + rule.requestsTo(rule.from()),
-          learnReply(own, rule, rule.from(), config),
-          "set_field:" + rule.to().ip() + "->ip_dst",
-          "set_field:" + rule.to().port() + "->" + rule.protocol().word() + "_dst",
-          run(own, DONE));
-      own.add(210, stage.is(NEW) + "," + rule.replies(), run(own, RESTORE), run(own, DONE));
-      // A client may reuse its port to talk to the server directly. That overwrites what its own
-      // switch has learned, or the replies would still be translated.
-      String direct = "," + rule.requestsTo(rule.to());
-      own.add(200, stage.is(NEW) + direct, run(own, DIRECT), run(own, DONE));
-      own.add(200, stage.is(DIRECT) + direct, learnReply(own, rule, rule.to(), config));
+      Router router =
+          routers.stream()
+              .filter(each -> each.tenant().equals(rule.tenant()))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "translated packets must be routed; add an L3 app with a gateway"
+                              + rule.tenant()
+                                  .map(name -> " of tenant " + Entry.quoted(name))
+                                  .orElse(routers.isEmpty() ? "" : " without \"tenant\"")));
+      vlansOf(rule, router).forEach(vlan -> StaticHost.requireFree(now, rule.from().ip(), vlan));
+      requireRoute(own, now, rule);
+      new DnatEntries(own, now, config, router).add(rule);
     }
-    // These two only end a search; a sampler would take "drop" for the packet's end.
-    for (Port port : now.ports()) {
-      if (!port.edge()) {
-        own.add(300, stage.is(DIRECT) + ",in_port=" + port.number(), stage.set(DONE));
+  }
+
+  private static void requireRoute(Table own, FabricView now, Forward rule) {
+    List<App> l3 = Gotos.appsCalled(now, "L3");
+    if (!l3.isEmpty() && Collections.disjoint(l3, Gotos.after(now, own.number()))) {
+      throw new IllegalArgumentException(
+          "translated packets must be routed; let the gotos lead from DNAT to L3");
+    }
+    for (Router router : Router.configured(now)) {
+      if (router.tenant().equals(rule.tenant())
+          && router
+              .nextHop(rule.to().ip())
+              .flatMap(router::gatewayOf)
+              .filter(each -> !each.snat())
+              .isEmpty()) {
+        throw new IllegalArgumentException(
+            "L3 has no route to the server %s%s; add a gateway or a route"
+                .formatted(rule.to(), router.outside().isEmpty() ? "" : " on the inside"));
       }
     }
-    own.add(100, stage.is(RESTORE), stage.set(DONE));
   }
 
   /** The last app takes the rest: a reply within one subnet is wanted by no router. */
@@ -172,26 +216,5 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
     own.refuseUnusedGotos();
     own.addWantedGotos("");
     own.add(1, "", own.hasNext() ? own.next() : own.goTo(own.gotos().getLast()));
-  }
-
-  private static String learnReply(Table own, Forward rule, Endpoint source, Config config) {
-    String port = "NXM_OF_" + rule.protocol().name();
-    int protocol = rule.protocol() == Transport.TCP ? Ipv4.PROTOCOL_TCP : Ipv4.PROTOCOL_UDP;
-    return own.learn(
-        "replies",
-        "priority=200,idle_timeout=" + config.forget().toSeconds(),
-        "limit=" + config.connections(),
-        own.register("stage").is(RESTORE),
-        "eth_type=0x800,nw_proto=" + protocol,
-        "ip_src=" + rule.to().ip(),
-        rule.protocol().word() + "_src=" + rule.to().port(),
-        "NXM_OF_IP_DST[]=NXM_OF_IP_SRC[]",
-        port + "_DST[]=" + port + "_SRC[]",
-        "load:0x" + Integer.toHexString(source.ip().bits()) + "->NXM_OF_IP_SRC[]",
-        "load:" + source.port() + "->" + port + "_SRC[]");
-  }
-
-  private static String run(Table own, int stage) {
-    return own.register("stage").set(stage) + "," + own.resubmit();
   }
 }

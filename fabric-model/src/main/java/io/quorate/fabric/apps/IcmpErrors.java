@@ -1,9 +1,9 @@
 package io.quorate.fabric.apps;
 
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.switchapp.FabricView;
-import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Reaction;
 import java.time.Duration;
@@ -20,11 +20,13 @@ final class IcmpErrors {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
+  private final FabricView now;
   private final L3App.Config config;
   private final Reaction reaction;
   private int sent;
 
   IcmpErrors(FabricView now, L3App.Config config, Reaction reaction) {
+    this.now = now;
     this.config = config;
     this.reaction = reaction;
     this.sent =
@@ -45,13 +47,10 @@ final class IcmpErrors {
 
   /** Sends an error from the gateway on which the IPv4 packet arrived (RFC 1812 4.3.2.4). */
   void send(Packet packet, int type, int code) {
-    Stream.concat(packet.sourceIp().flatMap(config::gatewayOf).stream(), config.gateways().stream())
-        .filter(gateway -> gateway.vlan() == packet.vlan())
-        .findFirst()
-        .ifPresent(gateway -> sendFrom(gateway.address().ip(), packet, type, code));
+    config.routerOf(packet).ifPresent(router -> send(router, packet, type, code));
   }
 
-  private void sendFrom(Ip source, Packet packet, int type, int code) {
+  private void send(Router router, Packet packet, int type, int code) {
     byte[] frame = packet.frame();
     int ip = Ipv4.at(frame);
     int icmp = Icmp.at(frame, ip);
@@ -63,6 +62,25 @@ final class IcmpErrors {
       reaction.startTimer(WINDOW, "", SECOND);
     }
     reaction.startTimer(COUNT, Integer.toString(sent), SECOND);
-    reaction.reply(packet, Icmp.routerError(frame, ip, source.bits(), type, code));
+    L3App.Gateway source =
+        Stream.concat(
+                packet.sourceIp().flatMap(router::gatewayOf).stream(), router.gateways().stream())
+            .filter(gateway -> gateway.vlan() == packet.vlan())
+            .findFirst()
+            .orElseThrow();
+    byte[] error = Icmp.routerError(frame, ip, source.address().ip().bits(), type, code);
+    if (Relays.isSource(packet.sourceMac())
+        || DnatApp.rulesOf(now, router).stream().anyMatch(rule -> rule.leadsTo(packet))) {
+      route(packet, error);
+    } else {
+      reaction.reply(packet, error);
+    }
+  }
+
+  /** Only the tables can find the sender of a relayed packet, or undo a translation. */
+  private void route(Packet packet, byte[] error) {
+    Ethernet.putHeader(error, FabricView.MAC.bits(), Relays.source(0).bits(), Ethernet.TYPE_IPV4);
+    byte[] tagged = Ethernet.pushTag(error, Ethernet.TYPE_VLAN, packet.vlan());
+    reaction.resubmit(new Packet(packet.port(), tagged, packet.timeNs()));
   }
 }

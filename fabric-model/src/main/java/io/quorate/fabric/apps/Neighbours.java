@@ -1,5 +1,6 @@
 package io.quorate.fabric.apps;
 
+import io.quorate.fabric.apps.L3App.Gateway;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
@@ -15,22 +16,55 @@ import io.quorate.fabric.switchapp.Reaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
- * The router's ARP cache (RFC 826, RFC 1812 3.3.2). The store has {@code neighbour IP} with the
- * Ethernet address. The timer {@code arp IP} counts requests, and the timers {@code held IP N}
- * carry the packets that wait for the reply.
+ * The router's ARP cache (RFC 826, RFC 1812 3.3.2). A key is a word and a next hop, which is {@code
+ * IP} or {@code IP@TENANT}. The store has {@code neighbour} with the Ethernet address, and {@code
+ * overrun}. The timer {@code arp} counts requests, the timers {@code held} carry the packets that
+ * wait for the reply, and {@code locate} paces the requests for a neighbour that L2 has lost.
  */
 record Neighbours(FabricView now, L3App.Config config, Reaction reaction) {
 
+  /** A fact: ARP has found this neighbour. */
+  record Found(Gateway gateway, Ip ip, Mac mac) {
+    /** The match for its ARP frames. */
+    String frames() {
+      return "arp," + Vlans.match(gateway.vlan()) + ",arp_spa=" + ip;
+    }
+  }
+
+  /** A fact: more packets have come for this next hop than can wait for it. */
+  record Overrun(Gateway gateway, Ip ip) {}
+
+  record Hop(Gateway gateway, Ip ip) {
+    static Optional<Hop> ofKey(String key, L3App.Config config) {
+      String[] parts = key.split(" ", 3)[1].split("@", 2);
+      Ip ip = new Ip(Ipv4Address.parse(parts[0]));
+      Optional<String> tenant = Stream.of(parts).skip(1).findFirst();
+      return config.gateways().stream()
+          .filter(each -> each.tenant().equals(tenant) && each.address().contains(ip))
+          .findFirst()
+          .map(gateway -> new Hop(gateway, ip));
+    }
+
+    @Override
+    public String toString() {
+      return ip + gateway.tenant().map(name -> "@" + name).orElse("");
+    }
+  }
+
   private static final String NEIGHBOUR = "neighbour ";
+  private static final String OVERRUN = "overrun ";
   private static final String ARP = "arp ";
   private static final String HELD = "held ";
+  private static final String LOCATE = "locate ";
   private static final String STALE = " stale";
+  private static final String DUE = "due";
 
   private static final int TRIES = 3;
   private static final int HELD_MAX = 8;
@@ -38,87 +72,127 @@ record Neighbours(FabricView now, L3App.Config config, Reaction reaction) {
   private static final Duration RETRY = Duration.ofSeconds(1);
   private static final Duration AFTER_ALL_TRIES = RETRY.multipliedBy(TRIES + 1);
   private static final Duration REFRESH = Duration.ofMinutes(1);
+  private static final Duration AT_ONCE = Duration.ofMillis(1);
 
-  /** What ARP has found, what DHCP has leased and what the fabric file says. */
-  static Map<Ip, Mac> known(FabricView now, L3App.Config config) {
-    Map<Ip, Mac> known = new LinkedHashMap<>();
-    startingWith(now.store(), NEIGHBOUR)
-        .forEach((key, value) -> known.put(address(key), Mac.parse(value.replace(STALE, ""))));
-    now.facts(AddressLease.class).forEach(lease -> known.put(lease.ip(), lease.mac()));
-    for (StaticHost host : StaticHost.all(now)) {
-      boolean onLink =
-          config
-              .gatewayOf(host.ip())
-              .filter(gateway -> host.port().carries(gateway.vlan()))
-              .isPresent();
-      if (config.hosts() && onLink && host.isKnown()) {
-        known.put(host.ip(), host.mac());
-      }
-    }
-    return known;
+  static List<Record> factsOf(String key, String value, L3App.Config config) {
+    return Hop.ofKey(key, config).stream()
+        .<Record>map(
+            hop ->
+                key.startsWith(OVERRUN)
+                    ? new Overrun(hop.gateway(), hop.ip())
+                    : new Found(hop.gateway(), hop.ip(), Mac.parse(value.replace(STALE, ""))))
+        .toList();
   }
 
-  /** Holds the packet and asks for its next hop. */
-  void resolve(Ip nextHop, Packet packet) {
-    if (!now.timers().containsKey(ARP + nextHop)) {
-      if (startingWith(now.timers(), ARP).size() >= UNRESOLVED_MAX) {
+  /** What the fabric file says, or else what DHCP has leased, or else what ARP has found. */
+  static Optional<Mac> find(FabricView now, L3App.Config config, Gateway gateway, Ip ip) {
+    int vlan = gateway.vlan();
+    return Stream.of(
+            StaticHost.withAddress(now, ip).stream()
+                .filter(host -> config.hosts() && host.knownVlan(now).equals(OptionalInt.of(vlan)))
+                .map(StaticHost::mac),
+            now.facts(AddressLease.class, ip).stream()
+                .filter(lease -> lease.vlan().orElse(vlan) == vlan)
+                .map(AddressLease::mac),
+            now.facts(Found.class, ip).stream()
+                .filter(found -> found.gateway().equals(gateway))
+                .map(Found::mac))
+        .flatMap(macs -> macs)
+        .findFirst();
+  }
+
+  /** Holds the packet and asks for its next hop. One port may use half of the open requests. */
+  void resolve(Hop hop, Packet packet) {
+    if (!now.timers().containsKey(ARP + hop)) {
+      String asker = "asked " + name(packet.port()) + " ";
+      if (timers(ARP).size() >= UNRESOLVED_MAX || timers(asker).size() >= UNRESOLVED_MAX / 2) {
         return;
       }
-      request(nextHop, 1);
+      reaction.startTimer(asker + hop, "", AFTER_ALL_TRIES);
+      request(hop, 1);
     }
-    int waiting = held(nextHop).size();
+    int waiting = timers(HELD + hop + " ").size();
     if (waiting < HELD_MAX) {
       byte[] tagged = Ethernet.pushTag(packet.frame(), Ethernet.TYPE_VLAN, packet.vlan());
       String value = name(packet.port()) + " " + HexFormat.of().formatHex(tagged);
-      reaction.startTimer(HELD + nextHop + " " + waiting, value, AFTER_ALL_TRIES);
+      reaction.startTimer(HELD + hop + " " + waiting, value, AFTER_ALL_TRIES);
+    } else if (!now.store().containsKey(OVERRUN + hop)) {
+      reaction.put(OVERRUN + hop, "", AFTER_ALL_TRIES);
     }
   }
 
-  /** Accepts only a reply to an open request, from the VLAN in which it was made. */
-  void onReply(Packet reply) {
-    byte[] arp = reply.frame();
+  /** Asks a known neighbour, once a second at most, so that all switches learn from its reply. */
+  void locate(Hop hop) {
+    if (!now.timers().containsKey(LOCATE + hop)) {
+      reaction.startTimer(LOCATE + hop, DUE, AT_ONCE);
+    }
+  }
+
+  /** Any ARP packet updates a neighbour that is known or asked for; none adds another. */
+  void onArp(Packet packet) {
+    byte[] arp = packet.frame();
     Ip ip = new Ip(Arp.senderIp(arp, Arp.at(arp)));
     Mac mac = new Mac(Arp.senderMac(arp, Arp.at(arp)));
-    if (!now.timers().containsKey(ARP + ip)
-        || MacAddress.isGroup(mac.bits())
-        || config.gatewayOf(ip).filter(gateway -> gateway.vlan() == reply.vlan()).isEmpty()) {
+    if (MacAddress.isGroup(mac.bits()) || mac.bits() == 0 || mac.equals(FabricView.MAC)) {
       return;
     }
-    reaction.cancelTimer(ARP + ip).put(NEIGHBOUR + ip, mac.toString(), REFRESH);
-    release(ip).forEach(reaction::resubmit);
+    for (Gateway gateway : config.gateways()) {
+      Hop hop = new Hop(gateway, ip);
+      if (gateway.vlan() == packet.vlan() && gateway.address().contains(ip) && isNews(hop, mac)) {
+        reaction.cancelTimer(ARP + hop).put(NEIGHBOUR + hop, mac.toString(), REFRESH);
+        release(hop).forEach(reaction::resubmit);
+      }
+    }
+  }
+
+  private boolean isNews(Hop hop, Mac mac) {
+    String known = now.store().getOrDefault(NEIGHBOUR + hop, mac.toString());
+    return now.timers().containsKey(ARP + hop) || !known.equals(mac.toString());
   }
 
   void expired(String key, String value) {
     if (key.startsWith(NEIGHBOUR) && !value.endsWith(STALE)) {
       // The route stays in use while the neighbour is asked again.
       reaction.put(key, value + STALE, AFTER_ALL_TRIES);
-      request(address(key), 1);
-    } else if (key.startsWith(ARP) && Integer.parseInt(value) < TRIES) {
-      request(address(key), Integer.parseInt(value) + 1);
+      Hop.ofKey(key, config).ifPresent(hop -> request(hop, 1));
     } else if (key.startsWith(ARP)) {
-      IcmpErrors errors = new IcmpErrors(now, config, reaction);
-      release(address(key))
-          .forEach(packet -> errors.send(packet, Icmp.DESTINATION_UNREACHABLE, Icmp.CODE_HOST));
+      Hop.ofKey(key, config).ifPresent(hop -> retry(hop, Integer.parseInt(value)));
+    } else if (key.startsWith(LOCATE) && value.equals(DUE)) {
+      reaction.startTimer(key, "", RETRY);
+      Hop.ofKey(key, config).ifPresent(this::broadcastRequest);
     }
   }
 
-  private void request(Ip ip, int attempt) {
-    reaction.startTimer(ARP + ip, Integer.toString(attempt), RETRY);
-    config
-        .gatewayOf(ip)
-        .ifPresent(
-            gateway -> {
-              byte[] request =
-                  Arp.request(FabricView.MAC.bits(), gateway.address().ip().bits(), ip.bits());
-              now.allPorts().stream()
-                  .filter(port -> port.edge() && port.up() && port.carries(gateway.vlan()))
-                  .forEach(port -> reaction.send(port, gateway.vlan(), request));
-            });
+  private void retry(Hop hop, int attempts) {
+    if (attempts < TRIES) {
+      request(hop, attempts + 1);
+      return;
+    }
+    IcmpErrors errors = new IcmpErrors(now, config, reaction);
+    release(hop)
+        .forEach(packet -> errors.send(packet, Icmp.DESTINATION_UNREACHABLE, Icmp.CODE_HOST));
   }
 
-  private List<Packet> release(Ip nextHop) {
+  private void request(Hop hop, int attempt) {
+    reaction.startTimer(ARP + hop, Integer.toString(attempt), RETRY);
+    broadcastRequest(hop);
+  }
+
+  private void broadcastRequest(Hop hop) {
+    Gateway gateway = hop.gateway();
+    byte[] request =
+        Arp.request(FabricView.MAC.bits(), gateway.address().ip().bits(), hop.ip().bits());
+    now.allPorts().stream()
+        .filter(port -> port.edge() && port.up() && port.carries(gateway.vlan()))
+        .forEach(port -> reaction.send(port, gateway.vlan(), request));
+  }
+
+  private List<Packet> release(Hop hop) {
+    if (now.store().containsKey(OVERRUN + hop)) {
+      reaction.remove(OVERRUN + hop);
+    }
     List<Packet> packets = new ArrayList<>();
-    held(nextHop)
+    timers(HELD + hop + " ")
         .forEach(
             (key, value) -> {
               reaction.cancelTimer(key);
@@ -131,20 +205,11 @@ record Neighbours(FabricView now, L3App.Config config, Reaction reaction) {
     return packets;
   }
 
-  private SortedMap<String, String> held(Ip nextHop) {
-    return startingWith(now.timers(), HELD + nextHop + " ");
-  }
-
   private static String name(Port port) {
     return port.switchName() + ":" + port.number();
   }
 
-  private static Ip address(String key) {
-    return new Ip(Ipv4Address.parse(key.substring(key.indexOf(' ') + 1)));
-  }
-
-  private static SortedMap<String, String> startingWith(
-      SortedMap<String, String> map, String prefix) {
-    return map.subMap(prefix, prefix + Character.MAX_VALUE);
+  private SortedMap<String, String> timers(String prefix) {
+    return now.timers().subMap(prefix, prefix + Character.MAX_VALUE);
   }
 }

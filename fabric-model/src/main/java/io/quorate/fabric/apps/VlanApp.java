@@ -1,7 +1,10 @@
 package io.quorate.fabric.apps;
 
+import io.quorate.fabric.file.Entry;
+import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;
+import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Range;
 import io.quorate.fabric.switchapp.Register;
@@ -54,13 +57,14 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
     config.trunk().values().forEach(all::addAll);
     Map<List<String>, Port> listed = new LinkedHashMap<>();
     ports.values().forEach(port -> listed.putIfAbsent(ends(port), port));
+    List<Integer> carried = all.stream().distinct().toList();
     for (Port port : now.allPorts()) {
       if (ports.containsKey(port)) {
         continue;
       }
       Port otherEnd = listed.get(ends(port));
       if (otherEnd == null) {
-        assign(ports, port, config.native_(), port.edge() ? List.of() : all);
+        assign(ports, port, config.native_(), port.edge() ? List.of() : carried);
       } else {
         assign(ports, port, otherEnd.untagged(), otherEnd.tagged());
       }
@@ -98,6 +102,7 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
 
   @Override
   public void entries(Table own, SwitchView now, Config config) {
+    var _ = now.shared(VlanApp::checked, config);
     if (config.isEmpty()) {
       return;
     }
@@ -105,13 +110,54 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
       throw new IllegalArgumentException(
           "no app forwards the frames that it admits; add \"goto: L2\"");
     }
+    requireFirst(now);
     Register admitted = own.register("admitted");
     String admit = Table.join(admitted.set(1), own.resubmit());
-    for (Port port : now.ports()) {
-      String from = admitted.is(0) + ",in_port=" + port.number() + ",";
-      own.add(200, from + Vlans.UNTAGGED, "push_vlan:0x8100", Vlans.set(port.untagged()), admit);
-      port.tagged().forEach(vlan -> own.add(200, from + Vlans.match(vlan), admit));
+    own.forEachPort(
+        port -> {
+          String from = admitted.is(0) + ",in_port=" + port.number() + ",";
+          String tag = Vlans.set(port.untagged());
+          own.add(200, from + Vlans.UNTAGGED, "push_vlan:0x8100", tag, admit);
+          own.add(200, from + Vlans.PRIORITY_TAGGED, tag, admit);
+          Vlans.matches(port.tagged()).forEach(vlans -> own.add(200, from + vlans, admit));
+        });
+    // A trunk that strips the outer tag would deliver the frame into the VLAN of the inner one.
+    for (String tagType : List.of("0x8100", "0x88a8")) {
+      own.add(210, Table.join(admitted.is(0), Vlans.PRIORITY_TAGGED, "dl_type=" + tagType), "drop");
     }
     own.add(100, admitted.is(0), "drop");
+  }
+
+  private static void requireFirst(FabricView now) {
+    for (App app : Gotos.after(now, 0)) {
+      boolean needsTags =
+          app.isCalled("L2")
+              || app.isCalled("ARP")
+              || ((app.isCalled("DHCP") || app.isCalled("L3"))
+                  && !app.settings().table("settings").isEmpty());
+      if (needsTags && Vlans.bypasses(now, app.table())) {
+        throw new IllegalArgumentException(
+            "%s gets frames before VLAN has tagged them; let the gotos lead from VLAN to it"
+                .formatted(Entry.quoted(app.name())));
+      }
+    }
+  }
+
+  /** Hosts may have the same address only in different VLANs. */
+  private static Config checked(FabricView now, Config config) {
+    Map<Ip, List<String>> holders = new LinkedHashMap<>();
+    for (StaticHost host : StaticHost.all(now)) {
+      List<String> others = holders.computeIfAbsent(host.ip(), _ -> new ArrayList<>());
+      for (String other : others) {
+        int vlan = now.port(host.name()).untagged();
+        if (now.port(other).untagged() == vlan) {
+          throw new IllegalArgumentException(
+              "hosts %s and %s both have %s in VLAN %d; change an address or a VLAN"
+                  .formatted(other, host.name(), host.ip(), vlan));
+        }
+      }
+      others.add(host.name());
+    }
+    return config;
   }
 }

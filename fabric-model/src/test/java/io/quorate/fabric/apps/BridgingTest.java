@@ -11,6 +11,7 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Udp;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Classifier, VLAN, L2 and ARP. */
@@ -135,6 +136,51 @@ final class BridgingTest {
     assertThat(ask("a1", "10.0.1.77")).containsExactly("b1", "c1", "laptop");
     assertThat(ask("guest", "10.0.1.1")).isEmpty();
     assertThat(ask("guest", "c1")).isEmpty();
-    assertThat(ask("a1", "a1")).isEmpty();
+  }
+
+  @Test
+  void announcementsAndProbesReachTheOtherHosts() {
+    assertThat(ask("a1", "a1")).containsExactly("b1", "c1", "laptop");
+    byte[] announcement = Arp.request(net.mac("b1"), net.ip("a1"), net.ip("a1"));
+    assertThat(net.send("b1", announcement)).containsExactly("a1", "c1", "laptop");
+    for (String probed : List.of("a1", "c1")) {
+      byte[] probe = Arp.request(net.mac("a1"), 0, net.ip(probed));
+      assertThat(net.send("a1", probe)).containsExactly("b1", "c1", "laptop");
+      assertThat(net.frameAt("c1")).isEqualTo(probe);
+    }
+    assertThat(net.send("a1", Arp.request(net.mac("a1"), 0, net.ip("10.0.1.1"))))
+        .containsExactly("a1");
+  }
+
+  @Test
+  void aPriorityTagLeavesAFrameInItsPortsVlan() {
+    byte[] frame = from(2);
+    assertThat(net.send("c2", Ethernet.pushTag(frame, Ethernet.TYPE_VLAN, 0xa000)))
+        .containsExactly("b2", "trunk");
+    assertThat(net.frameAt("b2")).isEqualTo(frame);
+    assertThat(net.frameAt("trunk")).isEqualTo(Ethernet.pushTag(frame, Ethernet.TYPE_VLAN, 0xa014));
+    byte[] inner = Ethernet.pushTag(frame, Ethernet.TYPE_VLAN, 10);
+    assertThat(net.send("trunk", Ethernet.pushTag(inner, Ethernet.TYPE_VLAN, 0))).isEmpty();
+
+    TestNetwork flat = new TestNetwork(CAMPUS.substring(0, CAMPUS.indexOf("pipeline:")));
+    flat.send("c2", Ethernet.pushTag(frame, Ethernet.TYPE_VLAN, 0xa000));
+    assertThat(flat.frameAt("b2")).isEqualTo(frame);
+  }
+
+  @Test
+  void aTrunkAdmitsExactlyItsRange() {
+    TestNetwork ranged =
+        new TestNetwork(
+            campusWith("{trunk: [20]}", "{trunk: [11-29, 31], c1: [2-40]}")
+                .replace("c1: 10, ", ""));
+    assertThat(
+            IntStream.rangeClosed(2, 41)
+                .filter(
+                    vlan ->
+                        ranged
+                            .send("trunk", Ethernet.pushTag(from(2), Ethernet.TYPE_VLAN, vlan))
+                            .contains("c1")))
+        .containsExactlyElementsOf(
+            IntStream.rangeClosed(11, 31).filter(vlan -> vlan != 30).boxed().toList());
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.fabric.apps;
 
 import static io.quorate.fabric.controller.TestNetwork.CAMPUS;
 import static io.quorate.fabric.controller.TestNetwork.ROUTER;
+import static io.quorate.fabric.controller.TestNetwork.campusWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.controller.Store;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +105,72 @@ final class DhcpAppTest {
     assertThat(offer(3)).contains(SECOND);
     net.pass(30);
     assertThat(offer(4)).contains(FIRST);
+  }
+
+  private static String poolWith(String keys) {
+    return campusWith("vlan: 10, range", "vlan: 10, " + keys + ", range");
+  }
+
+  @Test
+  void anAddressThatTheFileGivesARoleIsNotLeased() {
+    for (String text :
+        List.of(
+            campusWith("via: 10.0.2.12", "via: 10.0.1.101"),
+            campusWith("dns: 10.0.2.12", "dns: 10.0.1.101"),
+            campusWith("10.0.2.13:5353", "10.0.1.101:5353"),
+            campusWith("10.0.1.11/24", "10.0.1.11/24, gateway: 10.0.1.101"),
+            poolWith("routes: {to: 10.7.0.0/16, via: 10.0.1.101}"),
+            poolWith("reservations: {laptop: 10.0.1.101}"))) {
+      net = new TestNetwork(text);
+      assertThat(lease(7).yourIp()).isEqualTo(SECOND);
+      assertThat(offer(8)).isEmpty();
+    }
+  }
+
+  @Test
+  void aReservationHoldsOutsideTheRangeAndForAnyClientIdentifier() {
+    net = new TestNetwork(poolWith("reservations: {laptop: 10.0.1.50}"));
+    long laptop = net.mac("laptop");
+    int reserved = net.ip("10.0.1.50");
+    assertThat(send(request(laptop, FIRST)).map(Dhcp::type)).contains(Dhcp.NAK);
+    assertThat(lease(laptop).yourIp()).isEqualTo(reserved);
+    assertThat(send(Dhcp.of(Dhcp.REQUEST, 8, laptop).withClientIp(reserved)).map(Dhcp::type))
+        .contains(Dhcp.ACK);
+    Dhcp afterBoot = Dhcp.of(Dhcp.DISCOVER, 9, laptop).withBytes(Dhcp.CLIENT_ID, new byte[] {0, 1});
+    assertThat(send(afterBoot).map(Dhcp::yourIp)).contains(reserved);
+  }
+
+  @Test
+  void aNewReservationWaitsUntilTheHolderHasLeft() {
+    lease(1);
+    String text = poolWith("reservations: {\"00:00:00:00:00:02\": 10.0.1.101}");
+    net.apply(net.controller.reconfigure(TestNetwork.parse(text), 0));
+    assertThat(lease(2).yourIp()).isEqualTo(SECOND);
+    assertThat(send(Dhcp.of(Dhcp.REQUEST, 8, 1).withClientIp(FIRST)).map(Dhcp::type))
+        .contains(Dhcp.NAK);
+    net.pass(600);
+    assertThat(lease(2).yourIp()).isEqualTo(FIRST);
+  }
+
+  @Test
+  void aPoolHandsOutMtuDomainAndRoutesWithTheDefaultRoute() {
+    net =
+        new TestNetwork(
+            poolWith(
+                "mtu: 1400, domain: lab.example, dns: 10.0.1.9,"
+                    + " routes: {to: 172.16.128.0/17, via: 10.0.1.12}"));
+    Dhcp ack = lease(1);
+    assertThat(ack.bytes(Dhcp.MTU)).asHexString().isEqualTo("0578");
+    assertThat(ack.bytes(Dhcp.DOMAIN)).asString().isEqualTo("lab.example");
+    assertThat(ack.option(Dhcp.DNS)).isEqualTo(net.ip("10.0.1.9"));
+    assertThat(ack.bytes(Dhcp.ROUTES)).asHexString().isEqualTo("11AC10800A00010C" + "000A000101");
+  }
+
+  @Test
+  void aHostThatFloodsTheServerLeavesRoomForOthers() {
+    byte[] junk = net.udp("a1", MacAddress.BROADCAST, "255.255.255.255", Dhcp.SERVER_PORT);
+    IntStream.range(0, 2000).forEach(_ -> net.send("a1", junk));
+    assertThat(offer(1)).contains(FIRST);
   }
 
   @Test

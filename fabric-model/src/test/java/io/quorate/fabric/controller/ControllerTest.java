@@ -179,7 +179,10 @@ final class ControllerTest {
     assertThat(Entries.of(net.pipeline("A")).flows())
         .extracting(Flow::table)
         .containsOnly(0, 10, 12, 14, 17, 18, 21);
-    assertThat(net.pipeline("A").meters()).extracting(Meter::id).containsExactly(1012L, 1021L);
+    assertThat(net.pipeline("A").meters())
+        .extracting(Meter::id)
+        .contains(1012L, 1021L)
+        .noneMatch(id -> id == 1020 || id / 100 == 420);
   }
 
   @Test

@@ -41,6 +41,26 @@ final class AppConfigTest {
                 true));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      [DHCP, VLAN] | DNAT | [ARP, L3] | "DHCP" gets frames before VLAN has tagged them
+      [ARP, VLAN] | [DHCP, DNAT] | L3 | "ARP" gets frames before VLAN has tagged them
+      VLAN | [DHCP, L3, DNAT] | ARP | let the gotos lead from DNAT to L3
+      """)
+  void anAppCannotComeBeforeOneWhoseWorkItNeeds(
+      String first, String afterVlan, String afterL2, String message) {
+    String text =
+        campusWith("goto: VLAN", "goto: " + first)
+            .replace("goto: [DHCP, DNAT]", "goto: " + afterVlan)
+            .replace("goto: [ARP, L3]", "goto: " + afterL2);
+    assertThatThrownBy(() -> new FlowBook(TestNetwork.parse(text)))
+        .isInstanceOf(BadFile.class)
+        .hasMessageContaining(message);
+  }
+
   @Test
   void aListOfNumbersMayHoldRanges() {
     assertThat(configs(TestNetwork.parse(campusWith("[20]", "[20-22, 7, 30..31]")).apps()))
@@ -91,6 +111,18 @@ final class AppConfigTest {
       2.1/24, | 2.1, | 40 | is not an address with a prefix length
       2.1/24, | 2.1/16, | 39 | overlaps another
       via: 10.0.2.12 | via: 10.0.7.1 | 39 | is not a neighbour
+      2.1/24, vlan: 20 | 2.1/24, vlan: 10, tenant: red | 39 | of different tenants share a VLAN
+      via: 10.0.2.12 | via: 10.0.2.12, tenant: red | 39 | a gateway of tenant "red"
+      protocol: udp | tenant: red | 28 | with a gateway of tenant "red"
+      2.1/24, vlan: 20 | 2.1/24, vlan: 20, snat: yes | 28 | no route to the server 10.0.2.13:5353 on the inside
+      1.1/24, vlan: 10} | 1.1/24, vlan: 10, snat: yes} | 35 | hosts on A and B and C; source NAT needs
+      2.13:5353 | 7.13:5353 | 28 | no route to the server 10.0.7.13:5353
+      vlan: 10, range | vlan: 10, mtu: 67, range | 27 | from 68 to 65535
+      vlan: 10, range | vlan: 10, domain: a b, range | 27 | is not a domain
+      vlan: 10, range | vlan: 10, reservations: {laptop: 10.0.2.9}, range | 27 | not a host's address in 10.0.1.0/24
+      vlan: 10, range | vlan: 10, reservations: {laptop: 10.0.1.11}, range | 21 | but is in use
+      vlan: 10, range | vlan: 10, reservations: {lapton: 10.0.1.9}, range | 21 | did you mean "laptop"?
+      vlan: 10, range | vlan: 10, reservations: {a1: 10.0.1.9}, range | 21 | a1 does not use DHCP
       vlan: 10, range | vlan: 20, range | 21 | give both the same VLAN
           ARP: {table | ARP: {kind: VLAN, table | 21 | no app answers ARP for 10.0.1.1
           lookup: L2 | terminates: yes | 35 | add that app to its "lookup"
