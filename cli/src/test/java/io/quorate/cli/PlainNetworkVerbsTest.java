@@ -209,7 +209,7 @@ final class PlainNetworkVerbsTest {
       delimiter = '|',
       textBlock =
           """
-      ping wan-three                                | works only on plain networks
+      ping wan-three                                | needs ordinary hosts
       run campus --workload kv:keys=1               | has no service
       run campus --faults random --knobs            | no Paxos settings
       path campus --from wep icmp                   | did you mean "web"

@@ -3,9 +3,11 @@ package io.quorate.fabric.apps;
 import static io.quorate.fabric.apps.L2Stage.AGGREGATE;
 import static io.quorate.fabric.apps.L2Stage.DISPATCH;
 import static io.quorate.fabric.apps.L2Stage.FIND_PORT;
+import static io.quorate.fabric.apps.L2Stage.FLOOD_LINK;
 import static io.quorate.fabric.apps.L2Stage.FORWARD;
 import static io.quorate.fabric.apps.L2Stage.LEARN;
 import static io.quorate.fabric.apps.L2Stage.OUTPUT;
+import static io.quorate.fabric.apps.L2Stage.PICK_LINK;
 import static io.quorate.fabric.apps.L2Stage.SPREAD_ARP;
 
 import io.quorate.fabric.flow.Pipeline;
@@ -13,11 +15,13 @@ import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Range;
+import io.quorate.fabric.switchapp.Register;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
 
@@ -49,6 +53,9 @@ public class L2App implements SwitchApp<L2App.Config> {
    * The bit of {@code metadata} that tells an app, after its lookup, that the frame was flooded.
    */
   static final String FLOODED = "0x8000000000000000/0x8000000000000000";
+
+  /** Differs from the bases with which switches choose a path, so the choices are independent. */
+  private static final int AGGREGATE_BASIS = 0xffff;
 
   @Override
   public List<String> names() {
@@ -143,38 +150,53 @@ public class L2App implements SwitchApp<L2App.Config> {
     own.add(300, to, send(own, aggregate));
     if (aggregate.size() > 1) {
       addAggregate(own, aggregate);
-    } else if (!port.edge()) {
-      own.add(300, toAggregate(own, port), "output:" + port.number());
+    }
+    if (!port.edge()) {
+      own.add(300, floodsTo(own, port), send(own, aggregate));
     }
   }
 
-  /** The switch itself picks a link that is live; a frame never returns by a parallel link. */
+  /**
+   * A hash picks a link, and a fast-failover group the next one if that is not live. A frame never
+   * returns by a parallel link. A select group would not do: Open vSwitch recirculates for its
+   * hash, and then skips the outputs that follow in a flood.
+   */
   private static void addAggregate(Table own, List<Port> aggregate) {
     int first = aggregate.getFirst().number();
-    int id = L2Stage.register(own).number() << Short.SIZE | first;
-    String to = toAggregate(own, aggregate.getFirst());
-    StringBuilder group = new StringBuilder("group_id=" + id + ",type=select");
-    for (Port port : aggregate) {
-      group.append(",bucket=watch_port:" + port.number() + ",actions=output:" + port.number());
-      own.add(310, to + ",in_port=" + port.number(), nothing(own));
+    Register choice = L2Stage.port(own);
+    String to = AGGREGATE.in(own) + "," + choice.is(first);
+    own.add(
+        300,
+        to,
+        ShortestPaths.hash(AGGREGATE_BASIS, aggregate.size(), choice + "[16..31]"),
+        PICK_LINK.run(own));
+    List<Port> order = new ArrayList<>(aggregate);
+    for (int i = 0; i < aggregate.size(); i++) {
+      int id = L2Stage.register(own).number() << Short.SIZE | order.getFirst().number();
+      StringBuilder group = new StringBuilder("group_id=" + id + ",type=ff");
+      order.forEach(
+          port ->
+              group.append(",bucket=watch_port:%1$d,actions=output:%1$d".formatted(port.number())));
+      own.addGroup(group.toString());
+      own.add(300, PICK_LINK.in(own) + "," + choice.is(i << Short.SIZE | first), "group:" + id);
+      own.add(310, to + ",in_port=" + order.getFirst().number(), nothing(own));
+      Collections.rotate(order, -1);
     }
-    own.addGroup(group.toString());
-    own.add(300, to, "group:" + id);
   }
 
-  private static String toAggregate(Table own, Port first) {
-    return AGGREGATE.in(own) + "," + L2Stage.port(own).is(first.number());
+  private static String floodsTo(Table own, Port first) {
+    return FLOOD_LINK.in(own) + "," + L2Stage.port(own).is(first.number());
   }
 
   private static String send(Table own, List<Port> aggregate) {
     return aggregate.size() == 1
         ? "output:" + aggregate.getFirst().number()
-        : sendByLookup(own, aggregate);
+        : sendBy(AGGREGATE, own, aggregate);
   }
 
-  private static String sendByLookup(Table own, List<Port> aggregate) {
+  private static String sendBy(L2Stage stage, Table own, List<Port> aggregate) {
     int first = aggregate.getFirst().number();
-    return "clone(" + L2Stage.port(own).set(first) + "," + AGGREGATE.run(own) + ")";
+    return "clone(" + L2Stage.port(own).set(first) + "," + stage.run(own) + ")";
   }
 
   /**
@@ -186,7 +208,7 @@ public class L2App implements SwitchApp<L2App.Config> {
     own.add(400, Table.join(LEARN.in(own), "in_port=" + port.number(), inVlan), "drop");
     own.add(
         400,
-        Table.join(toAggregate(own, port), port.stripsTag(vlan) ? Vlans.UNTAGGED : inVlan),
+        Table.join(floodsTo(own, port), port.stripsTag(vlan) ? Vlans.UNTAGGED : inVlan),
         "drop");
   }
 
@@ -232,7 +254,7 @@ public class L2App implements SwitchApp<L2App.Config> {
     for (List<Port> each : aggregates) {
       Port first = each.getFirst();
       (first.stripsTag(vlan) ? stripped : unchanged)
-          .add(first.edge() ? send(own, each) : sendByLookup(own, each));
+          .add(first.edge() ? send(own, each) : sendBy(FLOOD_LINK, own, each));
     }
     return Table.join(unchanged.toString(), stripped.toString());
   }

@@ -11,12 +11,16 @@ enum L2Stage {
   FIND_PORT(3),
   OUTPUT(4),
   SPREAD_ARP(5),
-  /** Picks one of several parallel links, or stops a flood at a link that is closed. */
+  /** Hashes a frame for parallel links. */
   AGGREGATE(6),
   /** Hashes a frame that follows a shortest path. */
   HASH(7),
   /** Turns that hash into a port. */
-  NEXT_HOP(8);
+  NEXT_HOP(8),
+  /** Turns the hash of {@link #AGGREGATE} into a link. */
+  PICK_LINK(9),
+  /** Floods to another switch, unless the link is closed. */
+  FLOOD_LINK(10);
 
   private final int code;
 

@@ -85,13 +85,7 @@ final class ShortestPaths {
     own.add(
         200,
         HASH.in(own) + "," + match,
-        "multipath(symmetric_l3l4+udp,"
-            + switchNumbers.get(now.name())
-            + ",hrw,"
-            + ports.size()
-            + ",0,"
-            + choice
-            + "[])",
+        hash(switchNumbers.getOrDefault(now.name(), 0), ports.size(), choice + "[]"),
         NEXT_HOP.run(own));
     for (int i = 0; i < ports.size(); i++) {
       own.add(
@@ -100,6 +94,11 @@ final class ShortestPaths {
           choice.set(ports.get(i)),
           OUTPUT.run(own));
     }
+  }
+
+  /** The action that writes a number below {@code choices}, the same for a whole connection. */
+  static String hash(int basis, int choices, String field) {
+    return "multipath(symmetric_l3l4+udp," + basis + ",hrw," + choices + ",0," + field + ")";
   }
 
   private void addHost(Host host) {

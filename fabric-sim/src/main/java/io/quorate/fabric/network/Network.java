@@ -88,7 +88,7 @@ public final class Network {
       SeededRandom random,
       Fabric description,
       Controller controller,
-      @Nullable Function<SimulatedController, SimulatedFabric> build,
+      @Nullable Function<? super SimulatedController, SimulatedFabric> build,
       Consumer<Violation> onViolation) {
     this.simulator = simulator;
     this.onViolation = onViolation;

@@ -104,7 +104,7 @@ final class RunContext {
                 scenario.application()::machine,
                 protocols,
                 apps);
-    this.network = scenario.fabric().hasNetwork() ? network(random, build::apply) : null;
+    this.network = scenario.fabric().hasNetwork() ? network(random, build) : null;
     this.fabric = network == null ? build.apply(null) : network.fabric();
     this.tallies = new FlowTallies(fabric);
     this.classifier = new Classifier(scenario.fabric());
@@ -126,7 +126,7 @@ final class RunContext {
   }
 
   private Network network(
-      SeededRandom random, Function<SimulatedController, SimulatedFabric> build) {
+      SeededRandom random, Function<@Nullable SimulatedController, SimulatedFabric> build) {
     Controller controller = new Controller(scenario.fabric(), Store.inMemory(), 0);
     return new Network(
         simulator,

@@ -20,14 +20,18 @@ final class Campus {
 
   /** The arguments are pairs: a text of the file, and its replacement. */
   static Fabric edited(String... edits) {
+    return shipped("campus", edits);
+  }
+
+  static Fabric shipped(String name, String... edits) {
     String text =
-        TextFile.read(Path.of(System.getProperty("quorate.root", ".."), "fabrics", "campus.yaml"))
+        TextFile.read(Path.of(System.getProperty("quorate.root", ".."), "fabrics", name + ".yaml"))
             .text();
     for (int i = 0; i < edits.length; i += 2) {
       assertThat(text).contains(edits[i]);
       text = text.replace(edits[i], edits[i + 1]);
     }
-    return FabricFile.parse(new TextFile("campus.yaml", text));
+    return FabricFile.parse(new TextFile(name + ".yaml", text));
   }
 
   static Network started(String... edits) {

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 
 final class NetworkRunTest {
 
-  private static RunResult run(Fabric fabric, long seed) {
+  static RunResult run(Fabric fabric, long seed) {
     return run(Scenario.drawn(fabric, Workload.parse("kv"), seed, 2_000 * MS));
   }
 
-  private static RunResult run(Scenario scenario) {
+  static RunResult run(Scenario scenario) {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.of(Duration.ofMinutes(1)));
   }
 

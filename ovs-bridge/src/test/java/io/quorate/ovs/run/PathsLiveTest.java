@@ -1,0 +1,90 @@
+package io.quorate.ovs.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.TransportPort;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.reach.ReachProbe;
+import io.quorate.ovs.Live;
+import io.quorate.ovs.host.KernelProber;
+import io.quorate.ovs.host.Listeners;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.Scratch;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The fabrics with parallel links, on Open vSwitch. */
+@Live(
+    openVSwitch = true,
+    programs = {"udhcpc", "ping"})
+@Tag("long")
+final class PathsLiveTest {
+
+  @Test
+  void theCampusServesForwardsAndSamples() throws IOException {
+    try (TestFabric campus = new TestFabric("campus-paxos.yaml", LinkMode.EMULATED)) {
+      new LiveNetwork(campus.live, _ -> {}).start();
+      FaultSchedule wipe =
+          new FaultSchedule(List.of(new TimedFault(500_000_000, 0, new Fault.FlowWipe("east"))));
+
+      LiveResult result = campus.run(Duration.ofSeconds(2), wipe, "kv");
+
+      LiveRunTest.assertFine(result);
+      assertThat(result.figures()).containsEntry("expect", "holds");
+      assertThat(result.figures().get("sampler votes")).matches("[1-9].*");
+      assertThat(result.figures().get("sampler web")).matches("[1-9].*");
+    }
+  }
+
+  @Test
+  void trafficIsSpreadAndBypassesSilentLinks() throws IOException {
+    String yaml = Files.readString(Scratch.file("leaf-spine-plain"));
+    try (TestNetwork network = new TestNetwork(yaml, LinkMode.EMULATED);
+        LinkFaultInjector links = new LinkFaultInjector(network.live);
+        Listeners _ = new Listeners(network.live)) {
+      new LiveNetwork(network.live, _ -> {}).start();
+      awaitConnections(network);
+      for (String port : List.of("L1 1", "L1 2", "L1 3", "L1 5", "L1 6", "bond1 1", "bond1 2")) {
+        long before = sent(network, port);
+        Wait.until(
+            port + " carries no connection",
+            () -> connects(network) && sent(network, port) > before + 20);
+      }
+
+      for (String link : List.of("L1-P1", "L2-P2")) {
+        links.apply(new Fault.Loss(link, 1), true);
+      }
+      links.apply(new Fault.LinkDown("db-L1"), true);
+      links.apply(new Fault.LinkDown("web-L2"), true);
+
+      awaitConnections(network);
+      network.awaitPing("a", network.live.fabric().host("web").ip());
+    }
+  }
+
+  private static void awaitConnections(TestNetwork network) {
+    Wait.until("some connections fail", () -> connects(network));
+  }
+
+  /** True if forty connections in a row, which take all paths, succeed. */
+  private static boolean connects(TestNetwork network) {
+    List<ReachProbe> probe =
+        List.of(new ReachProbe("b", "db", new TransportPort(TransportPort.Protocol.TCP, 5432)));
+    return IntStream.range(0, 40)
+        .noneMatch(_ -> KernelProber.answered(network.live, probe, 500).isEmpty());
+  }
+
+  /** The frames that a port, given as {@code BRIDGE NUMBER}, has sent. */
+  private static long sent(TestNetwork network, String port) {
+    String counters = network.ovs("ovs-ofctl dump-ports " + port);
+    return Long.parseLong(counters.replaceAll("(?s).*tx pkts=(\\d+).*", "$1"));
+  }
+}
