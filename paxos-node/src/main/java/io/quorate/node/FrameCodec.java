@@ -7,6 +7,8 @@ import io.quorate.paxos.wire.Decoder;
 import io.quorate.paxos.wire.Encoder;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The bytes of a frame: format (1), group key (8), cluster id (4), kind (1), and then the record's
@@ -32,16 +34,15 @@ final class FrameCodec {
   private static final int SNAPSHOT_CHUNK = 13;
   private static final int SNAPSHOT_DAMAGED = 14;
   private static final int ABSENT = 15;
+  private static final int DIGEST = 20;
+  private static final int PROGRESS_REQUEST = 21;
+  private static final int PROGRESS = 22;
 
   private FrameCodec() {}
 
   /** Writes a frame, marked with the oldest format that can express it. */
   static void encode(long groupKey, int clusterId, NodeFrame frame, ByteWriter out) {
-    int format =
-        frame instanceof NodeFrame.Paxos(Envelope envelope)
-            ? Encoder.version(envelope.message())
-            : Formats.OLDEST;
-    out.putByte(format).putLong(groupKey).putInt(clusterId);
+    out.putByte(format(frame)).putLong(groupKey).putInt(clusterId);
     switch (frame) {
       case NodeFrame.Paxos(Envelope envelope) -> writePaxos(envelope, out.putByte(PAXOS));
       case NodeFrame.Forward(byte[] batch) -> out.putByte(FORWARD).putBytes(batch);
@@ -64,7 +65,22 @@ final class FrameCodec {
       case NodeFrame.SnapshotChunk(long slot, long offset, byte[] bytes) ->
           out.putByte(SNAPSHOT_CHUNK).putLong(slot).putLong(offset).putBytes(bytes);
       case NodeFrame.SnapshotDamaged(long slot) -> out.putByte(SNAPSHOT_DAMAGED).putLong(slot);
+      case NodeFrame.Digest(long slot, int version, long value) ->
+          out.putByte(DIGEST).putLong(slot).putInt(version).putLong(value);
+      case NodeFrame.ProgressRequest _ -> out.putByte(PROGRESS_REQUEST);
+      case NodeFrame.Progress(Map<Integer, Long> nextSlots) ->
+          out.putByte(PROGRESS)
+              .putAll(
+                  nextSlots.entrySet(), each -> out.putInt(each.getKey()).putLong(each.getValue()));
     }
+  }
+
+  private static int format(NodeFrame frame) {
+    return switch (frame) {
+      case NodeFrame.Paxos(Envelope envelope) -> Encoder.version(envelope.message());
+      case NodeFrame.Digest _, NodeFrame.ProgressRequest _, NodeFrame.Progress _ -> Formats.THIRD;
+      default -> Formats.OLDEST;
+    };
   }
 
   private static void writePaxos(Envelope envelope, ByteWriter out) {
@@ -118,8 +134,19 @@ final class FrameCodec {
           new NodeFrame.SnapshotChunk(
               in.getNonNegativeLong(), in.getNonNegativeLong(), in.getBytes());
       case SNAPSHOT_DAMAGED -> new NodeFrame.SnapshotDamaged(in.getNonNegativeLong());
+      case DIGEST -> new NodeFrame.Digest(in.getNonNegativeLong(), in.getInt(), in.getLong());
+      case PROGRESS_REQUEST -> new NodeFrame.ProgressRequest();
+      case PROGRESS -> readProgress(in);
       default -> throw new IllegalArgumentException("unknown frame type " + kind);
     };
+  }
+
+  private static NodeFrame readProgress(ByteReader in) {
+    Map<Integer, Long> nextSlots = new TreeMap<>();
+    for (int left = in.getCount(); left > 0; left--) {
+      nextSlots.put(in.getNodeId(), in.getNonNegativeLong());
+    }
+    return new NodeFrame.Progress(nextSlots);
   }
 
   private static NodeFrame readPaxos(ByteReader in, byte[] bytes) {

@@ -25,6 +25,11 @@ final class GroupHost {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupHost.class);
 
+  /** How long a member may take to finish its requests, and also to hand leadership over. */
+  private static final long DRAIN_NS = 500_000_000;
+
+  static final long STOP_NS = 1_500_000_000;
+
   private record Stop(Reason reason, String message) {}
 
   static {
@@ -247,12 +252,12 @@ final class GroupHost {
   }
 
   /** Works towards a shutdown, and returns true when nothing is left to wait for. */
-  boolean prepareToStop(boolean mayDrain) {
+  boolean prepareToStop(long elapsedNs) {
     RunningMember running = member;
     if (running == null) {
       return true;
     }
-    if (mayDrain && !requests.isEmpty()) {
+    if (elapsedNs < DRAIN_NS && !requests.isEmpty()) {
       return false;
     }
     run(running::resign);
@@ -302,7 +307,7 @@ final class GroupHost {
   }
 
   /** An exception's message is the user's code too. */
-  private static Throwable printable(Throwable thrown) {
+  static Throwable printable(Throwable thrown) {
     try {
       var _ = thrown.toString();
       return thrown;

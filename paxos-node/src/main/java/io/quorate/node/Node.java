@@ -128,9 +128,22 @@ public final class Node implements AutoCloseable, MeterBinder {
    * remove} the node first unless the whole group is to end.
    */
   public CompletableFuture<Void> delete(String name) {
+    return depart(name, true);
+  }
+
+  /**
+   * Stops this node's member of a group, if it runs, as {@link #close} stops all, and keeps its log
+   * and snapshot. To the other members it is down. Once the future completes, the group can be
+   * joined again, with a machine in its initial state; the old {@link Group} refuses all requests.
+   */
+  public CompletableFuture<Void> leave(String name) {
+    return depart(name, false);
+  }
+
+  private CompletableFuture<Void> depart(String name, boolean erases) {
     GroupName parsed = GroupName.of(name);
     meters.remove(parsed);
-    return engine.delete(parsed);
+    return engine.depart(parsed, erases);
   }
 
   /** Registers the meters of this node and of all its groups, until the node is closed. */

@@ -31,6 +31,7 @@ public final class NodeConfig {
           "queue-bytes",
           "snapshot-after",
           "snapshot-rate",
+          "compare-interval",
           "format");
 
   private static final Pattern RATE = Pattern.compile("(?i)/|bit|ps|per");
@@ -48,6 +49,7 @@ public final class NodeConfig {
     long queueBytes = 64 << 20;
     long snapshotAfterBytes = 64 << 20;
     long snapshotBytesPerSecond = 64 << 20;
+    Duration compareInterval = Duration.ofMinutes(10);
     int format = Formats.NEWEST;
 
     Settings copy() {
@@ -61,6 +63,7 @@ public final class NodeConfig {
       copy.queueBytes = queueBytes;
       copy.snapshotAfterBytes = snapshotAfterBytes;
       copy.snapshotBytesPerSecond = snapshotBytesPerSecond;
+      copy.compareInterval = compareInterval;
       copy.format = format;
       return copy;
     }
@@ -132,6 +135,7 @@ public final class NodeConfig {
       case "queue-bytes" -> withQueueBytes(value.bytes(1, Long.MAX_VALUE));
       case "snapshot-after" -> withSnapshotAfterBytes(value.bytes(1, Long.MAX_VALUE));
       case "snapshot-rate" -> withSnapshotBytesPerSecond(readRate(value));
+      case "compare-interval" -> withCompareInterval(value.duration());
       case "format" -> withFormat(value.integer(Formats.OLDEST, Formats.NEWEST));
       default -> this;
     };
@@ -244,6 +248,15 @@ public final class NodeConfig {
   public NodeConfig withSnapshotBytesPerSecond(long bytes) {
     requirePositive("snapshot-rate", bytes);
     return with(next -> next.snapshotBytesPerSecond = bytes);
+  }
+
+  /** How often members compare their states; 10 minutes by default, and zero for never. */
+  public Duration compareInterval() {
+    return settings.compareInterval;
+  }
+
+  public NodeConfig withCompareInterval(Duration interval) {
+    return with(next -> next.compareInterval = requireTimeout("compare-interval", interval, 0));
   }
 
   /** The highest format that this node uses; by default the newest of this build. */

@@ -41,8 +41,6 @@ final class NodeEngine implements Transport.Listener {
   private static final long UNSYNCED_BYTES_MAX = 1 << 20;
   private static final int SWEEP_TICKS = 60 * Ticks.ELECTION;
   private static final long WARNING_INTERVAL_NS = 60_000_000_000L;
-  private static final long DRAIN_NS = 500_000_000;
-  private static final long SHUTDOWN_NS = 1_500_000_000;
   private static final long SHUTDOWN_POLL_NS = 5_000_000;
   private static final String CLOSED = "the node is closed";
 
@@ -53,14 +51,14 @@ final class NodeEngine implements Transport.Listener {
   private final long tickNs;
   private final UnjoinedGroups unjoined;
   private final Map<Long, GroupHost> groups = new LinkedHashMap<>();
-  private final List<GroupDeletion> deletions = new ArrayList<>();
+  private final List<Departure> departures = new ArrayList<>();
   private final Deque<GroupHost> active = new ArrayDeque<>();
   private final Queue<Submission> inbox = new ConcurrentLinkedQueue<>();
 
   /** What {@link #abandon} must end, including what has not reached the loop. */
   private final Queue<GroupHost> allHosts = new ConcurrentLinkedQueue<>();
 
-  private final Queue<GroupDeletion> allDeletions = new ConcurrentLinkedQueue<>();
+  private final Queue<Departure> allDepartures = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean turnScheduled = new AtomicBoolean();
   private final CompletableFuture<Void> terminated;
   private volatile boolean closing;
@@ -114,16 +112,16 @@ final class NodeEngine implements Transport.Listener {
     return host.joined();
   }
 
-  synchronized CompletableFuture<Void> delete(GroupName name) {
-    GroupDeletion deletion = new GroupDeletion(node, name);
+  synchronized CompletableFuture<Void> depart(GroupName name, boolean erases) {
+    Departure departure = new Departure(node, name, erases);
     if (closing) {
-      deletion.fail(CLOSED);
+      departure.fail(CLOSED);
     } else {
-      allDeletions.removeIf(GroupDeletion::isOver);
-      allDeletions.add(deletion);
-      loop.execute(() -> startDeletion(deletion));
+      allDepartures.removeIf(Departure::isOver);
+      allDepartures.add(departure);
+      loop.execute(() -> startDeparture(departure));
     }
-    return deletion.result();
+    return departure.result();
   }
 
   void submit(GroupHost host, Request request) {
@@ -160,7 +158,7 @@ final class NodeEngine implements Transport.Listener {
     stopped = true;
     refuseInbox();
     allHosts.forEach(host -> host.abandon(message));
-    allDeletions.forEach(deletion -> deletion.fail(message));
+    allDepartures.forEach(departure -> departure.fail(message));
     terminated.complete(null);
   }
 
@@ -180,10 +178,11 @@ final class NodeEngine implements Transport.Listener {
 
   private void open(GroupHost host) {
     GroupHost existing = groups.get(host.name().key());
+    Departure departure = departureOf(host.name());
     if (diskFailure != null) {
       host.refuseJoin(diskFailure, null);
-    } else if (isBeingDeleted(host.name())) {
-      host.refuseJoin("it is being deleted", null);
+    } else if (departure != null) {
+      host.refuseJoin("it is being " + departure.participle(), null);
     } else if (existing != null && !existing.joined().isCompletedExceptionally()) {
       host.refuseJoin("it is already joined", null);
     } else {
@@ -193,24 +192,27 @@ final class NodeEngine implements Transport.Listener {
     }
   }
 
-  private void startDeletion(GroupDeletion deletion) {
+  private void startDeparture(Departure departure) {
+    Departure earlier = departureOf(departure.name());
     if (diskFailure != null) {
-      deletion.fail(diskFailure);
-    } else if (isBeingDeleted(deletion.name())) {
-      deletion.fail("it is already being deleted");
+      departure.fail(diskFailure);
+    } else if (earlier != null) {
+      departure.fail("it is already being " + earlier.participle());
     } else {
-      deletions.add(deletion);
-      unjoined.deleted(deletion.name());
-      GroupHost host = groups.remove(deletion.name().key());
-      deletion.start(host);
-      allHosts.remove(host);
-      node.groups = groups.size();
+      departures.add(departure);
+      departure.start(groups.get(departure.name().key()), () -> forget(departure));
     }
   }
 
-  private boolean isBeingDeleted(GroupName name) {
-    deletions.removeIf(GroupDeletion::isOver);
-    return deletions.stream().anyMatch(each -> each.name().equals(name));
+  private void forget(Departure departure) {
+    allHosts.remove(groups.remove(departure.name().key()));
+    node.groups = groups.size();
+    unjoined.departed(departure.name(), departure.erases());
+  }
+
+  private @Nullable Departure departureOf(GroupName name) {
+    departures.removeIf(Departure::isOver);
+    return departures.stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
   }
 
   private void activate(GroupHost host) {
@@ -345,16 +347,16 @@ final class NodeEngine implements Transport.Listener {
 
   private void stopGroups(Reason reason, String message) {
     groups.values().forEach(host -> host.stop(reason, message, null));
-    deletions.forEach(deletion -> deletion.fail(message));
+    departures.forEach(departure -> departure.fail(message));
   }
 
   private void continueShutdown(long startNs) {
     long elapsedNs = loop.nanoTime() - startNs;
     boolean ready = inbox.isEmpty();
     for (GroupHost host : groups.values()) {
-      ready &= host.prepareToStop(elapsedNs < DRAIN_NS);
+      ready &= host.prepareToStop(elapsedNs);
     }
-    if (ready || elapsedNs >= SHUTDOWN_NS) {
+    if (ready || elapsedNs >= GroupHost.STOP_NS) {
       stop();
     } else {
       loop.schedule(() -> continueShutdown(startNs), SHUTDOWN_POLL_NS);

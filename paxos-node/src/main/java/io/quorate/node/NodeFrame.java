@@ -54,4 +54,13 @@ sealed interface NodeFrame {
 
   /** The fetched snapshot had a wrong checksum, so its owner should write a new one. */
   record SnapshotDamaged(long slot) implements NodeFrame {}
+
+  /** The digest of the sender's state when it had applied the slots below this one. Format 3. */
+  record Digest(long slot, int version, long value) implements NodeFrame {}
+
+  /** Asks the leader for {@link Progress}. Format 3. */
+  record ProgressRequest() implements NodeFrame {}
+
+  /** For each member that follows the sender, its next slot. Format 3. */
+  record Progress(Map<Integer, Long> nextSlots) implements NodeFrame {}
 }

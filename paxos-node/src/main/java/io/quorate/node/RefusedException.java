@@ -19,7 +19,7 @@ public final class RefusedException extends RuntimeException {
     NOT_A_MEMBER,
     /** The change of members or of the leader is not possible. */
     INVALID_CHANGE,
-    /** The node is closed, or the group was deleted here. */
+    /** The node is closed, or the group was left or deleted here. */
     CLOSED,
     /** The state machine or the disk has failed. */
     FAILED,

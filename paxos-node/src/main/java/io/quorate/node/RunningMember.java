@@ -45,12 +45,12 @@ final class RunningMember implements ReplicaDriver.Listener {
   private final CatchUpServer catchUpServer;
   private final CatchUpClient catchUpClient;
   private final MemberHealth health;
+  private final StateComparison comparison;
   private final Reporter reporter;
   private Roster roster;
   private boolean statusChanged = true;
   private boolean removed;
   private boolean resigning;
-  private long chosenBelow;
   private long nextMaintenance;
 
   RunningMember(
@@ -76,7 +76,8 @@ final class RunningMember implements ReplicaDriver.Listener {
     catchUpServer = new CatchUpServer(group, replica, recent, snapshots);
     catchUpClient = new CatchUpClient(group, replica, snapshots, proposals::snapshotInstalled);
     health = new MemberHealth(group, driver, reconfigurer, addresses, catchUpClient, snapshots);
-    reporter = new Reporter(group, replica, state, reconfigurer, addresses, snapshots);
+    comparison = new StateComparison(group, state, snapshots);
+    reporter = new Reporter(group, driver, state, reconfigurer, addresses, snapshots, comparison);
   }
 
   void start(Loader.Loaded loaded) {
@@ -97,10 +98,7 @@ final class RunningMember implements ReplicaDriver.Listener {
       case GroupOperation.Create _ -> request.answer();
       case BackupJob job -> job.start(group, request);
       case GroupOperation.Snapshot _ -> snapshots.request(request);
-      case GroupOperation.Report report -> {
-        report.result().set(reporter.report(lagSlots()));
-        request.answer();
-      }
+      case GroupOperation.Report _ -> reporter.request(request);
       case GroupOperation _ when removed ->
           request.fail(Reason.NOT_A_MEMBER, MemberHealth.NOT_A_MEMBER);
       case Command.Change change -> submit(request, change);
@@ -165,6 +163,9 @@ final class RunningMember implements ReplicaDriver.Listener {
       case NodeFrame.SnapshotFetch fetch -> catchUpServer.onFetch(peer, fetch);
       case NodeFrame.SnapshotChunk chunk -> catchUpClient.onChunk(peer, chunk);
       case NodeFrame.SnapshotDamaged(long slot) -> catchUpServer.onDamaged(slot, "wrong checksum");
+      case NodeFrame.Digest digest -> comparison.onDigest(peer, digest);
+      case NodeFrame.ProgressRequest _ -> group.send(peer, reporter.progress());
+      case NodeFrame.Progress progress -> reporter.answer(progress);
     }
   }
 
@@ -187,7 +188,7 @@ final class RunningMember implements ReplicaDriver.Listener {
   }
 
   private void onHeartbeat(int leader, Message.Trust trust) {
-    chosenBelow = Math.max(chosenBelow, trust.chosenBelow());
+    reporter.onChosen(trust.chosenBelow());
     if (replica.isRecovering()) {
       group.send(leader, new NodeFrame.DiskLost());
     }
@@ -239,6 +240,7 @@ final class RunningMember implements ReplicaDriver.Listener {
   void tick() {
     driver.tick();
     health.tick();
+    reporter.tick();
     reconfigurer.tick();
     snapshots.tick();
     catchUpServer.tick();
@@ -264,6 +266,9 @@ final class RunningMember implements ReplicaDriver.Listener {
     }
     if (snapshots.freeMemoryIfIdle()) {
       dropEndedRequests();
+    }
+    if (replica.isLeader()) {
+      comparison.startIfDue(sequencer);
     }
     if (replica.isLeader() && state.format() < group.node().config().format()) {
       upgrade(reconfigurer.commonFormat(addresses.members()));
@@ -313,6 +318,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     event.commitFor(group);
     recent.add(value);
     snapshots.onApplied(value);
+    comparison.onApplied();
   }
 
   private void onResult(Request request, byte[] result) {
@@ -363,7 +369,7 @@ final class RunningMember implements ReplicaDriver.Listener {
   }
 
   long lagSlots() {
-    return Math.max(0, Math.max(chosenBelow, replica.nextSlot()) - state.nextSlot());
+    return reporter.lagSlots();
   }
 
   private void publishStatus() {
@@ -379,7 +385,7 @@ final class RunningMember implements ReplicaDriver.Listener {
             now.acceptors(),
             List.copyOf(learners),
             state.format(),
-            health.report(guard.warning())));
+            NodeHealth.both(comparison.problem(), health.report(guard.warning()))));
   }
 
   String obstacle() {

@@ -12,17 +12,21 @@ import java.util.TreeSet;
  */
 final class UnjoinedGroups {
 
+  private final SharedLog log;
   private final Peers peers;
 
-  /** The keys of the groups that the disk held at the start. These answer once they are joined. */
+  /** The keys of the groups that the disk holds. These answer once they are joined. */
   private final Set<Long> stored = new TreeSet<>();
 
   UnjoinedGroups(SharedLog log, Peers peers) {
     this.peers = peers;
-    for (String name : log.groups()) {
-      if (!GroupMetadata.lacksIdentity(log.group(name).metadata())) {
-        stored.add(GroupName.of(name).key());
-      }
+    this.log = log;
+    log.groups().forEach(this::noteIfStored);
+  }
+
+  private void noteIfStored(String name) {
+    if (!GroupMetadata.lacksIdentity(log.group(name).metadata())) {
+      stored.add(GroupName.of(name).key());
     }
   }
 
@@ -34,7 +38,10 @@ final class UnjoinedGroups {
     }
   }
 
-  void deleted(GroupName name) {
+  void departed(GroupName name, boolean erased) {
     stored.remove(name.key());
+    if (!erased) {
+      noteIfStored(name.text());
+    }
   }
 }

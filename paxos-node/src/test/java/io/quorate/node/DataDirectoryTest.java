@@ -81,6 +81,24 @@ final class DataDirectoryTest {
     assertThat(readAlone(1)).isEqualTo(ALL);
   }
 
+  /**
+   * Its snapshot has the term and "a". Its log has clock readings, a comparison, a claim, "b" in
+   * that term, "x" in another, and "c".
+   */
+  @Test
+  void aDirectoryOfFormat3OpensWithItsStampsAndItsTerm() throws Exception {
+    unpack("format-3.zip", 1);
+    try (Node node = Node.open(OpenNodes.configs(folder, 1).getFirst())) {
+      Group group = node.join(GROUP, new StampedJournal());
+      assertThat(OpenNodes.read(group)).isEqualTo("a@1@304 b@4@2727 c@6@2755");
+      assertThat(group.claimTerm().get()).isGreaterThan(6);
+
+      node.leave(GROUP).get();
+      byte[] entry = node.join(GROUP, new StampedJournal()).propose(Journal.bytes("d")).get();
+      assertThat(StampedJournal.stampOf(Journal.text(entry)).timeMs()).isGreaterThanOrEqualTo(2755);
+    }
+  }
+
   @Test
   void readingADirectoryChangesNoFile() throws IOException {
     Path data = released(1);

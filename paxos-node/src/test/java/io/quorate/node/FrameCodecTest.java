@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
@@ -48,6 +49,12 @@ final class FrameCodecTest {
           new NodeFrame.SnapshotDamaged(8),
           new NodeFrame.Absent());
 
+  private static final List<NodeFrame> OF_FORMAT_3 =
+      List.of(
+          new NodeFrame.Digest(1, -1, 2),
+          new NodeFrame.ProgressRequest(),
+          new NodeFrame.Progress(Map.of(2, 5L)));
+
   static byte[] encode(NodeFrame frame) {
     ByteWriter out = new ByteWriter();
     FrameCodec.encode(GroupName.of("stock").key(), 7, frame, out);
@@ -56,7 +63,8 @@ final class FrameCodecTest {
 
   @Test
   void everyKindIsReadAsItWasWritten() {
-    assertThat(FRAMES).hasSameSizeAs(NodeFrame.class.getPermittedSubclasses());
+    assertThat(NodeFrame.class.getPermittedSubclasses())
+        .hasSize(FRAMES.size() + OF_FORMAT_3.size());
     for (NodeFrame frame : FRAMES) {
       assertThat(encode(FrameCodec.decode(encode(frame), Formats.OLDEST).frame()))
           .isEqualTo(encode(frame));
@@ -71,6 +79,19 @@ final class FrameCodecTest {
     FRAMES.forEach(frame -> checksum.update(encode(frame)));
 
     assertThat(checksum.getValue()).isEqualTo(1843531532L);
+  }
+
+  @Test
+  void theFramesOfFormatThreeAreFixedAndMarked() {
+    CRC32C checksum = new CRC32C();
+    for (NodeFrame frame : OF_FORMAT_3) {
+      checksum.update(encode(frame));
+      assertThat(FrameCodec.decode(encode(frame), Formats.THIRD).frame()).isEqualTo(frame);
+      assertThatThrownBy(() -> FrameCodec.decode(encode(frame), Formats.SECOND))
+          .hasMessageContaining("format 3");
+    }
+
+    assertThat(checksum.getValue()).isEqualTo(4191407673L);
   }
 
   @Test

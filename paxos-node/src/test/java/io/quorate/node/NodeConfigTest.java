@@ -42,6 +42,7 @@ final class NodeConfigTest {
         config.queueBytes(),
         config.snapshotAfterBytes(),
         config.snapshotBytesPerSecond(),
+        config.compareInterval().toMillis(),
         config.format());
   }
 
@@ -61,6 +62,7 @@ final class NodeConfigTest {
         queue-bytes: 1KiB
         snapshot-after: 2KiB
         snapshot-rate: 4 KiB
+        compare-interval: 0s
         format: 1
         """;
     Files.writeString(file, "\uFEFF" + text.replace("\n", "\r\n"), Charset.forName(charset));
@@ -68,7 +70,7 @@ final class NodeConfigTest {
 
     assertThat(config.data()).isEqualTo(file.resolveSibling("state"));
     assertThat(settings(config))
-        .containsExactly(List.of(2, 3), false, 2000L, 3000L, 400L, 5, 1024L, 2048L, 4096L, 1);
+        .containsExactly(List.of(2, 3), false, 2000L, 3000L, 400L, 5, 1024L, 2048L, 4096L, 0L, 1);
   }
 
   @ParameterizedTest

@@ -41,7 +41,7 @@ public final class NodeTrial extends TrialSettings<NodeTrial> {
   }
 
   /**
-   * Tests a state machine of any of the three kinds that a node accepts.
+   * Tests a state machine of any kind that a node accepts.
    *
    * @param copies creates a machine in its initial state, each time a node starts
    */

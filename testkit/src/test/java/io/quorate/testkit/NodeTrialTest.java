@@ -18,6 +18,9 @@ import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
+import io.quorate.node.FrozenQueryMachine;
+import io.quorate.node.Stamp;
+import io.quorate.node.StampedStateMachine;
 import io.quorate.node.StreamingStateMachine;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.PiecewiseStateMachine;
@@ -31,7 +34,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +87,53 @@ class NodeTrialTest {
     public void restore(InputStream in) throws IOException {
       restore(in.readAllBytes());
     }
+  }
+
+  /**
+   * Adds the logged time to each command, and answers from a copy or wrongly from the live state.
+   */
+  private static final class TimedStock extends Stock
+      implements StampedStateMachine, FrozenQueryMachine {
+    private final boolean freezes;
+    private final AtomicLong latestMs;
+
+    TimedStock(boolean freezes, AtomicLong latestMs) {
+      this.freezes = freezes;
+      this.latestMs = latestMs;
+    }
+
+    @Override
+    public byte[] apply(byte[] command, Stamp stamp) {
+      latestMs.accumulateAndGet(stamp.timeMs(), Math::max);
+      super.apply(command);
+      super.apply(Long.toString(stamp.timeMs()).getBytes(UTF_8));
+      return query(command);
+    }
+
+    @Override
+    public byte[] apply(byte[] command) {
+      return StampedStateMachine.super.apply(command);
+    }
+
+    @Override
+    public Optional<Supplier<byte[]>> freezeQuery(byte[] question) {
+      byte[] frozen = query(question);
+      return Optional.of(() -> freezes ? frozen : query(question));
+    }
+  }
+
+  @Test
+  void aMachineGetsStampsAndFrozenQueries() {
+    AtomicLong latestMs = new AtomicLong();
+
+    assertThat(trial(() -> new TimedStock(true, latestMs)).check().runs()).isEqualTo(10);
+    assertThat(latestMs).hasValueGreaterThan(100);
+  }
+
+  @Test
+  void aViewThatIsNotFrozenIsFound() {
+    assertThat(failure(trial(() -> new TimedStock(false, new AtomicLong()))))
+        .hasMessageContainingAll("answered \"count\"", "a single copy");
   }
 
   /** Saves the state as it is when the piece is asked for, not as it was at {@code save}. */

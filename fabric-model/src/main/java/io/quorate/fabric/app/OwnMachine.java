@@ -39,6 +39,11 @@ public record OwnMachine(
     return new OwnMachine(copies, commands, questions, specification, isBinary, listener);
   }
 
+  /** The same, with other copies. */
+  public OwnMachine withCopies(Supplier<? extends StateMachine> others) {
+    return new OwnMachine(others, commands, questions, specification, isBinary, onThrown);
+  }
+
   /** A request or a reply as text. */
   public String text(byte[] bytes) {
     return isBinary ? HexFormat.of().formatHex(bytes) : new String(bytes, UTF_8);

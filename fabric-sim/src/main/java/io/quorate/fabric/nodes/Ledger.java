@@ -1,11 +1,13 @@
 package io.quorate.fabric.nodes;
 
 import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.node.Stamp;
 import io.quorate.paxos.machine.StateMachine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -16,7 +18,7 @@ final class Ledger {
 
   /** A command, with the single copy's result and its digest afterwards. */
   @SuppressWarnings("ArrayRecordComponent") // Entries are never compared or printed.
-  private record Entry(int operation, byte[] command, byte[] result, long digest) {}
+  private record Entry(int operation, byte[] command, Stamp stamp, byte[] result, long digest) {}
 
   private static final int SHOWN_MAX = 200;
 
@@ -65,7 +67,7 @@ final class Ledger {
   }
 
   /** A member has applied the command that follows those that it had. */
-  void applied(WatchedMachine member, int operation, byte[] command, byte[] result) {
+  void applied(WatchedMachine member, int operation, byte[] command, Stamp stamp, byte[] result) {
     context.log(
         member.toString(),
         TraceEvent.Kind.DELIVERED,
@@ -74,13 +76,18 @@ final class Ledger {
                 .formatted(member.commands(), show(command), show(result)));
     int index = member.commands() - 1;
     if (index == entries.size()) {
-      append(operation, command);
+      append(operation, command, stamp);
     }
     Entry entry = entries.get(index);
     if (entry.operation() != operation) {
       context.violated(
           NodeInvariant.SAME_COMMANDS,
           "%s applied %s in place of %s".formatted(member, show(command), show(entry.command())));
+    } else if (!stamp.equals(entry.stamp())) {
+      context.violated(
+          NodeInvariant.SAME_COMMANDS,
+          "%s applied %s with %s in place of %s"
+              .formatted(member, show(command), stamp, entry.stamp()));
     } else if (!Arrays.equals(result, entry.result())) {
       differs(member, command, result, entry.result());
     } else if (!hasRightDigest(member)) {
@@ -90,7 +97,7 @@ final class Ledger {
     }
   }
 
-  private void append(int operation, byte[] command) {
+  private void append(int operation, byte[] command, Stamp stamp) {
     if (executed.get(operation) || refused.get(operation)) {
       context.violated(
           NodeInvariant.SAME_COMMANDS,
@@ -103,7 +110,11 @@ final class Ledger {
             () -> "apply(" + show(command) + ") of a single copy",
             () ->
                 new Entry(
-                    operation, command, single.apply(command.clone()).clone(), single.digest())));
+                    operation,
+                    command,
+                    stamp,
+                    WatchedMachine.applyTo(single, command.clone(), stamp).clone(),
+                    single.digest())));
     context.watcher().applied(entries.size() - 1, command);
   }
 
@@ -112,19 +123,30 @@ final class Ledger {
     return (rank << Integer.SIZE) | operation;
   }
 
-  /** The answer of a member that lags is left to the check of the history. */
-  void answered(WatchedMachine member, int operation, byte[] question, byte[] answer) {
+  /**
+   * A member has taken a question at its present state. Returns the check for its answer, which may
+   * come later from a frozen view. The answer of a member that lags is left to the history's check.
+   */
+  Consumer<byte[]> asked(WatchedMachine member, int operation, byte[] question) {
     context.history().position(operation, position(2L * member.commands(), operation));
     requireUnchanged(member, () -> "query(" + show(question) + ")");
-    if (member.commands() == entries.size()) {
-      byte[] expected =
-          call(
-              () -> "query(" + show(question) + ") of a single copy",
-              () -> single.query(question.clone()));
+    if (member.commands() < entries.size()) {
+      return _ -> {};
+    }
+    byte[] expected =
+        call(
+            () -> "query(" + show(question) + ") of a single copy",
+            () -> single.query(question.clone()).clone());
+    return answer -> {
       if (!Arrays.equals(answer, expected)) {
         differs(member, question, answer, expected);
       }
-    }
+    };
+  }
+
+  /** The stamps of the commands, in order. */
+  List<Stamp> stamps() {
+    return entries.stream().map(Entry::stamp).toList();
   }
 
   void refused(int operation, byte[] command) {

@@ -1,9 +1,12 @@
 package io.quorate.fabric.nodes;
 
+import io.quorate.check.model.Model;
 import io.quorate.fabric.app.ListedRequest;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.sim.SwitchFaults;
 import io.quorate.node.Group;
+import io.quorate.node.Stamp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -186,5 +189,12 @@ public final class NodeCluster {
   /** Those of the restores that replaced the older state of a member that lagged. */
   public long catchUps() {
     return ledger.catchUps();
+  }
+
+  /** The model for the history so far. */
+  public Model<?> model() {
+    List<Stamp> stamps = ledger.stamps();
+    OwnMachine machine = context.machine();
+    return machine.withCopies(() -> new ReplayedStamps(machine.machine(), stamps)).model();
   }
 }

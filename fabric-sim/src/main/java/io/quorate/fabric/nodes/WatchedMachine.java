@@ -1,11 +1,16 @@
 package io.quorate.fabric.nodes;
 
+import io.quorate.node.FrozenQueryMachine;
+import io.quorate.node.Stamp;
+import io.quorate.node.StampedStateMachine;
 import io.quorate.node.StreamingStateMachine;
 import io.quorate.paxos.machine.PiecewiseStateMachine;
 import io.quorate.paxos.machine.StateMachine;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +18,8 @@ import java.util.function.Supplier;
  * where a copy is, it takes the operation's number from the front of each request, and puts its
  * count of commands in front of each snapshot.
  */
-sealed class WatchedMachine implements StateMachine permits WatchedPieces, WatchedStream {
+sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
+    permits WatchedPieces, WatchedStream {
 
   private final String name;
   private final StateMachine machine;
@@ -62,18 +68,47 @@ sealed class WatchedMachine implements StateMachine permits WatchedPieces, Watch
     return saving;
   }
 
+  /** Applies a command to a machine of any kind. */
+  static byte[] applyTo(StateMachine machine, byte[] command, Stamp stamp) {
+    return machine instanceof StampedStateMachine stamped
+        ? stamped.apply(command, stamp)
+        : machine.apply(command);
+  }
+
   @Override
-  public final byte[] apply(byte[] request) {
-    byte[] result = reply("apply", request, () -> machine.apply(rest(request)));
+  public final boolean needsTime() {
+    return machine instanceof StampedStateMachine stamped && call("needsTime", stamped::needsTime);
+  }
+
+  @Override
+  public final byte[] apply(byte[] request, Stamp stamp) {
+    byte[] result = reply("apply", request, () -> applyTo(machine, rest(request), stamp));
     commands++;
-    ledger.applied(this, number(request), rest(request), result);
+    ledger.applied(this, number(request), rest(request), stamp, result);
     return result;
+  }
+
+  @Override
+  public final Optional<Supplier<byte[]>> freezeQuery(byte[] request) {
+    if (!(machine instanceof FrozenQueryMachine freezing)) {
+      return Optional.empty();
+    }
+    return call("freezeQuery", () -> freezing.freezeQuery(rest(request)))
+        .map(
+            view -> {
+              Consumer<byte[]> check = ledger.asked(this, number(request), rest(request));
+              return () -> {
+                byte[] answer = reply("the view for query", request, view);
+                check.accept(answer);
+                return answer;
+              };
+            });
   }
 
   @Override
   public final byte[] query(byte[] request) {
     byte[] answer = reply("query", request, () -> machine.query(rest(request)));
-    ledger.answered(this, number(request), rest(request), answer);
+    ledger.asked(this, number(request), rest(request)).accept(answer);
     return answer;
   }
 

@@ -74,7 +74,7 @@ final class NodeRun implements ClusterWatcher, FaultWatcher {
   RunResult execute(Budget budget) {
     Run.reportingExceptions(this::simulate, this::violated);
     History recorded = history.history();
-    Verdict verdict = Checker.check(recorded, scenario.application().model(), budget);
+    Verdict verdict = Checker.check(recorded, cluster.model(), budget);
     int group = scenario.fabric().group().id();
     return new RunResult(
         recorder.digest(),
