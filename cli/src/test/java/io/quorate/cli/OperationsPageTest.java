@@ -43,7 +43,7 @@ final class OperationsPageTest {
           .ints(10_000, 32_000)
           .distinct()
           .filter(OperationsPageTest::isFree)
-          .limit(4)
+          .limit(8)
           .toArray();
 
   private static boolean isFree(int port) {
@@ -56,6 +56,12 @@ final class OperationsPageTest {
 
   @BeforeEach
   void found() throws IOException {
+    writeFiles();
+    start(1, 2, 3);
+    assertThat(ask(1, "put colour blue")).isEqualTo("ok");
+  }
+
+  private void writeFiles() throws IOException {
     for (int id = 1; id <= 4; id++) {
       Files.writeString(
           file(id),
@@ -70,8 +76,6 @@ final class OperationsPageTest {
           """
               .formatted(id, address(id), id, address(1), address(2), address(3)));
     }
-    start(1, 2, 3);
-    assertThat(ask(1, "put colour blue")).isEqualTo("ok");
   }
 
   @AfterEach
@@ -196,12 +200,26 @@ final class OperationsPageTest {
   @Test
   void replaceAMember() {
     start(4);
+    group(1).addLearner(4, address(4)).join();
+    group(1).promote(4).join();
     stop(2);
-    group(1).replace(2, 4, address(4)).join();
+    group(1).remove(2).join();
     assertThat(ask(4, "get colour")).isEqualTo("ok blue");
     assertThat(node("status d.yaml").out())
         .contains("member    4: ")
         .doesNotContain("member    2: ");
+  }
+
+  @Test
+  void moveAGroup() throws IOException {
+    IntStream.of(1, 2, 3).forEach(id -> group(1).add(id, address(id)).join());
+    stop(1, 2, 3);
+    System.arraycopy(ports, 4, ports, 0, 4);
+    writeFiles();
+    start(1, 2, 3);
+    IntStream.of(1, 2, 3).forEach(id -> group(1).add(id, address(id)).join());
+    assertThat(ask(3, "get colour")).isEqualTo("ok blue");
+    assertThat(node("status c.yaml").out()).contains(address(1), address(2));
   }
 
   @Test
