@@ -17,6 +17,9 @@
  * from creating it twice. {@code Roster} and {@code Reconfigurer} change its members, and {@code
  * Compaction}, {@code CatchUpServer} and {@code CatchUpClient} handle snapshots.
  *
+ * <p>{@code LeaderTerm} and {@code LeaderClock} keep terms and logged time. {@code Reporter} and
+ * {@code StateComparison} tell how the members are doing.
+ *
  * <p>{@code BackupJob} backs up a running member and {@code StoredMember} a stopped one; {@code
  * Founding} begins a new group with either. An operator's tools use {@link
  * io.quorate.node.DataDirectory}, which reaches a running node through its {@code ControlServer}.
