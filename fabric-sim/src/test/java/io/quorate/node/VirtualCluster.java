@@ -62,6 +62,7 @@ final class VirtualCluster {
 
   UnaryOperator<NodeConfig> settings = UnaryOperator.identity();
   Supplier<StateMachine> machines = Journal::new;
+  IntFunction<StateMachine> machinesOf = _ -> machines.get();
   Loss loss = (_, _, _) -> false;
 
   /** The rate of the link from one node to another; 0 for any. */
@@ -130,7 +131,7 @@ final class VirtualCluster {
   }
 
   Group join(int id) {
-    groups.put(id, get(node(id).joinAsync(GROUP, machines.get(), founders)));
+    groups.put(id, get(node(id).joinAsync(GROUP, machinesOf.apply(id), founders)));
     return group(id);
   }
 
