@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
@@ -204,6 +205,12 @@ final class NodeTest {
       assertThat(count(registry, "log.syncs", "node", "77")).isPositive();
       assertThat(registry.get("quorate.group.leader").tag("group", "stock").gauge().value())
           .isEqualTo(77);
+      assertThat(registry.get("quorate.log.sync").functionTimer().mean(TimeUnit.NANOSECONDS))
+          .isPositive();
+      assertThat(registry.get("quorate.log.written.bytes").meter().getId().getBaseUnit())
+          .isEqualTo("bytes");
+      assertThat(registry.getMeters())
+          .allSatisfy(each -> assertThat(each.getId().getDescription()).isNotBlank());
       assertThat(NodesPageTest.page())
           .contains(registry.getMeters().stream().map(each -> each.getId().getName()).toList());
       node.delete("stock").get();

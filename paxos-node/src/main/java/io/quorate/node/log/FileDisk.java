@@ -48,6 +48,11 @@ public final class FileDisk implements Disk {
     return log.figures();
   }
 
+  /** The time that all syncs have taken together. For any thread. */
+  public long totalSyncNs() {
+    return log.totalSyncNs();
+  }
+
   @Override
   public long salt() {
     return log.salt();

@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.HdrHistogram.SynchronizedHistogram;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class LogWriter {
   private final ScheduledExecutorService files =
       Executors.newSingleThreadScheduledExecutor(thread("log files"));
   private final SynchronizedHistogram syncNs = new SynchronizedHistogram(SYNC_NS_MAX, 3);
+  private final AtomicLong totalSyncNs = new AtomicLong();
   private final AtomicBoolean hasFailed = new AtomicBoolean();
   private final ByteBuffer staging = ByteBuffer.allocateDirect(STAGING_BYTES);
   private final Slowness slowness = new Slowness();
@@ -74,6 +76,10 @@ final class LogWriter {
     return syncNs;
   }
 
+  long totalSyncNs() {
+    return totalSyncNs.get();
+  }
+
   @FunctionalInterface
   interface Work {
     void run() throws IOException;
@@ -94,7 +100,9 @@ final class LogWriter {
           segments.force();
           slowness.delay(from);
           mark.synced(group.offset() + group.count());
-          syncNs.recordValue(Math.min(System.nanoTime() - from, SYNC_NS_MAX));
+          long tookNs = System.nanoTime() - from;
+          totalSyncNs.addAndGet(tookNs);
+          syncNs.recordValue(Math.min(tookNs, SYNC_NS_MAX));
           done.run();
         },
         new CompletableFuture<>());

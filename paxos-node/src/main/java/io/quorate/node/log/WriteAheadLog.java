@@ -340,6 +340,10 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
     return counts.figures(folder.segmentBytes(), writer.syncNs().copy());
   }
 
+  long totalSyncNs() {
+    return writer.totalSyncNs();
+  }
+
   /**
    * Makes all appended bytes durable, marks the log as closed cleanly, and releases the folder.
    * Pending callbacks are not called. A second call does nothing. A log that a crash has torn, or
