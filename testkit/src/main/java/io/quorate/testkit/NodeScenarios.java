@@ -47,6 +47,11 @@ final class NodeScenarios {
   private static final long LATENCY_NS_LEAST = 10_000;
   private static final int LATENCY_SCALES = 6;
 
+  /** Carries as much in an election timeout as 2.5 Mbit/s in the default one. */
+  private static final long RATE_LEAST = 50_000_000;
+
+  private static final int RATE_SCALES = 8;
+
   /**
    * A fabric must have a client and its switch. They take no part: callers are in the nodes'
    * processes.
@@ -115,9 +120,11 @@ final class NodeScenarios {
   /** Some runs have spare nodes and changes of members; the others may lose a disk. */
   Scenario drawn(long seed) {
     Fabric fabric = random(seed, "changes").nextInt(CHANGES_ONE_IN) == 0 ? changing : fixed;
+    boolean disksHang = random(seed, "hangs").nextBoolean();
     List<TimedFault> faults =
         Swarm.draw(fabric, random(seed, "faults"), START_NS, endNs(seed)).faults().stream()
             .map(each -> each.with(withMajorities(withoutEdge(each.fault()))))
+            .map(each -> disksHang ? each.with(hanging(each.fault())) : each)
             .filter(each -> appliesToNodes(each.fault()))
             .toList();
     return scenario(seed, fabric, FaultSchedule.keeping(faults), endNs(seed));
@@ -151,14 +158,19 @@ final class NodeScenarios {
     Workload workload =
         Workload.parse("kv:reads=33,think=8ms,timeout-max=800ms,clients=" + clients);
     return new Scenario(
-        withLatencies(fabric, random(seed, "latencies")), workload, faults, seed, endNs, machine);
+        withLinks(fabric, random(seed, "latencies"), random(seed, "rates")),
+        workload,
+        faults,
+        seed,
+        endNs,
+        machine);
   }
 
   private static SeededRandom random(long seed, String purpose) {
     return new SeededRandom(seed).split(purpose);
   }
 
-  private static Fabric withLatencies(Fabric fabric, SeededRandom random) {
+  private static Fabric withLinks(Fabric fabric, SeededRandom random, SeededRandom rates) {
     List<Link> between = fabric.switchLinks();
     List<Link> links = new ArrayList<>();
     for (Link link : fabric.links()) {
@@ -172,7 +184,9 @@ final class NodeScenarios {
               link.a(),
               link.b(),
               new Latency.Constant(delayNs),
-              link.bitsPerSecond(),
+              between.contains(link)
+                  ? RATE_LEAST << rates.nextInt(RATE_SCALES)
+                  : link.bitsPerSecond(),
               link.queueFrames(),
               link.loss(),
               link.backup()));
@@ -218,6 +232,13 @@ final class NodeScenarios {
       case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
       case Fault.ControllerDelay _, Fault.LogLost _, Fault.DiskSetBack _ -> false;
     };
+  }
+
+  /** Makes a slow disk so slow that a sync takes ten election timeouts or more. */
+  private static Fault hanging(Fault fault) {
+    return fault instanceof Fault.SlowDisk slow
+        ? new Fault.SlowDisk(slow.node(), Fault.SlowDisk.TIMES_MOST)
+        : fault;
   }
 
   private static boolean isNode(String name) {
