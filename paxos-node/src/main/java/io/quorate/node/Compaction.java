@@ -21,7 +21,7 @@ final class Compaction {
   /** Bounds the records that a start must hold in memory, however rare snapshots are. */
   private static final long CHECKPOINT_BYTES = 128 << 20;
 
-  private static final long TRIM_BYTES = 16 << 20;
+  private static final long TRIM_BYTES = 2 << 20;
   private static final long IDLE_BYTES = 4 << 10;
   private static final int IDLE_TICKS = 3 * Ticks.ELECTION;
   private static final int RETRY_TICKS = 5 * Ticks.ELECTION;

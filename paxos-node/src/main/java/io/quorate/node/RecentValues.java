@@ -13,11 +13,24 @@ final class RecentValues {
 
   private static final int OVERHEAD_BYTES = 96;
 
+  /** Shorter values stay as they are, so that a quiet group needs no chunk. */
+  private static final int PACKED_BYTES_MIN = 4 << 10;
+
+  private sealed interface Kept {}
+
+  private record Whole(Value value) implements Kept {}
+
+  /** A value whose bytes are in the queue. */
+  private record Packed(long session, long sequence, long position, int length) implements Kept {}
+
+  private static final Kept DROPPED = new Whole(Value.NOOP);
+
+  private final ByteQueue packed = new ByteQueue();
   private final NodeContext node;
   private final long budget;
 
   /** The entries before {@code head} have been dropped. */
-  private List<Value> values = new ArrayList<>();
+  private List<Kept> values = new ArrayList<>();
 
   private int head;
   private long firstSlot;
@@ -41,12 +54,23 @@ final class RecentValues {
 
   @Nullable Value get(long slot) {
     long offset = slot - firstSlot;
-    return offset >= 0 && offset < values.size() - head ? values.get(head + (int) offset) : null;
+    if (offset < 0 || offset >= values.size() - head) {
+      return null;
+    }
+    return switch (values.get(head + (int) offset)) {
+      case Whole(Value value) -> value;
+      case Packed(long session, long sequence, long position, int length) ->
+          Value.of(session, sequence, packed.get(position, length));
+    };
   }
 
   /** Adds the value of the next slot. */
   void add(Value value) {
-    values.add(value);
+    values.add(
+        value.length() < PACKED_BYTES_MIN || value.isChange() || value.isBatch()
+            ? new Whole(value)
+            : new Packed(
+                value.session(), value.sequence(), packed.add(value.bytes()), value.length()));
     bytes += size(value);
     node.recentBytes += size(value);
     if (node.recentBytes > budget) {
@@ -64,7 +88,7 @@ final class RecentValues {
     long limit =
         node.ticks < reservedUntilTick ? Math.max(wantedBytes, reservedBytes) : wantedBytes;
     while (bytes > limit) {
-      int size = size(values.set(head++, Value.NOOP));
+      int size = drop(values.set(head++, DROPPED));
       bytes -= size;
       node.recentBytes -= size;
       firstSlot++;
@@ -73,6 +97,17 @@ final class RecentValues {
       values = new ArrayList<>(values.subList(head, values.size()));
       head = 0;
     }
+  }
+
+  /** Returns the size that the value had. */
+  private int drop(Kept oldest) {
+    return switch (oldest) {
+      case Whole(Value value) -> size(value);
+      case Packed(long _, long _, long position, int length) -> {
+        packed.dropBelow(position + length);
+        yield OVERHEAD_BYTES + length;
+      }
+    };
   }
 
   /** Drops all values; the next one added is that of this slot. */

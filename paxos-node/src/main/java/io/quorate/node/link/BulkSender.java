@@ -49,6 +49,7 @@ final class BulkSender {
   private @Nullable Waiting cut;
 
   private int cutBytes;
+  private byte[] piece = {};
 
   // Positions count the bytes of bulk data since the connection began.
   private long sent;
@@ -129,8 +130,10 @@ final class BulkSender {
       if (isLast) {
         finish(lane, count);
       }
-      byte[] piece = LinkFrames.piece(frame, offset, count);
-      transmit(piece, piece.length, count);
+      int length = LinkFrames.PIECE_HEADER_BYTES + count;
+      piece = piece.length < length ? new byte[length] : piece;
+      LinkFrames.piece(frame, offset, count, piece);
+      transmit(piece, length, count);
     }
   }
 

@@ -24,9 +24,13 @@ final class LinkFrames {
 
   private LinkFrames() {}
 
-  static byte[] piece(byte[] frame, int offset, int count) {
-    ByteBuffer piece = ByteBuffer.allocate(PIECE_HEADER_BYTES + count);
-    return piece.put(PIECE).putInt(frame.length).putInt(offset).put(frame, offset, count).array();
+  /** Writes a piece to the start of the target. */
+  static void piece(byte[] frame, int offset, int count, byte[] target) {
+    ByteBuffer.wrap(target)
+        .put(PIECE)
+        .putInt(frame.length)
+        .putInt(offset)
+        .put(frame, offset, count);
   }
 
   static byte[] probe(long position, Collection<Long> lanes) {

@@ -34,6 +34,9 @@ final class Segment implements AutoCloseable {
   /** Linux sizes its cache folios by the first write, and a large one costs more at every sync. */
   private static final int ZEROS_BYTES = 1 << 16;
 
+  /** A new file is synced in such steps, because the log's own syncs wait behind each of them. */
+  private static final int FILL_STEP_BYTES = 1 << 20;
+
   private final Path file;
   private final FileChannel channel;
   private final long base;
@@ -67,7 +70,11 @@ final class Segment implements AutoCloseable {
     ByteBuffer zeros = ByteBuffer.allocateDirect(Math.min(ZEROS_BYTES, segmentBytes));
     for (long at = header.limit(); at < segmentBytes; ) {
       zeros.clear().limit((int) Math.min(zeros.capacity(), segmentBytes - at));
-      at += channel.write(zeros, at);
+      int count = channel.write(zeros, at);
+      at += count;
+      if (at % FILL_STEP_BYTES < count && at + FILL_STEP_BYTES / 2 < segmentBytes) {
+        channel.force(false);
+      }
     }
     while (header.hasRemaining()) {
       channel.write(header, header.position());
