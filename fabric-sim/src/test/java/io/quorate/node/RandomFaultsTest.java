@@ -155,9 +155,9 @@ final class RandomFaultsTest {
       case 14 -> failingMethods.put(id, METHODS.get(draw(METHODS.size())));
       case 15 -> restartStopped();
       case 18 -> {
- failingMethods.clear(); // It restarts members.
- addressFaults.move(members);
-}
+        failingMethods.clear(); // It restarts members.
+        addressFaults.move(members);
+      }
       case 19 -> addressFaults.cross(id, draw(2) == 0);
       default -> {}
     }

@@ -6,7 +6,9 @@ import io.quorate.node.spi.Parcel;
 import io.quorate.node.spi.Transport;
 import io.quorate.trunk.config.Address;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ final class UnreliableTransport implements Transport, Transport.Listener {
   private final Transport paced;
   private final BiPredicate<Integer, NodeFrame> isLost;
   private final LongSupplier delayNs;
+  private final Map<Integer, Integer> linkChanges = new TreeMap<>();
   private @Nullable Listener node;
   long receivedBytes;
 
@@ -71,7 +74,14 @@ final class UnreliableTransport implements Transport, Transport.Listener {
   @Override
   public void received(int peer, byte[] frame) {
     receivedBytes += frame.length;
-    loop.after(delayNs.getAsLong(), () -> Objects.requireNonNull(node).received(peer, frame));
+    int connection = linkChanges.getOrDefault(peer, 0);
+    loop.after(
+        delayNs.getAsLong(),
+        () -> {
+          if (connection == linkChanges.getOrDefault(peer, 0)) {
+            Objects.requireNonNull(node).received(peer, frame);
+          }
+        });
   }
 
   @Override
@@ -82,11 +92,13 @@ final class UnreliableTransport implements Transport, Transport.Listener {
 
   @Override
   public void up(int peer, int format) {
+    linkChanges.merge(peer, 1, Integer::sum);
     loop.execute(() -> Objects.requireNonNull(node).up(peer, format));
   }
 
   @Override
   public void down(int peer) {
+    linkChanges.merge(peer, 1, Integer::sum);
     loop.execute(() -> Objects.requireNonNull(node).down(peer));
   }
 

@@ -3,8 +3,9 @@ package io.quorate.node.spi;
 import io.quorate.trunk.config.Address;
 
 /**
- * Carries frames between nodes. It may lose, repeat and reorder them, which costs only time. All
- * calls in both directions are on the event loop, and none blocks.
+ * Carries frames between nodes. It may lose, repeat and reorder them, which costs only time; but a
+ * frame must not outlive its connection, since the next one may be with another node. All calls in
+ * both directions are on the event loop, and none blocks.
  */
 public interface Transport {
 
