@@ -103,6 +103,10 @@ final class RandomFaultsTest {
   }
 
   private void finishChange(int id) {
+    if (members.getFirst() == id) {
+      // If it has also moved, only a member that has the group can take its new address.
+      var _ = cluster.group(members.get(1)).add(id, cluster.addresses.apply(id));
+    }
     cluster.get(cluster.group(members.getFirst()).add(id, cluster.addresses.apply(id)));
     if (members.size() > 3 && draw(3) > 0) {
       Group asked = cluster.group(anyMember());
