@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.file.YamlFile;
 import io.quorate.ovs.launch.LiveReload;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;
@@ -11,10 +12,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "reload",
-    header = "Applies a changed pipeline or changed samplers to a running fabric.",
+    header = "Applies a changed fabric file to a running fabric.",
     description = {
       "Sends each switch only the entries that differ, in one bundle. If the file is invalid,"
-          + " nothing changes. Switches, hosts and links must stay the same (docs/live.md)."
+          + " nothing changes. In a plain network, switches, hosts and links may come and go (docs/live.md)."
     },
     footer = {"  sudo ./quorate live reload fabrics/campus.yaml"})
 final class LiveReloadVerb implements Callable<Integer> {
@@ -30,8 +31,9 @@ final class LiveReloadVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     ProjectFiles.Found file = new ProjectFiles(console.home()).foundFabric(fabricName);
-    Fabric changed = FabricFile.parse(file.text());
-    LiveFabric running = LiveVerb.told(console, () -> LiveFabrics.open(changed.name()));
+    String name = FabricFile.parse(file.text()).name();
+    LiveFabric running = LiveVerb.told(console, () -> LiveFabrics.open(name));
+    Fabric changed = FabricFile.parseChanged(YamlFile.parse(file.text()), running.fabric());
     if (changed.pipeline() == null && changed.sampling() != null) {
       reload(running, changed);
       return ExitCode.FINE;

@@ -1,6 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.run.LiveRun;
@@ -87,13 +91,23 @@ final class LiveRunVerb implements Callable<Integer> {
         scenario.application());
   }
 
+  /** A reload keeps the ports and addresses that the file leaves to defaults. */
+  private Fabric asReloaded(Fabric wanted, Fabric running) {
+    if (wanted.hasPaxos()) {
+      return wanted;
+    }
+    TextFile file = new ProjectFiles(console.home()).foundFabric(fabricName).text();
+    return FabricFile.parseChanged(YamlFile.parse(file), running).with(wanted.pipeline());
+  }
+
   private Integer run(LiveScenario scenario) {
     LiveRun.refuseMoments(scenario.faults());
     Path place = UpOptions.defaults().runDirectory(scenario.fabric().name());
     boolean running = LiveFabric.isOne(place);
     if (running) {
       LiveBuildOptions.requireNone(console, spec.commandLine().getParseResult());
-      LiveFabrics.requireSame(LiveFabric.open(place), scenario.fabric(), fabricName);
+      LiveFabric live = LiveFabric.open(place);
+      LiveFabrics.requireSame(live, asReloaded(scenario.fabric(), live.fabric()), fabricName);
     }
     if (scenario.fabric().hasPaxos()) {
       LaunchOptions launch =

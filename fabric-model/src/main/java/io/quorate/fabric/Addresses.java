@@ -39,6 +39,16 @@ final class Addresses {
     return address;
   }
 
+  /** Keeps defaults off an address; false if the file gives it. */
+  boolean reserveIpv4(int address) {
+    return ipv4s.putIfAbsent(address, null) == null;
+  }
+
+  /** Keeps defaults off an address; false if the file gives it. */
+  boolean reserveMac(long address) {
+    return macs.putIfAbsent(address, null) == null;
+  }
+
   /** Takes the first free IPv4 address from this one on; call it when all given ones are taken. */
   int freeIpv4(int from) {
     int address = from;

@@ -33,6 +33,16 @@ public final class FabricFile {
   }
 
   /**
+   * Reads a changed description of a running fabric. Where it leaves them to defaults, the ports
+   * and hosts that stay keep their numbers and addresses, and new ones get unused ones.
+   *
+   * @throws BadFile if anything in it is wrong
+   */
+  public static Fabric parseChanged(Entry root, Fabric running) {
+    return FabricReader.read(root, false, running);
+  }
+
+  /**
    * As {@link #parse}, for a discovered network: clients may also be attached to group members.
    *
    * @throws BadFile if anything in it is wrong

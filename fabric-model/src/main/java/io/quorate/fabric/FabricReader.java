@@ -31,7 +31,11 @@ final class FabricReader {
   private final boolean clientsOnMembers;
   private final boolean plainHosts;
 
-  private FabricReader(Fields top, boolean clientsOnMembers) {
+  /** The earlier version whose defaults stay, if there is one. */
+  private final @Nullable Fabric running;
+
+  private FabricReader(Fields top, boolean clientsOnMembers, @Nullable Fabric running) {
+    this.running = running;
     this.top = top;
     this.clientsOnMembers = clientsOnMembers;
     this.nodes = new Nodes(top.need("switches", NODES_EXAMPLE), top.get("hosts"), top.has("paxos"));
@@ -40,6 +44,10 @@ final class FabricReader {
   }
 
   static Fabric read(Entry root, boolean clientsOnMembers) {
+    return read(root, clientsOnMembers, null);
+  }
+
+  static Fabric read(Entry root, boolean clientsOnMembers, @Nullable Fabric running) {
     List<String> known =
         List.of(
             "fabric",
@@ -55,7 +63,7 @@ final class FabricReader {
             "controller",
             "expect",
             "sampling");
-    return new FabricReader(root.fields("a fabric", known), clientsOnMembers).fabric();
+    return new FabricReader(root.fields("a fabric", known), clientsOnMembers, running).fabric();
   }
 
   private Fabric fabric() {
@@ -65,13 +73,26 @@ final class FabricReader {
         mtu == null ? MTU_BYTES_DEFAULT : (int) Units.bytes(mtu, MTU_BYTES_MIN, MTU_BYTES_MAX);
     List<Switch> switches = new ArrayList<>();
     for (SwitchDraft draft : nodes.switches()) {
-      switches.add(wiring.numbered(draft));
+      switches.add(wiring.numbered(draft, runningPorts(draft.name())));
     }
 
     Fabric fabric =
         top.has("paxos") ? withPaxos(name, mtuBytes, switches) : plain(name, mtuBytes, switches);
     VxlanFields.check(fabric, nodes);
     return fabric;
+  }
+
+  private List<Switch.Port> runningPorts(String switchName) {
+    return running == null
+        ? List.of()
+        : running.switches().stream()
+            .filter(each -> each.name().equals(switchName))
+            .flatMap(each -> each.ports().stream())
+            .toList();
+  }
+
+  private HostReader hostReader() {
+    return new HostReader(nodes.hosts(), running == null ? List.of() : running.hosts());
   }
 
   private Fabric plain(String name, int mtuBytes, List<Switch> switches) {
@@ -83,7 +104,7 @@ final class FabricReader {
               "add one to hosts, like {host: h1, on: " + switches.getFirst().name() + "}");
     }
     wiring.requireAllReachableFrom(switches.getFirst().name());
-    List<Host> hosts = nodes.hosts().stream().map(new HostReader(nodes.hosts())::inSubnet).toList();
+    List<Host> hosts = nodes.hosts().stream().map(hostReader()::inSubnet).toList();
     return new Fabric(
         name,
         mtuBytes,
@@ -112,7 +133,7 @@ final class FabricReader {
             nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"));
     List<PaxosGroup> groups = services.groups();
     groups.forEach(group -> wiring.requireAllReachableFrom(group.leader()));
-    HostReader reader = new HostReader(nodes.hosts());
+    HostReader reader = hostReader();
     List<Tenant> all = services.withServices(reader.addresses());
     List<Host> hosts =
         nodes.hosts().stream()

@@ -25,8 +25,20 @@ final class HostReader {
   private int dhcpHosts;
 
   /** Reserves the addresses that the file gives, so that no default collides with one. */
-  HostReader(List<Nodes.HostDraft> drafts) {
+  HostReader(List<Nodes.HostDraft> drafts, List<Host> running) {
     drafts.forEach(this::reserveGiven);
+    running.forEach(this::keep);
+  }
+
+  /** The addresses of a host that has left stay reserved too: others may have cached them. */
+  private void keep(Host running) {
+    boolean assigned = running.prefixLength() == PREFIX_OF_ASSIGNED || running.prefixLength() == 0;
+    if (!running.usesDhcp() && addresses.reserveIpv4(running.ipv4()) && assigned) {
+      givenIps.putIfAbsent(running.name(), running.ipv4());
+    }
+    if (addresses.reserveMac(running.mac())) {
+      givenMacs.putIfAbsent(running.name(), running.mac());
+    }
   }
 
   Addresses addresses() {

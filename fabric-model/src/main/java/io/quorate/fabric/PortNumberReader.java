@@ -39,8 +39,11 @@ final class PortNumberReader {
     this.peers = peers;
   }
 
-  /** All ports, ascending. Those that the table leaves out get the lowest free numbers. */
-  List<Switch.Port> read(@Nullable Entry table) {
+  /**
+   * All ports, ascending. Those that the table leaves out keep their number in the running fabric,
+   * or else get the next free numbers after all of its ports.
+   */
+  List<Switch.Port> read(@Nullable Entry table, List<Switch.Port> running) {
     List<Switch.Port> ports = new ArrayList<>();
     if (table != null) {
       table
@@ -48,7 +51,9 @@ final class PortNumberReader {
           .values()
           .forEach(keyed -> ports.add(port(keyed.key(), keyed.value())));
     }
-    int next = 0;
+    List<Switch.Port> kept = new ArrayList<>(running);
+    kept.removeIf(port -> numbers.containsKey(port.number()));
+    int next = running.isEmpty() ? 0 : running.getLast().number();
     for (String peer : unnumbered) {
       Entry other = seen.get(peer);
       if (other != null) {
@@ -56,13 +61,24 @@ final class PortNumberReader {
             node + " has a further link to " + peer,
             "number all its ports to " + peer + ", or none");
       }
-      do {
-        next++;
-      } while (numbers.containsKey(next) || next == PAXOS);
-      ports.add(new Switch.Port(next, defaultName(peer), peer));
+      Switch.Port same =
+          kept.stream().filter(port -> port.peer().equals(peer)).findFirst().orElse(null);
+      if (!kept.remove(same)) {
+        next = freeAfter(next, running);
+      }
+      ports.add(new Switch.Port(same == null ? next : same.number(), defaultName(peer), peer));
     }
     ports.sort(Comparator.comparingInt(Switch.Port::number));
     return ports;
+  }
+
+  private int freeAfter(int number, List<Switch.Port> running) {
+    List<Integer> used = running.stream().map(Switch.Port::number).toList();
+    int next = number;
+    do {
+      next = next % MAX + 1;
+    } while (next == PAXOS || numbers.containsKey(next) || used.contains(next));
+    return next;
   }
 
   /** The neighbour's name; further ports to it are {@code NAME.2} and so on. */

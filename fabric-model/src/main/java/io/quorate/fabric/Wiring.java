@@ -59,9 +59,10 @@ final class Wiring {
   }
 
   /** The switch with its ports numbered. */
-  Switch numbered(SwitchDraft draft) {
+  Switch numbered(SwitchDraft draft, List<Switch.Port> running) {
     return new Switch(
-        draft.name(), new PortNumberReader(draft.name(), of(draft.name())).read(draft.ports()));
+        draft.name(),
+        new PortNumberReader(draft.name(), of(draft.name())).read(draft.ports(), running));
   }
 
   /** Refuses the first switch that has no path to the given one. */

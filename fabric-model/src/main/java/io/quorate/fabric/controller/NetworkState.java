@@ -47,6 +47,15 @@ final class NetworkState implements Snapshot.State {
     NetworkState next = new NetworkState(changed, store);
     down.stream().filter(end -> next.link(end).isPresent()).forEach(next.down::add);
     next.changedLinks.addAll(changedLinks);
+    // A new link has been up for the shortest time, so it displaces none in a spanning tree.
+    Set<Link> known = new LinkedHashSet<>(fabric.links());
+    for (Link link : changed.links()) {
+      if (!known.contains(link)) {
+        next.changedLinks.remove(link.name());
+        next.changedLinks.add(link.name());
+      }
+    }
+    next.changedLinks.retainAll(changed.links().stream().map(Link::name).toList());
     next.unsaved.putAll(unsaved);
     for (App app : changed.apps().apps()) {
       next.stored.put(app.name(), storedOf(app.name()));

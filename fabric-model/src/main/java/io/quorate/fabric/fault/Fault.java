@@ -1,8 +1,12 @@
 package io.quorate.fabric.fault;
 
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
+import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
+import io.quorate.fabric.file.YamlFile;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -489,6 +493,25 @@ public sealed interface Fault {
     @Override
     public String target() {
       return "group " + group + ", " + change.describe();
+    }
+  }
+
+  /** A plain network gets a changed description: other apps, switches, hosts or links. */
+  record Reload(Fabric fabric) implements Fault, AtOnce {
+    static Fault read(FaultNames names, Entry entry) {
+      return new Reload(ReloadReader.read(entry, names.fabric()));
+    }
+
+    /** The whole description, so that a run can be replayed without the file. */
+    @Override
+    public String settings() {
+      return YamlFile.parse(new TextFile(fabric.name(), FabricFile.write(fabric)))
+          .yaml(TextFile.BYTES_MAX);
+    }
+
+    @Override
+    public String target() {
+      return fabric.name();
     }
   }
 

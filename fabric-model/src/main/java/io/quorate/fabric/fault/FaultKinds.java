@@ -32,6 +32,7 @@ public final class FaultKinds {
           ofSwitch("flow-wipe", Fault.FlowWipe.class, Fault.FlowWipe::new),
           new Kind("hand-over", Fault.HandOver.class, Fault.HandOver::read),
           new Kind("reconfigure", Fault.Reconfigure.class, Fault.Reconfigure::read),
+          new Kind(ReloadReader.KEY, Fault.Reload.class, Fault.Reload::read),
           ofDisk("disk-full", Fault.DiskFull.class, Fault.DiskFull::new),
           new Kind("slow-disk", Fault.SlowDisk.class, Fault.SlowDisk::read),
           ofDisk("log-torn", Fault.LogTorn.class, Fault.LogTorn::new),
@@ -62,7 +63,8 @@ public final class FaultKinds {
           "flow-wipe",
           "data-plane-down",
           "controller-cut",
-          "controller-delay");
+          "controller-delay",
+          ReloadReader.KEY);
 
   private FaultKinds() {}
 

@@ -5,6 +5,7 @@ import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,10 @@ final class FaultReader {
   private static final List<String> FAULT_KEYS = faultKeys();
   private static final String EXAMPLE = "crash: S1";
 
-  private final FaultNames names;
   private final MomentReader moments;
+
+  /** The names of the fabric as the reloads so far have left it. */
+  private FaultNames names;
 
   FaultReader(Fabric fabric) {
     this.names = new FaultNames(fabric);
@@ -29,13 +32,26 @@ final class FaultReader {
     List<Fields> written = new ArrayList<>();
     for (Entry entry : top.need("faults", "faults: []").list("a list of faults")) {
       written.add(entry.fields("a fault", FAULT_KEYS));
-      faults.add(timed(written.getLast()));
+    }
+    // A fault can name what a reload before it has added.
+    written.sort(Comparator.comparingLong(FaultReader::startNs));
+    for (Fields fields : written) {
+      faults.add(timed(fields));
+      if (faults.getLast().fault() instanceof Fault.Reload(Fabric changed)) {
+        names = new FaultNames(changed);
+      }
     }
     for (int i = 0; i < faults.size(); i++) {
       requireFault(faults.get(i).after(), written.get(i).get("at"), faults);
       requireFault(faults.get(i).until(), written.get(i).get("until"), faults);
     }
     return FaultSchedule.inOrder(faults);
+  }
+
+  /** Last for a fault that waits for a moment. */
+  private static long startNs(Fields fields) {
+    Entry at = fields.need("at", "at: 1s");
+    return MomentReader.isOne(at) ? Long.MAX_VALUE : Units.timeNs(at, 0, FaultNames.TIME_NS_MAX);
   }
 
   private TimedFault timed(Fields fields) {
@@ -52,6 +68,9 @@ final class FaultReader {
     MomentReader.@Nullable Read begin = MomentReader.isOne(at) ? moments.read(at) : null;
     long atNs = begin == null ? Units.timeNs(at, 0, FaultNames.TIME_NS_MAX) : begin.laterNs();
     Moment after = begin == null ? null : begin.moment();
+    if (after != null && kind.equals(ReloadReader.KEY)) {
+      throw at.bad("a reload cannot wait for a moment", "write a time, like 2s");
+    }
     Fault fault = FaultKinds.of(kind).read().apply(names, fields.need(kind, EXAMPLE));
     Entry duration = fields.get("for");
     Entry end = fields.get("until");

@@ -1,10 +1,12 @@
 package io.quorate.fabric.network;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.controller.Update;
+import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.PaxosApps;
@@ -14,6 +16,7 @@ import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.HostNode;
+import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.SimulatedController;
 import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.Simulator;
@@ -31,7 +34,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,8 @@ public final class Network {
   private final Map<String, SimulatedProber> probers = new LinkedHashMap<>();
   private final List<Violation> violations = new ArrayList<>();
   private final Map<String, HostNode> hosts = new LinkedHashMap<>();
+  private @Nullable Tap frameChecks;
+  private boolean reloaded;
 
   /**
    * Builds the network with the apps that its pipeline names.
@@ -110,12 +114,14 @@ public final class Network {
     }
     description.networkHosts().forEach(each -> hosts.put(each.name(), host(each.name())));
     LoopDetector loops = new LoopDetector(simulator, what -> violated("no forwarding loop", what));
-    for (Cable cable : fabric.cables()) {
-      if (cable.forth().from() instanceof SwitchNode && cable.forth().to() instanceof SwitchNode) {
-        cable.forth().addWatcher(loops);
-        cable.back().addWatcher(loops);
-      }
-    }
+    fabric.forEveryCable(
+        cable -> {
+          if (cable.forth().from() instanceof SwitchNode
+              && cable.forth().to() instanceof SwitchNode) {
+            cable.forth().addWatcher(loops);
+            cable.back().addWatcher(loops);
+          }
+        });
   }
 
   private void addPaxosEntries(Fabric description) {
@@ -157,32 +163,64 @@ public final class Network {
             warn.accept("needless flooding: " + what);
           }
         };
-    Tap checks =
+    boolean first = frameChecks == null;
+    frameChecks =
         Tap.both(
             new IsolationCheck(controller, hosts.values(), leak),
             new FloodCheck(
                 simulator, hosts.values(), () -> calm.getAsBoolean() && channels.isIdle(), flood));
-    for (Cable cable : fabric.cables()) {
-      Stream.of(cable.forth(), cable.back())
-          .filter(lane -> hosts.containsKey(lane.to().name()))
-          .forEach(lane -> lane.addWatcher(checks));
+    reloaded = false;
+    if (first) {
+      fabric.forEveryCable(this::watchArrivals);
+    }
+  }
+
+  private void watchArrivals(Cable cable) {
+    for (Lane lane : List.of(cable.forth(), cable.back())) {
+      if (lane.to() instanceof HostNode host && host.host().role() != Host.Role.SERVICE) {
+        lane.addWatcher(new ArrivalTap(() -> reloaded ? null : frameChecks));
+      }
     }
   }
 
   /** Fills the tables and starts the hosts. No time passes. */
   public void powerOn() {
     fabric.powerOn();
-    for (HostNode host : hosts.values()) {
+    start(List.copyOf(hosts.values()));
+  }
+
+  private void start(List<HostNode> starting) {
+    long startNs = simulator.nowNs();
+    for (HostNode host : starting) {
       if (host.host().usesDhcp()) {
         DhcpClient client = new DhcpClient(simulator, random, host);
         host.addHandler(client);
-        simulator.at(probers.size() * HOST_SPACING_NS, client::start);
+        simulator.at(startNs, client::start);
       }
+      startNs += HOST_SPACING_NS;
       SimulatedProber prober = new SimulatedProber(host);
       probers.put(host.name(), prober);
       host.addHandler(prober);
       host.addHandler(new Responder(host));
     }
+  }
+
+  /**
+   * Changes the running network, and starts its new hosts. Frames go unchecked until the next
+   * {@link #checkFrames}, since switches follow the old description for a while.
+   *
+   * @throws io.quorate.fabric.file.BadFile if the controller refuses it; nothing changes then
+   */
+  public void reload(TopologyChange change) {
+    fabric.reload(change);
+    reloaded = true;
+    for (Host each : change.removed().hosts()) {
+      hosts.remove(each.name());
+      probers.remove(each.name());
+    }
+    List<HostNode> added = change.added().hosts().stream().map(each -> host(each.name())).toList();
+    added.forEach(each -> hosts.put(each.name(), each));
+    start(added);
   }
 
   /** Runs until all hosts have addresses and the controller is idle, for at most ten seconds. */
@@ -218,10 +256,12 @@ public final class Network {
   }
 
   private void send(ReachProbe probe, Consumer<ReachProbe> onAnswer) {
-    int address = probe.toAddress().orElseGet(() -> host(probe.to()).ipv4());
-    if (address != 0) {
-      Objects.requireNonNull(probers.get(probe.from()))
-          .send(probe, address, () -> onAnswer.accept(probe));
+    // A reload may have removed either host since the probe was scheduled.
+    SimulatedProber prober = probers.get(probe.from());
+    HostNode to = hosts.get(probe.to());
+    int address = probe.toAddress().orElse(to == null ? 0 : to.ipv4());
+    if (prober != null && address != 0) {
+      prober.send(probe, address, () -> onAnswer.accept(probe));
     }
   }
 

@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -119,15 +120,16 @@ final class PathWalk {
       results.add("not followed: the same frame came this way before, as in a forwarding loop");
     } else if (hops.size() >= HOPS_MAX) {
       results.add("not followed: more than " + HOPS_MAX + " hops");
-    } else if (node.tunnel(lane.toPort()) instanceof TunnelPort tunnel) {
-      results.add(atTunnel(node, lane.toPort(), tunnel, frame));
+    } else if (node.tunnel(lane.toPort()) != null) {
+      results.add(atTunnel(node, lane.toPort(), frame));
     } else {
       process(node, frame, lane.toPort(), TunnelKey.NONE, 0, lookups, results);
     }
     hops.add(new Hop(lane.to().name(), lane.from().name(), PacketText.of(frame), lookups, results));
   }
 
-  private String atTunnel(SwitchNode node, int port, TunnelPort tunnel, byte[] outer) {
+  private String atTunnel(SwitchNode node, int port, byte[] outer) {
+    TunnelPort tunnel = Objects.requireNonNull(node.tunnel(port));
     TunnelKey key = tunnel.settings().accept(outer);
     if (key == null) {
       return Arp.at(outer) >= 0 && Arp.at(original) < 0

@@ -29,13 +29,22 @@ record LaneRecorder(
   /** Records both directions of every cable. */
   static void attach(
       List<Cable> cables, Simulator simulator, TraceDigest digest, @Nullable PcapngWriter capture) {
-    int index = 0;
-    for (Cable cable : cables) {
-      int a = addPort(capture, cable.forth());
-      int b = addPort(capture, cable.back());
-      cable.forth().addWatcher(new LaneRecorder(simulator, digest, capture, index++, a, b));
-      cable.back().addWatcher(new LaneRecorder(simulator, digest, capture, index++, b, a));
+    for (int i = 0; i < cables.size(); i++) {
+      attach(cables.get(i), i, simulator, digest, capture);
     }
+  }
+
+  /** Records both directions of the cable with this number. */
+  static void attach(
+      Cable cable,
+      int number,
+      Simulator simulator,
+      TraceDigest digest,
+      @Nullable PcapngWriter capture) {
+    int a = addPort(capture, cable.forth());
+    int b = addPort(capture, cable.back());
+    cable.forth().addWatcher(new LaneRecorder(simulator, digest, capture, 2 * number, a, b));
+    cable.back().addWatcher(new LaneRecorder(simulator, digest, capture, 2 * number + 1, b, a));
   }
 
   private static int addPort(@Nullable PcapngWriter capture, Lane out) {

@@ -2,7 +2,9 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.controller.Controller;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.reach.Difference;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the ordinary hosts' network during a run. While faults act, hosts probe each other in
@@ -29,8 +32,13 @@ final class NetworkChecks {
   private static final int WARNINGS_MAX = 10;
 
   private final Network network;
-  private final List<ReachProbe> probes;
-  private final Reachability expected;
+  private final FaultInjection faults;
+  private List<ReachProbe> probes;
+  private Reachability expected;
+
+  /** What earlier descriptions allowed, until the switches have taken a reload; else null. */
+  private @Nullable Set<ReachProbe> allowedBefore;
+
   private final Set<String> warnings = new LinkedHashSet<>();
   private long sent;
   private long answered;
@@ -39,13 +47,36 @@ final class NetworkChecks {
 
   NetworkChecks(Network network, FaultInjection faults) {
     this.network = network;
+    this.faults = faults;
     this.probes = ReachProbe.all(network.fabric().description());
     this.expected = Reachability.expected(network.fabric().description());
-    network.checkFrames(() -> isCalm(faults), this::warn);
+    network.checkFrames(this::isCalm, this::warn);
+  }
+
+  /** Changes the network, and what is expected of it. */
+  void reload(TopologyChange change) {
+    Set<ReachProbe> allowed = allowedBefore == null ? new LinkedHashSet<>() : allowedBefore;
+    probes.stream().filter(this::isAllowed).forEach(allowed::add);
+    try {
+      network.reload(change);
+    } catch (BadFile refused) {
+      network.violated("no app fails", String.valueOf(refused.getMessage()));
+      return;
+    }
+    allowedBefore = allowed;
+    probes = ReachProbe.all(change.after());
+    expected = Reachability.expected(change.after());
+  }
+
+  private void noteConvergence() {
+    if (allowedBefore != null && network.channels().isIdle() && isCalm()) {
+      allowedBefore = null;
+      network.checkFrames(this::isCalm, this::warn);
+    }
   }
 
   /** True if no fault acts, and none has begun since the last call. */
-  private boolean isCalm(FaultInjection faults) {
+  private boolean isCalm() {
     long before = faultsSeen;
     faultsSeen = faults.begunCount();
     return before == faultsSeen && faults.active().isEmpty();
@@ -67,6 +98,7 @@ final class NetworkChecks {
 
   /** Sends all probes once. */
   void startRound() {
+    noteConvergence();
     checkAddresses();
     if (isFine()) {
       sent += probes.stream().filter(this::isAllowed).count();
@@ -82,7 +114,7 @@ final class NetworkChecks {
   private void onAnswer(ReachProbe probe) {
     if (isAllowed(probe)) {
       answered++;
-    } else {
+    } else if (allowedBefore == null || !allowedBefore.contains(probe)) {
       network.violated("expect", new Difference(probe, true).toString());
     }
   }
@@ -101,6 +133,7 @@ final class NetworkChecks {
   /** Call after healing. */
   void checkRecovery() {
     network.settle();
+    noteConvergence();
     Reachability reached = network.measure(probes);
     network.settle();
     if (!isFine()) {

@@ -5,7 +5,6 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.flow.PacketText;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.observe.Violation;
-import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.ControllerListener;
 import io.quorate.fabric.sim.ControllerListener.Message;
 import io.quorate.fabric.sim.FabricNode;
@@ -30,6 +29,7 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
   private final TraceDigest digest = new TraceDigest();
   private final Map<Message, Long> messages = new EnumMap<>(Message.class);
   private final int faultInterface;
+  private int cables;
 
   NetworkRecorder(
       Simulator simulator,
@@ -39,15 +39,16 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
     this.simulator = simulator;
     this.outputs = outputs;
     PcapngWriter capture = outputs.capture();
-    LaneRecorder.attach(fabric.cables(), simulator, digest, capture);
+    fabric.forEveryCable(cable -> LaneRecorder.attach(cable, cables++, simulator, digest, capture));
     this.faultInterface =
         capture == null ? 0 : capture.addTextInterface("faults", "faults that begin and end");
     controller.watch(this);
     if (outputs.timeline().isOn()) {
-      for (Cable cable : fabric.cables()) {
-        cable.forth().addWatcher(this);
-        cable.back().addWatcher(this);
-      }
+      fabric.forEveryCable(
+          cable -> {
+            cable.forth().addWatcher(this);
+            cable.back().addWatcher(this);
+          });
     }
   }
 

@@ -1,6 +1,11 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Sampling;
+import io.quorate.fabric.controller.Controller;
+import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.random.SeededRandom;
@@ -32,6 +37,12 @@ final class NetworkRun {
         new FaultInjection(
             network.simulator(), network.fabric().cables(), network.fabric().switches(), recorder);
     this.checks = new NetworkChecks(network, faults);
+    faults.onReload(network.fabric(), checks::reload);
+    for (TimedFault timed : scenario.faults().faults()) {
+      if (timed.fault() instanceof Fault.Reload(Fabric changed)) {
+        var _ = new Controller(changed, Store.inMemory(), 0); // Refuses a wrong pipeline up front.
+      }
+    }
     Sampling settings = scenario.fabric().sampling();
     this.sampling =
         settings == null

@@ -336,7 +336,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       case Fault.HandOver _ -> note("", TraceEvent.Kind.FAULT, "requested: " + fault.describe());
       case Fault.OfSwitch each ->
           note(each.node(), TraceEvent.Kind.FAULT, before + fault.describe());
-      case Fault.OfLink _, Fault.Partition _, Fault.DataPlaneDown _ ->
+      case Fault.OfLink _, Fault.Partition _, Fault.DataPlaneDown _, Fault.Reload _ ->
           note("", TraceEvent.Kind.FAULT, before + fault.describe());
     }
   }

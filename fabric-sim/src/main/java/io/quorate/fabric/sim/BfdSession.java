@@ -31,6 +31,7 @@ final class BfdSession {
   private long heardNs;
   private boolean peerHears = true;
   private boolean up = true;
+  private boolean stopped;
 
   BfdSession(Simulator simulator, SwitchNode node, Lane out, long intervalNs) {
     this.simulator = simulator;
@@ -61,7 +62,14 @@ final class BfdSession {
     return true;
   }
 
+  void stop() {
+    stopped = true;
+  }
+
   private void tick() {
+    if (stopped) {
+      return;
+    }
     simulator.after(intervalNs, this::tick);
     if (node.isRunning()) {
       update();

@@ -1,11 +1,13 @@
 package io.quorate.fabric.sim;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.link.Impairment;
+import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.time.EventTarget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +53,10 @@ public final class FaultInjection implements EventTarget {
   private final List<Entry> entries = new ArrayList<>();
   private final Moments moments;
   private long begunCount;
+  private Consumer<Fabric> reloader =
+      changed -> {
+        throw new IllegalArgumentException(changed.name() + " cannot be reloaded in this run");
+      };
 
   /** For a fabric without reconfigurations. */
   public FaultInjection(
@@ -91,6 +97,47 @@ public final class FaultInjection implements EventTarget {
   }
 
   /**
+   * Enables reloads. Faults of what a reload removes end with it, and those that would begin while
+   * their target is absent are left out.
+   *
+   * @param reload changes the fabric
+   */
+  public void onReload(SimulatedFabric fabric, Consumer<TopologyChange> reload) {
+    reloader =
+        changed -> {
+          TopologyChange change = TopologyChange.between(fabric.description(), changed);
+          List<Entry> active = entries.stream().filter(e -> e.stage == Stage.ACTIVE).toList();
+          active.stream()
+              .filter(e -> isAbout(e.timed.fault(), change.removed()))
+              .forEach(this::end);
+          List<Fault> ofAll =
+              active.stream().map(e -> e.timed.fault()).filter(FaultInjection::isOfAll).toList();
+          ofAll.forEach(fault -> apply(fault, false));
+          reload.accept(change);
+          cables.clear();
+          fabric.cables().forEach(cable -> cables.put(cable.link().name(), cable));
+          switches.keySet().retainAll(fabric.switches().keySet());
+          fabric
+              .switches()
+              .forEach((name, node) -> switches.putIfAbsent(name, new SwitchCondition(node)));
+          ofAll.forEach(fault -> apply(fault, true));
+        };
+  }
+
+  private static boolean isAbout(Fault fault, TopologyChange.Parts parts) {
+    return switch (fault) {
+      case Fault.OfSwitch of -> parts.switches().stream().anyMatch(e -> e.name().equals(of.node()));
+      case Fault.OfLink of -> parts.links().stream().anyMatch(e -> e.name().equals(of.link()));
+      default -> false;
+    };
+  }
+
+  /** True for a fault that must also act on switches and links that come later. */
+  private static boolean isOfAll(Fault fault) {
+    return fault instanceof Fault.Partition || fault instanceof Fault.DataPlaneDown;
+  }
+
+  /**
    * Has every fault of the schedule begin and end at its time, counted from the start of the run,
    * or at the moment that it waits for. A fault whose duration is 0, other than a flow wipe, begins
    * and ends in the same instant.
@@ -99,7 +146,10 @@ public final class FaultInjection implements EventTarget {
    *     nothing is scheduled then
    */
   public void schedule(FaultSchedule schedule) {
-    schedule.faults().forEach(timed -> checkNames(timed.fault()));
+    schedule.faults().stream()
+        .map(TimedFault::fault)
+        .takeWhile(fault -> !(fault instanceof Fault.Reload))
+        .forEach(this::checkNames);
     for (TimedFault timed : schedule.faults()) {
       Entry entry = new Entry(timed);
       entries.add(entry);
@@ -188,8 +238,13 @@ public final class FaultInjection implements EventTarget {
   }
 
   private void begin(Entry entry) {
-    begunCount++;
     TimedFault timed = entry.timed;
+    if ((timed.fault() instanceof Fault.OfSwitch of && !switches.containsKey(of.node()))
+        || (timed.fault() instanceof Fault.OfLink on && !cables.containsKey(on.link()))) {
+      entry.stage = Stage.OVER;
+      return;
+    }
+    begunCount++;
     boolean isInstant = timed.fault().isInstant();
     entry.stage = isInstant ? Stage.OVER : Stage.ACTIVE;
     apply(timed.fault(), true);
@@ -254,6 +309,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.DiskLost(String node) -> condition(node).loseDisk();
       case Fault.HandOver(String to) -> switches.values().forEach(each -> each.handOver(to));
       case Fault.Reconfigure requested -> operator.accept(requested);
+      case Fault.Reload(Fabric changed) -> reloader.accept(changed);
     }
   }
 
@@ -298,7 +354,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.OfLink each -> cable(each.link());
       case Fault.HandOver(String to) -> condition(to);
       // The operator of the group knows its members.
-      case Fault.Partition _, Fault.Reconfigure _, Fault.DataPlaneDown _ -> {}
+      case Fault.Partition _, Fault.Reconfigure _, Fault.DataPlaneDown _, Fault.Reload _ -> {}
     }
   }
 

@@ -104,7 +104,27 @@ public final class SimulatedController implements SwitchControl {
    * @throws io.quorate.fabric.file.BadFile if it is wrong; nothing changes then
    */
   public void reconfigure(Fabric changed) {
-    send(controller.reconfigure(changed, simulator.nowNs()));
+    reload(changed, () -> {});
+  }
+
+  /** As {@link #reconfigure}; switches come and go once the controller has accepted the change. */
+  void reload(Fabric changed, Runnable rewire) {
+    Output output = controller.reconfigure(changed, simulator.nowNs());
+    rewire.run();
+    send(output);
+  }
+
+  void connectSoon(SwitchNode node) {
+    Session session = session(node.name());
+    simulator.at(simulator.nowNs() + RECONNECT_NS, () -> connect(session));
+  }
+
+  /** Forgets a switch that was removed. */
+  void release(SwitchNode node) {
+    Session session = Objects.requireNonNull(sessions.remove(node.name()));
+    session.cuts++;
+    session.channel.close();
+    node.pipeline().clear();
   }
 
   /** The first distinct warnings of the apps, such as a full DHCP pool. */
@@ -190,7 +210,7 @@ public final class SimulatedController implements SwitchControl {
       session.synced = false;
       order.disconnected(node.name()).forEach(this::send);
     } else {
-      simulator.at(simulator.nowNs() + RECONNECT_NS, () -> connect(session));
+      connectSoon(node);
     }
   }
 

@@ -9,6 +9,7 @@ import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.link.LinkPorts;
+import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Classifier;
@@ -24,9 +25,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +43,7 @@ public final class SimulatedFabric {
 
   private final Simulator simulator;
   private final SeededRandom random;
-  private final Fabric fabric;
+  private Fabric fabric;
   private final Supplier<StateMachine> machines;
   private final @Nullable Supplier<? extends OrderingProtocol> protocols;
   private final SwitchControl control;
@@ -46,6 +51,7 @@ public final class SimulatedFabric {
   private final Map<String, HostNode> hosts = new LinkedHashMap<>();
   private final List<Cable> cables = new ArrayList<>();
 
+  private final List<Consumer<Cable>> cableWatchers = new ArrayList<>();
   private final List<SimulatedOperator> operators = new ArrayList<>();
 
   /**
@@ -154,11 +160,15 @@ public final class SimulatedFabric {
 
   private void wire() {
     switches.values().forEach(control::manage);
-    for (Host each : fabric.hosts()) {
+    connect(fabric.hosts(), fabric.links());
+  }
+
+  private void connect(List<Host> newHosts, List<Link> newLinks) {
+    for (Host each : newHosts) {
       hosts.put(each.name(), new HostNode(simulator, random, each, fabric.mtuBytes()));
     }
     LinkPorts plugs = new LinkPorts(fabric);
-    fabric.links().forEach(link -> lay(link, plugs));
+    newLinks.forEach(link -> lay(link, plugs));
   }
 
   private SimulatedInstance.Assignment assignment(
@@ -228,6 +238,7 @@ public final class SimulatedFabric {
     cables.add(cable);
     plug(a, portA, cable);
     plug(b, portB, cable);
+    cableWatchers.forEach(watcher -> watcher.accept(cable));
   }
 
   private void plug(FabricNode node, int port, Cable cable) {
@@ -255,6 +266,70 @@ public final class SimulatedFabric {
     for (SwitchNode node : switches.values()) {
       SeededRandom own = random.split("switch/" + node.name() + "/clock");
       node.powerOn(tickNs -> simulator.nowNs() + own.nextLong(tickNs));
+    }
+  }
+
+  /** Passes every cable to the watcher: those that are there, and those that a reload adds. */
+  public void forEveryCable(Consumer<Cable> watcher) {
+    cables.forEach(watcher);
+    cableWatchers.add(watcher);
+  }
+
+  /**
+   * Gives a plain network's controller a changed description, and removes and adds what differs.
+   *
+   * @throws io.quorate.fabric.file.BadFile if the controller refuses it; nothing changes then
+   */
+  public void reload(TopologyChange change) {
+    if (!(control instanceof SimulatedController controller)) {
+      throw new IllegalStateException("only a plain network can be reloaded");
+    }
+    controller.reload(
+        change.after(),
+        () -> {
+          fabric = change.after();
+          remove(change.removed(), controller);
+          add(change.added(), controller);
+        });
+  }
+
+  private void remove(TopologyChange.Parts parts, SimulatedController controller) {
+    Set<Link> links = new LinkedHashSet<>(parts.links());
+    for (Cable cable : cables.stream().filter(each -> links.contains(each.link())).toList()) {
+      cables.remove(cable);
+      cable.watch(null);
+      cable.takeDown();
+      atSwitches(cable, (node, port) -> node.unplug(port, cable));
+    }
+    parts.hosts().forEach(each -> hosts.remove(each.name()));
+    for (Switch each : parts.switches()) {
+      controller.release(Objects.requireNonNull(switches.remove(each.name())));
+    }
+  }
+
+  private void add(TopologyChange.Parts parts, SimulatedController controller) {
+    for (Switch each : parts.switches()) {
+      SwitchNode node = new SwitchNode(simulator, each, controller, null);
+      switches.put(each.name(), node);
+      controller.manage(node);
+      controller.connectSoon(node);
+      node.powerOn(_ -> 0);
+    }
+    for (Switch each : fabric.switches()) {
+      Objects.requireNonNull(switches.get(each.name())).describeAs(each);
+    }
+    int first = cables.size();
+    connect(parts.hosts(), parts.links());
+    for (Cable cable : cables.subList(first, cables.size())) {
+      atSwitches(cable, (node, port) -> node.announce(port, cable));
+    }
+  }
+
+  private static void atSwitches(Cable cable, ObjIntConsumer<SwitchNode> action) {
+    for (Lane lane : List.of(cable.forth(), cable.back())) {
+      if (lane.from() instanceof SwitchNode node) {
+        action.accept(node, lane.fromPort());
+      }
     }
   }
 

@@ -4,12 +4,13 @@ import io.quorate.fabric.flow.Datapath;
 import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.Classifier;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,8 @@ final class SwitchDatapath implements Datapath {
 
   private int[] portNumbers = {};
 
-  private final LongMap<TunnelPort> tunnels = new LongMap<>();
-  private final LongMap<BfdSession> bfd = new LongMap<>();
+  private final Map<Integer, TunnelPort> tunnels = new LinkedHashMap<>();
+  private final Map<Integer, BfdSession> bfd = new LinkedHashMap<>();
 
   SwitchDatapath(
       SwitchNode node,
@@ -51,6 +52,16 @@ final class SwitchDatapath implements Datapath {
     }
     lanes[port] = lane;
     portNumbers = IntStream.range(0, lanes.length).filter(each -> lane(each) != null).toArray();
+  }
+
+  void unplug(int port) {
+    lanes[port] = null;
+    portNumbers = Arrays.stream(portNumbers).filter(each -> each != port).toArray();
+    tunnels.remove(port);
+    BfdSession session = bfd.remove(port);
+    if (session != null) {
+      session.stop();
+    }
   }
 
   void monitor(int port, BfdSession session) {

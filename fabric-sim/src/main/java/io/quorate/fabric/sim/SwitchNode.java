@@ -35,7 +35,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private record Waiting(int port, byte[] frame) {}
 
   private final Simulator simulator;
-  private final Switch description;
+  private Switch description;
   private final SwitchControl control;
   private final SwitchDatapath datapath;
   private final Pipeline pipeline;
@@ -103,6 +103,25 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     } else {
       fabricCables.add(cable);
     }
+  }
+
+  /** Reports the state of a port that was plugged while the network runs. */
+  void announce(int port, Cable cable) {
+    if (down) {
+      cable.takeDown();
+    }
+    control.portChanged(this, port, isLive(port));
+  }
+
+  void unplug(int port, Cable cable) {
+    datapath.unplug(port);
+    fabricCables.remove(cable);
+    waiting.removeIf(each -> each.port() == port);
+  }
+
+  /** Takes a changed list of ports; their cables are plugged separately. */
+  void describeAs(Switch changed) {
+    description = changed;
   }
 
   /** The outgoing direction of a port's link; null if there is no such port. */

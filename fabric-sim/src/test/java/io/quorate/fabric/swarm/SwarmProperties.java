@@ -123,8 +123,8 @@ class SwarmProperties {
 
     assertThat(all)
         .as("all but changes, for nobody stands by, and those that only people write")
-        .hasSize((int) types - 1 - WRITTEN_ONLY.size())
-        .doesNotContain("reconfigure")
+        .hasSize((int) types - 2 - WRITTEN_ONLY.size())
+        .doesNotContain("reconfigure", "reload")
         .doesNotContainAnyElementsOf(WRITTEN_ONLY);
     assertThat(all.remove("disk-set-back")).as("a member given an older copy, alone").isTrue();
     for (String kind : all) {
@@ -319,7 +319,7 @@ class SwarmProperties {
       case Fault.FlowWipe(String node) -> List.of(node);
       case Fault.Reboot(String node) -> List.of(node);
       case Fault.HandOver(String to) -> List.of(to);
-      case Fault.Reconfigure wish -> List.of();
+      case Fault.Reconfigure _, Fault.Reload _ -> List.of();
       case Fault.ClockRate(String node, double _) -> List.of(node);
       case Fault.DiskFull(String node) -> List.of(node);
       case Fault.LogTorn(String node) -> List.of(node);

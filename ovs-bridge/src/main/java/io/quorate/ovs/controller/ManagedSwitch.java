@@ -46,7 +46,7 @@ final class ManagedSwitch implements SwitchListener {
   /** OFPRR_DELETE; lower reasons are time-outs (OpenFlow 1.3.5, 7.4.2). */
   private static final int DELETED = 2;
 
-  private final Switch of;
+  private volatile Switch of;
   private final OpenFlowController owner;
   private final OpenFlowSwitch connection;
   private final SwitchChannel channel;
@@ -82,6 +82,11 @@ final class ManagedSwitch implements SwitchListener {
       owner.outOfStep(of.name());
     }
     requestAudit();
+  }
+
+  /** Takes a changed list of ports. */
+  void describeAs(Switch changed) {
+    of = changed;
   }
 
   SwitchChannel channel() {

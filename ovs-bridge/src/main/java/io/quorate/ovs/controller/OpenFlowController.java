@@ -63,7 +63,11 @@ public final class OpenFlowController implements AutoCloseable {
   private final Controller apps;
   private final UpdateOrder order;
   private final Consumer<String> logger;
-  private final Map<String, ManagedSwitch> switches = new LinkedHashMap<>();
+  private final Function<String, OpenFlowSwitch> dial;
+
+  /** Replaced, never changed, so that it can be read without the lock. */
+  private volatile Map<String, ManagedSwitch> switches = Map.of();
+
   private final Set<String> problems = new LinkedHashSet<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
@@ -88,16 +92,35 @@ public final class OpenFlowController implements AutoCloseable {
       Fabric fabric, Store store, Function<String, OpenFlowSwitch> dial, Consumer<String> logger) {
     this.fabric = fabric;
     this.plugs = new LinkPorts(fabric);
+    this.dial = dial;
     this.logger = logger;
     this.apps = Controller.withSamplerEntries(fabric, store, nowNs());
     this.order = new UpdateOrder(apps);
     apps.enableCommands();
-    for (Switch each : fabric.switches()) {
-      switches.put(each.name(), new ManagedSwitch(each, this, dial.apply(each.name())));
-    }
+    manage(fabric);
     learnPorts();
     switches.values().forEach(ManagedSwitch::start);
     var _ = timer.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Dials the switches that are new, and closes those that have gone; returns the new ones. */
+  private List<ManagedSwitch> manage(Fabric wanted) {
+    Map<String, ManagedSwitch> gone = new LinkedHashMap<>(switches);
+    Map<String, ManagedSwitch> next = new LinkedHashMap<>();
+    List<ManagedSwitch> added = new ArrayList<>();
+    for (Switch each : wanted.switches()) {
+      ManagedSwitch managed = gone.remove(each.name());
+      if (managed == null) {
+        managed = new ManagedSwitch(each, this, dial.apply(each.name()));
+        added.add(managed);
+      }
+      managed.describeAs(each);
+      next.put(each.name(), managed);
+    }
+    switches = next;
+    plugs = new LinkPorts(wanted);
+    gone.values().forEach(each -> each.channel().close());
+    return added;
   }
 
   /**
@@ -140,7 +163,8 @@ public final class OpenFlowController implements AutoCloseable {
 
   /**
    * Switches to a changed configuration, with one bundle for each switch whose entries differ, and
-   * a second one if the {@link UpdateOrder} withholds a part. Calls must not overlap.
+   * a second one if the {@link UpdateOrder} withholds a part. It dials new switches and disconnects
+   * from removed ones. Calls must not overlap.
    *
    * @return the number of changes by switch; unreachable switches are absent and catch up later
    * @throws BadFile if the pipeline is invalid or a switch rejects it; the old one is in force
@@ -154,14 +178,15 @@ public final class OpenFlowController implements AutoCloseable {
           changed.name(), rejections.getFirst(), "the previous configuration stays in force");
     }
     fabric = changed;
-    plugs = new LinkPorts(changed);
     return counts;
   }
 
   private List<String> install(Fabric wanted, Map<String, Integer> counts) {
     Queue<Sent> sent = new ConcurrentLinkedQueue<>();
     synchronized (this) {
-      sent.addAll(dispatch(apps.reconfigure(wanted, nowNs())));
+      Output output = apps.reconfigure(wanted, nowNs());
+      manage(wanted).forEach(ManagedSwitch::start);
+      sent.addAll(dispatch(output));
       reconfiguring = sent;
     }
     switches.keySet().forEach(name -> counts.put(name, 0));

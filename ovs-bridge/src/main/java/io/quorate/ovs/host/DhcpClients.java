@@ -53,6 +53,11 @@ public final class DhcpClients {
 
   /** Starts the clients, which renew their leases until the fabric is removed. */
   public static void start(Deployment live) {
+    start(live, live.fabric().hosts());
+  }
+
+  /** Starts the clients of these hosts only. */
+  public static void start(Deployment live, List<Host> hosts) {
     Path scripts = RunFile.DHCP.in(live.runDirectory());
     try {
       Files.createDirectories(scripts);
@@ -66,7 +71,7 @@ public final class DhcpClients {
     List<String> command = new ArrayList<>(List.of("setsid", "env", "-C", scripts.toString()));
     command.addAll(
         List.of(PROGRAM, "-f", "-s", "/bin/sh", "-T1", "-A1", "-i", LiveNames.HOST_INTERFACE));
-    live.fabric().hosts().stream()
+    hosts.stream()
         .filter(Host::usesDhcp)
         .forEach(each -> live.startOn(each.name(), "dhcp-" + each.name(), command));
   }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.launch;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.file.BadFile;
@@ -8,6 +9,7 @@ import io.quorate.ovs.launch.ControllerRequest.Impair;
 import io.quorate.ovs.launch.ControllerRequest.Problems;
 import io.quorate.ovs.launch.ControllerRequest.Reload;
 import io.quorate.ovs.launch.ControllerRequest.Status;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.topology.LiveFabric;
@@ -16,6 +18,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The controller process of a live fabric. {@link ControllerProcess} is its client. */
 final class ControllerMain {
@@ -29,14 +36,22 @@ final class ControllerMain {
     LiveFabric live = LiveFabric.open(directory);
     Privileges.on(live, List.of(), LiveMain::tell);
     Store store = Store.onDisk(RunFile.CONTROLLER.in(directory));
+    Map<String, LiveFabric> describedIn = new ConcurrentHashMap<>();
+    Consumer<Fabric> learnSwitches =
+        fabric -> {
+          LiveFabric described = live.as(fabric);
+          fabric.switches().forEach(each -> describedIn.put(each.name(), described));
+        };
+    learnSwitches.accept(live.fabric());
+    Function<String, OpenFlowSwitch> dial =
+        name -> Objects.requireNonNull(describedIn.get(name)).dial(name, TIMEOUT);
     try (OpenFlowController controller =
-            new OpenFlowController(
-                live.fabric(), store, name -> live.dial(name, TIMEOUT), LiveMain::tell);
+            new OpenFlowController(live.fabric(), store, dial, LiveMain::tell);
         ControlSocket _ =
             ControlSocket.listen(
                 ControllerProcess.socket(directory),
                 ControllerRequest.class,
-                request -> execute(controller, directory, request))) {
+                request -> execute(controller, directory, learnSwitches, request))) {
       Thread.currentThread().join();
     } catch (BadFile e) {
       System.err.println(e.getMessage());
@@ -45,7 +60,10 @@ final class ControllerMain {
   }
 
   private static Record execute(
-      OpenFlowController controller, Path directory, ControllerRequest request) {
+      OpenFlowController controller,
+      Path directory,
+      Consumer<Fabric> learnSwitches,
+      ControllerRequest request) {
     return switch (request) {
       case Status() -> new Status.Answer(controller.status());
       case Problems() ->
@@ -53,9 +71,11 @@ final class ControllerMain {
               controller.takeProblems().stream()
                   .map(each -> each.substring(0, Math.min(each.length(), PROBLEM_CHARS_MAX)))
                   .toList());
-      case Reload() ->
-          new Reload.Answer(
-              controller.reconfigure(FabricFile.read(RunFile.CANDIDATE.in(directory))));
+      case Reload() -> {
+        Fabric changed = FabricFile.read(RunFile.CANDIDATE.in(directory));
+        learnSwitches.accept(changed);
+        yield new Reload.Answer(controller.reconfigure(changed));
+      }
       case Impair(String switchName, boolean cut, long delayNs) -> {
         controller.impair(switchName, cut, delayNs);
         yield new ControlSocket.Done();

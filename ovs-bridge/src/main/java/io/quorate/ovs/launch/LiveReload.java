@@ -3,11 +3,14 @@ package io.quorate.ovs.launch;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
+import io.quorate.ovs.host.DhcpClients;
 import io.quorate.ovs.switchprocess.CurrentSamplers;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.Rewiring;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -21,26 +24,35 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a changed pipeline or changed samplers to a running fabric. */
+/** Applies a changed description to a running fabric. */
 public final class LiveReload {
   private LiveReload() {}
 
   /**
-   * Checks the new description, has the controller install it and then stores it. Restarts the
-   * controller if it has ended.
+   * Checks the new description, has the controller install it and then stores and builds it.
+   * Restarts the controller if it has ended.
    *
-   * @return one line for each switch
+   * @return one line for each switch, and for what was removed or added
    * @throws BadFile if the description is invalid or needs a rebuild; nothing was sent
    */
   public static List<String> apply(LiveFabric live, Fabric changed) {
-    requireSameTopology(live.fabric(), changed);
+    TopologyChange change = TopologyChange.between(live.fabric(), changed);
+    requireSameServices(live.fabric(), changed);
+    DhcpClients.requireProgram(changed);
     UserFlowCheck.requireSayable(changed);
     try (LiveFabric.RunLock _ = live.take()) {
+      Rewiring rewiring = new Rewiring(live, change);
       List<String> lines = new ArrayList<>();
       if (ControllerProcess.isNeeded(changed)) {
-        lines.addAll(reloadApps(live, changed));
+        lines.addAll(reloadApps(live, change, rewiring));
       }
-      LiveFabric reloaded = live.describeAs(changed);
+      LiveFabric reloaded = rewiring.apply();
+      if (!change.isEmpty()) {
+        new ControllerProcess(reloaded).awaitSynced();
+        DhcpClients.start(reloaded, change.added().hosts());
+      }
+      change.removed().describe().forEach(each -> lines.add("removed " + each));
+      change.added().describe().forEach(each -> lines.add("added " + each));
       if (changed.hasPaxos() && changed.sampling() != null) {
         lines.addAll(CurrentSamplers.await(reloaded));
       }
@@ -48,7 +60,9 @@ public final class LiveReload {
     }
   }
 
-  private static List<String> reloadApps(LiveFabric live, Fabric changed) {
+  private static List<String> reloadApps(
+      LiveFabric live, TopologyChange change, Rewiring rewiring) {
+    Fabric changed = change.after();
     Path candidate = RunFile.CANDIDATE.in(live.runDirectory());
     try {
       ControllerProcess controller = new ControllerProcess(live);
@@ -62,9 +76,10 @@ public final class LiveReload {
       Files.writeString(candidate, FabricFile.write(changed));
       Files.setPosixFilePermissions(candidate, PosixFilePermissions.fromString("rw-r--r--"));
       try {
-        Map<String, ? extends Number> changes = controller.reload();
+        Map<String, ? extends Number> changes = rewiring.withReusedPortsDown(controller::reload);
 
         return changed.switches().stream()
+            .filter(each -> !change.added().switches().contains(each))
             .map(each -> line(each.name(), changes.get(each.name())))
             .toList();
       } finally {
@@ -83,13 +98,13 @@ public final class LiveReload {
     return name + ": " + (count == 0 ? "unchanged" : count + (count == 1 ? " change" : " changes"));
   }
 
-  private static void requireSameTopology(Fabric running, Fabric changed) {
-    require(running.hosts().equals(changed.hosts()), changed, "hosts");
-    require(running.switches().equals(changed.switches()), changed, "switches");
-    require(
-        running.links().equals(changed.links()) && running.mtuBytes() == changed.mtuBytes(),
-        changed,
-        "links");
+  private static void requireSameServices(Fabric running, Fabric changed) {
+    if (running.hasPaxos() || running.sampling() != null) {
+      // Switch processes and collectors know nodes and links by their places in the file.
+      require(running.hosts().equals(changed.hosts()), changed, "hosts");
+      require(running.switches().equals(changed.switches()), changed, "switches");
+      require(running.links().equals(changed.links()), changed, "links");
+    }
     require(running.services().equals(changed.services()), changed, "services");
     require(
         (running.sampling() == null) == (changed.sampling() == null),

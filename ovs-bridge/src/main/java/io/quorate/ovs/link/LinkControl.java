@@ -5,7 +5,9 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.ovs.link.LinkRequest.Active;
+import io.quorate.ovs.link.LinkRequest.Attach;
 import io.quorate.ovs.link.LinkRequest.Begin;
+import io.quorate.ovs.link.LinkRequest.Detach;
 import io.quorate.ovs.link.LinkRequest.End;
 import io.quorate.ovs.link.LinkRequest.Figures;
 import io.quorate.ovs.link.LinkRequest.Heal;
@@ -62,6 +64,20 @@ public final class LinkControl implements AutoCloseable {
 
   public void heal() {
     var _ = send(new Heal(), ControlSocket.Done.class);
+  }
+
+  /**
+   * Has the process read its description again, end all faults and close the links that have gone.
+   *
+   * @return the number for the ends of the first new link; further ones count up from it
+   */
+  public int detachRemoved() {
+    return send(new Detach(), Detach.Answer.class).firstNumber();
+  }
+
+  /** After {@link #detachRemoved}, when the ends of the new links exist: starts to relay them. */
+  public void attachAdded() {
+    var _ = send(new Attach(), ControlSocket.Done.class);
   }
 
   /** Descriptions of the active faults, by number. */

@@ -18,7 +18,9 @@ final class LinkFaults {
 
   private static final Impairment BLOCK = new Impairment.Block();
 
-  private final List<Link> links;
+  /** The number in the names of each link's ends. */
+  private final Map<String, Integer> numbers = new LinkedHashMap<>();
+
   private final LinkRelay relay;
   private final Carrier carrier;
   private final Map<Long, Fault> active = new LinkedHashMap<>();
@@ -32,7 +34,7 @@ final class LinkFaults {
   }
 
   LinkFaults(List<Link> links, LinkRelay relay, Carrier carrier) {
-    this.links = List.copyOf(links);
+    links.forEach(link -> numbers.put(link.name(), numbers.size()));
     this.relay = relay;
     this.carrier = carrier;
   }
@@ -63,6 +65,29 @@ final class LinkFaults {
 
   synchronized Map<Long, Fault> active() {
     return new LinkedHashMap<>(active);
+  }
+
+  /** A number above those of all links. */
+  synchronized int freeNumber() {
+    return numbers.values().stream().mapToInt(each -> each + 1).max().orElse(0);
+  }
+
+  /** Ends all faults, and has the relay close the links. */
+  synchronized void remove(List<Link> links) {
+    healAll();
+    for (Link link : links) {
+      numbers.remove(link.name());
+      await(() -> relay.remove(link.name()));
+    }
+  }
+
+  /** Has the relay open links whose ends are numbered from {@link #freeNumber} on. */
+  synchronized void add(List<Link> links) {
+    for (Link link : links) {
+      int number = freeNumber();
+      await(() -> relay.add(link, number, null));
+      numbers.put(link.name(), number);
+    }
   }
 
   private void apply(Fault fault, boolean on) {
@@ -107,12 +132,11 @@ final class LinkFaults {
   }
 
   private int place(String link) {
-    for (int i = 0; i < links.size(); i++) {
-      if (links.get(i).name().equals(link)) {
-        return i;
-      }
+    Integer number = numbers.get(link);
+    if (number == null) {
+      throw new LinkException("no link is named " + link);
     }
-    throw new LinkException("no link is named " + link);
+    return number;
   }
 
   private void await(Runnable task) {

@@ -49,7 +49,7 @@ public final class LinkProcess {
         arguments.length == 4 ? new LinkCapture(fabric, Path.of(arguments[3])) : null;
     LinkRelay relay = new LinkRelay(fabric.links(), fabric.mtuBytes(), random, capture);
     LinkFaults faults = new LinkFaults(fabric.links(), relay, LinkProcess::setCarrier);
-    LinkServer server = new LinkServer(fabric, relay, faults);
+    LinkServer server = new LinkServer(Path.of(arguments[0]), fabric, relay, faults);
     ControlSocket control = ControlSocket.listen(socket, LinkRequest.class, server::answer);
     Thread relaying = Thread.ofPlatform().name("relay").start(relay);
     Runtime.getRuntime()

@@ -37,6 +37,8 @@ public final class LinkRelay implements Runnable, AutoCloseable {
   private final Poller poller = new Poller();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final LongSupplier clockNs;
+  private final PortOptions options;
+  private final SeededRandom random;
   private volatile boolean stopped;
 
   /** A relay whose tap is a capture, or null for none. */
@@ -63,21 +65,38 @@ public final class LinkRelay implements Runnable, AutoCloseable {
       @Nullable LinkTap tap,
       LongSupplier clockNs) {
     this.clockNs = clockNs;
-    PortOptions options =
+    this.random = random;
+    this.options =
         PortOptions.defaults()
             .withBufferBytes(BUFFER_BYTES)
             .withFrameBytesMax(mtuBytes + BEYOND_MTU_BYTES);
     for (int i = 0; i < links.size(); i++) {
-      RawPort a = RawPorts.open(PortKind.FFM, endA(i), options);
-      ports.add(a);
-      RawPort b = RawPorts.open(PortKind.FFM, endB(i), options);
-      ports.add(b);
-      RelayLane forth = new RelayLane(2 * i, links.get(i), true, a, b, random, due, tap);
-      RelayLane back = new RelayLane(2 * i + 1, links.get(i), false, b, a, random, due, tap);
-      lanes.add(forth);
-      lanes.add(back);
-      poller.add(a, taking(forth));
-      poller.add(b, taking(back));
+      add(links.get(i), i, tap);
+    }
+  }
+
+  /** On the relay's thread: opens the ends with this number. */
+  void add(Link link, int number, @Nullable LinkTap tap) {
+    RawPort a = RawPorts.open(PortKind.FFM, endA(number), options);
+    ports.add(a);
+    RawPort b = RawPorts.open(PortKind.FFM, endB(number), options);
+    ports.add(b);
+    RelayLane forth = new RelayLane(2 * number, link, true, a, b, random, due, tap);
+    RelayLane back = new RelayLane(2 * number + 1, link, false, b, a, random, due, tap);
+    lanes.add(forth);
+    lanes.add(back);
+    poller.add(a, taking(forth));
+    poller.add(b, taking(back));
+  }
+
+  /** On the relay's thread: closes a link's ends; frames on it are lost. */
+  void remove(String link) {
+    for (RelayLane lane : lanesOf(link)) {
+      lane.setCarrier(false);
+      lanes.remove(lane);
+      ports.remove(lane.in());
+      poller.remove(lane.in());
+      lane.in().close();
     }
   }
 

@@ -22,6 +22,14 @@ sealed interface LinkRequest {
     record Numbered(long number, String what) {}
   }
 
+  /** Closes the links that the description has lost; the answer numbers the ends of new ones. */
+  record Detach() implements LinkRequest {
+    record Answer(int firstNumber) {}
+  }
+
+  /** Opens the links that the description has gained. */
+  record Attach() implements LinkRequest {}
+
   record Figures() implements LinkRequest {
     record Answer(List<LaneFigures> lanes) {}
   }

@@ -1,23 +1,43 @@
 package io.quorate.ovs.link;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.link.TopologyChange;
 import io.quorate.ovs.link.LinkRequest.Active;
+import io.quorate.ovs.link.LinkRequest.Attach;
 import io.quorate.ovs.link.LinkRequest.Begin;
+import io.quorate.ovs.link.LinkRequest.Detach;
 import io.quorate.ovs.link.LinkRequest.End;
 import io.quorate.ovs.link.LinkRequest.Figures;
 import io.quorate.ovs.link.LinkRequest.Heal;
 import io.quorate.ovs.process.ControlSocket;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Answers the requests of {@link LinkControl}. */
-record LinkServer(Fabric fabric, LinkRelay relay, LinkFaults faults) {
+final class LinkServer {
+  private final Path description;
+  private final LinkRelay relay;
+  private final LinkFaults faults;
+  private Fabric fabric;
 
-  Record answer(LinkRequest request) {
+  /** The links that wait for {@link Attach}. */
+  private List<Link> added = List.of();
+
+  LinkServer(Path description, Fabric fabric, LinkRelay relay, LinkFaults faults) {
+    this.description = description;
+    this.fabric = fabric;
+    this.relay = relay;
+    this.faults = faults;
+  }
+
+  synchronized Record answer(LinkRequest request) {
     return switch (request) {
       case Begin(String text) -> new Begin.Answer(faults.begin(fault(text)));
       case End(long number) -> {
@@ -26,6 +46,18 @@ record LinkServer(Fabric fabric, LinkRelay relay, LinkFaults faults) {
       }
       case Heal() -> {
         faults.healAll();
+        yield new ControlSocket.Done();
+      }
+      case Detach() -> {
+        TopologyChange change = TopologyChange.between(fabric, FabricFile.read(description));
+        faults.remove(change.removed().links());
+        fabric = change.after();
+        added = change.added().links();
+        yield new Detach.Answer(faults.freeNumber());
+      }
+      case Attach() -> {
+        faults.add(added);
+        added = List.of();
         yield new ControlSocket.Done();
       }
       case Active() -> new Active.Answer(active());

@@ -61,6 +61,10 @@ final class RelayLane implements Medium.Arrivals {
     return link;
   }
 
+  RawPort in() {
+    return in;
+  }
+
   String from() {
     return from;
   }

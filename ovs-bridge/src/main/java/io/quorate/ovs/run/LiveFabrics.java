@@ -92,7 +92,7 @@ public final class LiveFabrics {
       throw BadFile.whole(
           file,
           "differs from the running fabric",
-          "run `live down` first, or `live reload` if only the pipeline has changed");
+          "run `live down` first, or `live reload` to apply the changes");
     }
   }
 

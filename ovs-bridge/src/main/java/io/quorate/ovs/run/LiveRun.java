@@ -6,6 +6,7 @@ import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.cause.VerdictFile;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
@@ -121,6 +122,12 @@ public final class LiveRun {
   /** Rejects faults triggered by events, because no single process observes a whole live fabric. */
   public static void refuseMoments(FaultSchedule schedule) {
     for (TimedFault timed : schedule.faults()) {
+      if (timed.fault() instanceof Fault.Reload) {
+        throw BadFile.whole(
+            "fault \"" + timed.describe() + "\"",
+            "is not supported in a live run",
+            "use `live up` and `live reload`, or run the file in the simulator");
+      }
       if (!timed.isTimed() || timed.until() != null) {
         throw BadFile.whole(
             "fault \"" + timed.describe() + "\"",

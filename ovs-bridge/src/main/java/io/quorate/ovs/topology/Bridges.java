@@ -52,6 +52,25 @@ final class Bridges {
     }
   }
 
+  /** Adds a port to a bridge that exists. */
+  void addPort(Switch each, Switch.Port port) {
+    if (port.tunnel() != null) {
+      tunnels.create(each, port);
+      return;
+    }
+    List<String> commands = new ArrayList<>();
+    addPort(each, port.number(), commands);
+    daemons.vsctl(commands.toArray(String[]::new));
+  }
+
+  void deletePort(Switch each, Switch.Port port) {
+    if (port.tunnel() != null) {
+      tunnels.delete(port.tunnel());
+    } else {
+      daemons.vsctl("--if-exists", "del-port", names.port(each.name(), port.number()));
+    }
+  }
+
   /** Restores what a new ovs-vswitchd does not find in the database. */
   void restore(List<Switch> switches) {
     switches.forEach(each -> tunnelsOf(each).forEach(tunnels::configure));

@@ -20,7 +20,15 @@ record HostBonds(Fabric fabric, LiveNames names, PortType portType, OvsDaemons d
 
   /** Creates the bridges that are missing, and installs their entries. */
   void install() {
-    for (String host : names.bondedHosts()) {
+    install(fabric.hosts());
+  }
+
+  void delete(List<Host> hosts) {
+    names.bonded(hosts).forEach(host -> daemons.vsctl("--if-exists", "del-br", names.bridge(host)));
+  }
+
+  void install(List<Host> hosts) {
+    for (String host : names.bonded(hosts)) {
       String bridge = names.bridge(host);
       List<String> commands = new ArrayList<>(List.of("--may-exist", "add-br", bridge));
       commands.addAll(

@@ -154,7 +154,7 @@ public final class LiveFabric implements Deployment {
     return LinkControl.connect(files.linkSocket());
   }
 
-  private void withBuffers(Runnable work) {
+  void withBuffers(Runnable work) {
     String refused = SocketBuffers.raised(state.socketBufferBytes(), work);
     if (!refused.isEmpty()) {
       warnings.add(refused);
@@ -239,10 +239,32 @@ public final class LiveFabric implements Deployment {
     return directory;
   }
 
-  /** Replaces the description atomically; the topology must stay. Processes do not reload it. */
+  /** The names and sockets that this fabric would have with another description. */
+  public LiveFabric as(Fabric other) {
+    return new LiveFabric(other, directory, state);
+  }
+
+  /** Replaces the description atomically. It builds nothing, and processes do not reload it. */
   public LiveFabric describeAs(Fabric next) {
     files.replaceDescription(next);
     return open(directory);
+  }
+
+  Bridges bridges() {
+    return bridges;
+  }
+
+  VethPairs wiring() {
+    return wiring;
+  }
+
+  HostBonds bonds() {
+    return bonds;
+  }
+
+  /** Brings the state file in line with the description. */
+  synchronized void noteTopology() {
+    remember(state.describing(fabric, directory));
   }
 
   public LiveNames names() {
@@ -350,7 +372,7 @@ public final class LiveFabric implements Deployment {
   }
 
   /** Lets the unprivileged switch processes connect. */
-  private void giveSockets() {
+  void giveSockets() {
     RunUser.of(directory)
         .ownSockets(fabric.switches().stream().map(each -> openFlowSocket(each.name())).toList());
   }

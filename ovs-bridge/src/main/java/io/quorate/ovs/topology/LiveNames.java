@@ -58,13 +58,15 @@ public final class LiveNames {
     LinkPorts plugs = new LinkPorts(fabric);
     for (Host host : fabric.hosts()) {
       if (plugs.link(host.name(), 2) != null) {
-        nameBond(host.name());
+        nameBond(host);
       }
     }
   }
 
-  private void nameBond(String host) {
-    String bridge = take("bond" + (bonded.size() + 1), "bond");
+  /** Named by the host's address, which stays while other hosts come and go. */
+  private void nameBond(Host of) {
+    String host = of.name();
+    String bridge = take("bond%08x".formatted((int) of.mac()), "bond");
     Map<Integer, String> names = new LinkedHashMap<>();
     for (int port = 1; port <= HostBonds.HOST_PORT; port++) {
       names.put(port, take(bridge + "-" + port, "p"));
@@ -74,7 +76,11 @@ public final class LiveNames {
     ports.put(host, names);
   }
 
-  /** The hosts with two links. Each has a {@link #bridge} with {@link #ports} for its bond. */
+  /** Those with two links. Each has a {@link #bridge} with {@link #ports} for its bond. */
+  List<String> bonded(List<Host> hosts) {
+    return hosts.stream().map(Host::name).filter(bonded::contains).toList();
+  }
+
   List<String> bondedHosts() {
     return bonded;
   }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Lists what a live fabric consists of. It is written first and deleted last.
  *
  * @param ready true once everything is built
- * @param interfaces each as {@code namespace/interface}
+ * @param interfaces each as {@code namespace/interface}; after a reload, the numbers of the link
+ *     process's ends may differ
  */
 record RunState(
     String fabric,
@@ -40,27 +41,33 @@ record RunState(
   }
 
   static RunState planned(Fabric fabric, Path directory, UpOptions options) {
-    LiveNames names = new LiveNames(fabric, directory);
-    VethPairs wiring = new VethPairs(fabric, names, options.links(), new Shell(directory));
-    List<String> namespaces = new ArrayList<>(names.namespaces());
-    if (options.links() == LinkMode.DIRECT) {
-      namespaces.remove(names.linkNamespace());
+    return new RunState(
+            fabric.name(),
+            options.links(),
+            options.portType(),
+            options.socketBufferBytes(),
+            options.seed(),
+            false,
+            List.of(),
+            List.of(),
+            List.of())
+        .describing(fabric, directory);
+  }
+
+  /** With the namespaces and interfaces of a description. */
+  RunState describing(Fabric description, Path directory) {
+    LiveNames names = new LiveNames(description, directory);
+    List<String> spaces = new ArrayList<>(names.namespaces());
+    if (links == LinkMode.DIRECT) {
+      spaces.remove(names.linkNamespace());
     }
-    List<String> interfaces = new ArrayList<>();
-    for (VethPair wire : wiring.wires()) {
-      interfaces.add(wire.namespaceA() + "/" + wire.a());
-      interfaces.add(wire.namespaceB() + "/" + wire.b());
+    List<String> ends = new ArrayList<>();
+    for (VethPair wire : new VethPairs(description, names, links, new Shell(directory)).wires()) {
+      ends.add(wire.namespaceA() + "/" + wire.a());
+      ends.add(wire.namespaceB() + "/" + wire.b());
     }
     return new RunState(
-        fabric.name(),
-        options.links(),
-        options.portType(),
-        options.socketBufferBytes(),
-        options.seed(),
-        false,
-        namespaces,
-        interfaces,
-        List.of());
+        fabric, links, portType, socketBufferBytes, seed, ready, spaces, ends, processes);
   }
 
   RunState readyNow() {

@@ -6,6 +6,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.link.LinkPorts;
+import io.quorate.fabric.link.TopologyChange.Parts;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.plan.FlowPlan;
@@ -64,8 +65,17 @@ final class VethPairs {
 
   /** All pairs: links in the description's order, then bonds, then the switches' Paxos ports. */
   List<VethPair> wires() {
+    return wires(whole(), 0);
+  }
+
+  private Parts whole() {
+    return new Parts(fabric.switches(), fabric.hosts(), fabric.links());
+  }
+
+  /** The link process's ends are numbered from {@code firstNumber}. */
+  private List<VethPair> wires(Parts parts, int firstNumber) {
     List<VethPair> wires = new ArrayList<>();
-    for (Link link : fabric.links()) {
+    for (Link link : parts.links()) {
       int mtu = mtuBytes(link);
       if (mode == LinkMode.DIRECT) {
         wires.add(
@@ -76,7 +86,7 @@ final class VethPairs {
                 end(link, link.b()),
                 mtu));
       } else {
-        int place = fabric.links().indexOf(link);
+        int place = firstNumber + parts.links().indexOf(link);
         String relay = names.linkNamespace();
         wires.add(
             new VethPair(
@@ -87,7 +97,7 @@ final class VethPairs {
       }
     }
     String switches = names.switchNamespace();
-    for (String host : names.bondedHosts()) {
+    for (String host : names.bonded(parts.hosts())) {
       wires.add(
           new VethPair(
               switches,
@@ -96,7 +106,7 @@ final class VethPairs {
               LiveNames.HOST_INTERFACE,
               fabric.mtuBytes()));
     }
-    for (Switch each : fabric.hasPaxos() ? fabric.switches() : List.<Switch>of()) {
+    for (Switch each : fabric.hasPaxos() ? parts.switches() : List.<Switch>of()) {
       wires.add(
           new VethPair(
               switches,
@@ -131,15 +141,26 @@ final class VethPairs {
 
   /** Makes all pairs, their ends up and without offloads, and gives hosts their addresses. */
   void lay() {
+    lay(whole(), 0);
+  }
+
+  /** Deletes the pairs of these parts. */
+  void remove(Parts parts) {
+    for (VethPair wire : wires(parts, 0)) {
+      shell.run("ip", "-n", wire.namespaceB(), "link", "del", wire.b());
+    }
+  }
+
+  void lay(Parts parts, int firstNumber) {
     Map<String, List<String>> pairs = new LinkedHashMap<>();
     Map<String, List<String>> ends = new LinkedHashMap<>();
-    for (VethPair wire : wires()) {
+    for (VethPair wire : wires(parts, firstNumber)) {
       lines(pairs, wire.namespaceA()).add(wire.creation());
       lines(ends, wire.namespaceA()).add(wire.a());
       lines(ends, wire.namespaceB()).add(wire.b());
     }
     Map<String, List<String>> addresses = new LinkedHashMap<>();
-    fabric.hosts().forEach(each -> addresses.put(names.hostNamespace(each.name()), address(each)));
+    parts.hosts().forEach(each -> addresses.put(names.hostNamespace(each.name()), address(each)));
     pairs.forEach(
         (namespace, lines) ->
             shell.feed(String.join("\n", lines) + "\n", "ip", "-n", namespace, "-batch", "-"));
