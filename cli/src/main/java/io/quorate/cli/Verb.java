@@ -24,6 +24,7 @@ enum Verb {
   COLLECT("Receive sFlow, NetFlow and IPFIX, and print flow rates with error bounds."),
   TRUNK("Connect the UDP endpoints of several machines over TCP, or measure such a trunk."),
   NODE("Show, back up, restore or recover the groups of a node."),
+  STORE("Run a member of a key-value store that etcd's clients can use."),
   SOAK("Run fabrics with many seeds, each with its own faults, until one fails."),
   LIVE("Build, run, break and remove a fabric on real Open vSwitch."),
   DOCTOR("Check that this machine can run live fabrics, and suggest fixes."),
@@ -64,6 +65,7 @@ enum Verb {
           case COLLECT -> new CommandLine(new CollectVerb(console));
           case TRUNK -> TrunkVerb.commandLine(console);
           case NODE -> NodeVerb.commandLine(console);
+          case STORE -> new CommandLine(new StoreVerb(console));
           case SOAK -> new CommandLine(new SoakVerb(console));
           case LIVE -> LiveVerb.commandLine(console);
           case DOCTOR -> new CommandLine(new DoctorVerb(console));

@@ -1,5 +1,6 @@
 package io.quorate.store.http;
 
+import org.jspecify.annotations.Nullable;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -47,7 +48,8 @@ public final class HttpServer implements AutoCloseable {
 
   private final EventLoopGroup loops;
   private final Capacity capacity;
-  private final AtomicInteger connections = new AtomicInteger();
+  private final @Nullable ServerTls tls;
+ private final AtomicInteger connections = new AtomicInteger();
   private final Channel listener;
   private volatile Handler handler = _ -> Exchange.Listener.NONE;
 
@@ -55,11 +57,13 @@ public final class HttpServer implements AutoCloseable {
    * Takes the port. Connections wait until {@link #serve}.
    *
    * @param name of its threads
+   * @param tls null for plain HTTP
    * @throws IllegalStateException if the address cannot be used
    */
-  public HttpServer(String name, InetSocketAddress address, Capacity capacity) {
-    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+  public HttpServer(String name, InetSocketAddress address, Capacity capacity, @Nullable ServerTls tls) {
+ int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     this.capacity = capacity;
+ this.tls = tls;
     this.loops =
         new MultiThreadIoEventLoopGroup(
             threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
@@ -114,9 +118,12 @@ public final class HttpServer implements AutoCloseable {
       channel.closeFuture().addListener(_ -> connections.decrementAndGet());
       if (connections.incrementAndGet() > capacity.connections()) {
         var _ = channel.close();
-      } else {
-        channel.pipeline().addLast(new VersionDetector(channel));
+      return;
       }
+      if (tls != null) {
+        tls.secure(channel);
+      }
+      channel.pipeline().addLast(new VersionDetector(channel));
     }
   }
 

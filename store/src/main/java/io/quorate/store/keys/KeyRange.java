@@ -1,5 +1,7 @@
 package io.quorate.store.keys;
 
+import java.util.Comparator;
+import java.util.List;
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeyRange {
 
   public static final KeyRange ALL = new KeyRange(new byte[0], null);
+
+  public static final Comparator<KeyRange> BY_START = Comparator.comparing(KeyRange::start, Arrays::compareUnsigned);
 
   private final byte[] start;
   private final byte @Nullable [] end;
@@ -60,6 +64,20 @@ public final class KeyRange {
 
   public boolean isEmpty() {
     return endsBefore(start);
+  }
+
+  /** Whether ranges, which are sorted by their starts, have all its keys between them. */
+  public boolean isCoveredBy(List<KeyRange> sorted) {
+    byte[] uncovered = start;
+    for (KeyRange next : sorted) {
+      if (next.contains(uncovered)) {
+        if (next.end == null || endsBefore(next.end)) {
+          return true;
+        }
+        uncovered = next.end;
+      }
+    }
+    return false;
   }
 
   public boolean isOneKey() {

@@ -1,5 +1,8 @@
 package io.quorate.store.machine;
 
+import io.quorate.store.proto.ClusterState;
+import io.quorate.store.proto.AccessState;
+import io.quorate.store.access.Access;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.quorate.node.StreamingStateMachine;
@@ -13,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The machine's whole state at one moment, and its form in snapshots. */
-record StoreImage(long timeMs, List<Lease> leases, Keyspace keys)
+record StoreImage(long timeMs, Access access, Cluster cluster, List<Lease> leases, Keyspace keys)
     implements StreamingStateMachine.View {
 
   /** "QSTO" in the stream. */
@@ -28,6 +31,8 @@ record StoreImage(long timeMs, List<Lease> leases, Keyspace keys)
     out.writeFixed32NoTag(MAGIC);
     out.writeInt32NoTag(FORMAT);
     out.writeInt64NoTag(timeMs);
+    out.writeMessageNoTag(access.state());
+    out.writeMessageNoTag(cluster.state());
     out.writeInt32NoTag(leases.size());
     for (Lease lease : leases) {
       out.writeInt64NoTag(lease.id());
@@ -50,10 +55,12 @@ record StoreImage(long timeMs, List<Lease> leases, Keyspace keys)
               .formatted(format, FORMAT));
     }
     long timeMs = in.readInt64();
+    Access access = new Access(AccessState.parseFrom(in.readByteArray()));
+    Cluster cluster = new Cluster(ClusterState.parseFrom(in.readByteArray()));
     List<Lease> leases = new ArrayList<>();
     for (int left = in.readInt32(); left > 0; left--) {
       leases.add(new Lease(in.readInt64(), in.readInt64(), in.readInt64()));
     }
-    return new StoreImage(timeMs, leases, KeyspaceCodec.read(in));
+    return new StoreImage(timeMs, access, cluster, leases, KeyspaceCodec.read(in));
   }
 }

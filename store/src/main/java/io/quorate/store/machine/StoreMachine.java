@@ -1,5 +1,13 @@
 package io.quorate.store.machine;
 
+import java.util.Arrays;
+import io.quorate.store.proto.MemberAddResponse;
+import io.quorate.store.proto.Member;
+import io.quorate.store.proto.AlarmType;
+import io.quorate.store.proto.AlarmResponse;
+import io.quorate.store.proto.AlarmRequest;
+import io.quorate.store.proto.AlarmMember;
+import io.quorate.store.access.Access;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -28,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Keys and leases, changed by {@code StoreCommand}s and answering with {@link Results}.
+ * Keys, leases and users, changed by {@code StoreCommand}s and answering with {@link Results}.
  *
  * <p>Leases are renewed through the log and end by its time. So they end alike on all members, a
  * deposed leader can neither renew nor revoke one, and a new leader does not start them afresh.
@@ -45,6 +53,8 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   private Leases leases = new Leases();
   private long timeMs;
   private volatile Keyspace keys = Keyspace.EMPTY;
+  private volatile Access access = Access.DISABLED;
+  private volatile Cluster cluster = Cluster.NEW;
   private volatile long untilNextExpiryMs = Long.MAX_VALUE;
 
   public StoreMachine() {
@@ -64,6 +74,16 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   /** The keys after the last command. Any thread may call this. */
   public Keyspace keys() {
     return keys;
+  }
+
+  /** As {@link #keys}. Read it after them, so that it is no older. */
+  public Access access() {
+    return access;
+  }
+
+  /** As {@link #keys}. */
+  public Cluster cluster() {
+    return cluster;
   }
 
   /**
@@ -87,7 +107,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
 
   @Override
   public byte[] query(byte[] question) {
-    return answer(question, this::read);
+    return answer(question, parsed -> read(authorized(parsed)));
   }
 
   private static byte[] answer(byte[] bytes, Function<StoreCommand, Message> action) {
@@ -105,10 +125,15 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     timeMs = Math.max(timeMs, nowMs);
     expireLeases();
     try {
-      return write(command);
+      return write(authorized(command));
     } finally {
       noteNextExpiry();
     }
+  }
+
+  private StoreCommand authorized(StoreCommand command) {
+    access.rightsOf(command.getCaller()).check(command, leases::keysOf);
+    return command;
   }
 
   private Message write(StoreCommand command) {
@@ -122,6 +147,10 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
       case LEASE_REVOKE -> revoke(command.getLeaseRevoke().getID());
       case LEASE_KEEP_ALIVE -> keepAlive(command.getLeaseKeepAlive().getID());
       case TICK -> done();
+      case ACCESS -> change(access.with(command.getAccess()));
+      case ALARM -> alarm(command.getAlarm());
+      case PUBLISH_MEMBER -> change(cluster.with(command.getPublishMember()));
+      case RESERVE_MEMBER_ID -> reserveMemberId(command.getReserveMemberId());
       case RANGE, LEASE_TIME_TO_LIVE, LEASE_LIST, KIND_NOT_SET -> read(command);
     };
   }
@@ -140,7 +169,36 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     return EmptyResponse.newBuilder().setHeader(Results.header(keys)).build();
   }
 
+  private Message change(Access next) {
+    access = next;
+    return done();
+  }
+
+  private Message change(Cluster next) {
+    cluster = next;
+    return done();
+  }
+
+  /** Answers with the alarm, if it is active now or was before. */
+  private Message alarm(AlarmRequest request) {
+    AlarmMember alarm = Cluster.alarmOf(request);
+    boolean wasActive = cluster.alarms().contains(alarm);
+    cluster = cluster.with(request);
+    AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(Results.header(keys));
+    return (wasActive || cluster.alarms().contains(alarm) ? response.addAlarms(alarm) : response).build();
+  }
+
+  private Message reserveMemberId(long above) {
+    cluster = cluster.withIdAbove(above);
+    return MemberAddResponse.newBuilder()
+        .setMember(Member.newBuilder().setID(cluster.state().getHighestMemberId()))
+        .build();
+  }
+
   private Message commit(long quota, Function<Transaction, Message> operations) {
+    if (cluster.isActivated(AlarmType.CORRUPT)) {
+      throw EtcdError.CORRUPT.exception();
+    }
     Keyspace before = keys;
     Transaction transaction = new Transaction(before, leases::exists);
     Message response = operations.apply(transaction);
@@ -158,8 +216,10 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   }
 
   /** Deletes and compactions need no room, so they are the way back from a full store. */
-  private static void requireRoom(long bytes, long quota) {
-    if (quota > 0 && bytes > quota) {
+  private void requireRoom(long bytes, long quota) {
+    boolean isFull = quota > 0 && bytes > quota;
+    cluster = cluster.withFull(isFull);
+    if (isFull || cluster.isActivated(AlarmType.NOSPACE)) {
       throw EtcdError.NO_SPACE.exception();
     }
   }
@@ -173,7 +233,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     }
     beforeCompaction.accept(keys);
     keys = keys.compact(revision);
-    return done();
+    return change(cluster.withFull(false));
   }
 
   private Message grant(LeaseGrantRequest request, long quota) {
@@ -258,12 +318,13 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     Keyspace now = keys;
     long ofKeys =
         Version.mix(Version.mix(now.digest(now.revision()), now.revision()), now.compacted());
-    return Version.mix(Version.mix(ofKeys, leases.digest()), timeMs);
+    int ofRest = Arrays.hashCode(access.state().toByteString().concat(cluster.state().toByteString()).toByteArray());
+    return Version.mix(Version.mix(Version.mix(ofKeys, leases.digest()), timeMs), ofRest);
   }
 
   @Override
   public View freeze() {
-    return new StoreImage(timeMs, List.copyOf(leases.all()), keys);
+    return new StoreImage(timeMs, access, cluster, List.copyOf(leases.all()), keys);
   }
 
   @Override
@@ -277,6 +338,8 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
       }
     }
     timeMs = image.timeMs();
+    access = image.access();
+    cluster = image.cluster();
     keys = image.keys();
     noteNextExpiry();
   }

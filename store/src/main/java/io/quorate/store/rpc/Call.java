@@ -107,6 +107,12 @@ public final class Call {
     end(null);
   }
 
+  /** Sends the last reply, and ends the call with success. */
+  public void finish(Reply reply) {
+    send(reply);
+    finish();
+  }
+
   /** Ends the call with an error, after the replies so far. */
   public void fail(Throwable error) {
     Throwable cause =

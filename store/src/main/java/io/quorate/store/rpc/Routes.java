@@ -32,46 +32,6 @@ public final class Routes implements HttpServer.Handler {
     }
   }
 
-  /** Adds the methods of one service. Their JSON paths are relative to {@code /v3/}. */
-  public final class Service {
-    private final ServiceDescriptor descriptor;
-
-    private Service(ServiceDescriptor descriptor) {
-      this.descriptor = descriptor;
-    }
-
-    /** A method with one request and one reply. */
-    public <Q extends Message> Service unary(
-        String name,
-        Q request,
-        BiFunction<Call, Q, CompletableFuture<Reply>> answer,
-        String... paths) {
-      return stream(
-          name,
-          request,
-          call -> each -> call.await(answer.apply(call, each), reply -> finish(call, reply)),
-          paths);
-    }
-
-    private static void finish(Call call, Reply reply) {
-      call.send(reply);
-      call.finish();
-    }
-
-    /** A method that sends its replies and ends the call by itself. */
-    public <Q extends Message> Service stream(
-        String name, Q request, Function<Call, Call.Listener<Q>> service, String... paths) {
-      MethodDescriptor found = Objects.requireNonNull(descriptor.findMethodByName(name), name);
-      assert found.getInputType().equals(request.getDescriptorForType());
-      Method<Q> method = new Method<>(found, request, service);
-      byGrpcPath.put("/" + descriptor.getFullName() + "/" + name, method);
-      for (String path : paths) {
-        byJsonPath.put("/v3/" + path, method);
-      }
-      return this;
-    }
-  }
-
   private static final Pattern OLD_PREFIX = Pattern.compile("^/v3(?:beta|alpha)/");
 
   private final Map<String, Method<?>> byGrpcPath = new HashMap<>();
@@ -88,8 +48,19 @@ public final class Routes implements HttpServer.Handler {
     this.admission = admission;
   }
 
-  public Service service(ServiceDescriptor descriptor) {
-    return new Service(descriptor);
+  /**
+   * Serves a method.
+   *
+   * @param paths for JSON, relative to {@code /v3/}
+   */
+  public <Q extends Message> void add(
+      MethodDescriptor descriptor, Q request, Function<Call, Call.Listener<Q>> service, String... paths) {
+    assert descriptor.getInputType().equals(request.getDescriptorForType());
+    Method<Q> method = new Method<>(descriptor, request, service);
+    byGrpcPath.put("/" + descriptor.getService().getFullName() + "/" + descriptor.getName(), method);
+    for (String path : paths) {
+      byJsonPath.put("/v3/" + path, method);
+    }
   }
 
   /** Serves GET and HEAD at a path. */

@@ -1,5 +1,9 @@
 package io.quorate.store.service;
 
+import io.quorate.store.proto.EmptyResponse;
+import io.quorate.store.proto.EmptyRequest;
+import io.quorate.store.access.Rights;
+import io.quorate.store.access.Access;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorate.node.Group;
@@ -70,7 +74,7 @@ public final class Backend {
     return limits;
   }
 
-  StoreMachine machine() {
+  public StoreMachine machine() {
     return machine;
   }
 
@@ -81,6 +85,11 @@ public final class Backend {
 
   public boolean hasLeader() {
     return group.status().leader() != 0;
+  }
+
+  /** For the only member: waits until it has made itself the leader, or has failed to in time. */
+  public void awaitLeadership() {
+    group.barrier().thenCompose(_ -> group.report()).thenAccept(this::setIdentity).exceptionally(_ -> null).join();
   }
 
   public ResponseHeader header(long revision) {
@@ -95,58 +104,84 @@ public final class Backend {
     return (R) response.toBuilder().setField(field, header(revision)).build();
   }
 
+  /** With this member's current revision. */
+  ResponseHeader header() {
+    return header(machine.keys().revision());
+  }
+
+  Access access() {
+    return machine.access();
+  }
+
+  /** By what this member has applied, which may be old. */
+  Rights rightsOf(Origin from) {
+    return access().rightsOf(from.caller());
+  }
+
+  /** The current users and roles, if the caller has the role {@code root} by them. */
+  CompletableFuture<Access> asRoot(Origin from) {
+    return keys(from, false)
+        .thenApply(
+            _ -> {
+              Access access = access();
+              access.rightsOf(from.caller()).requireRoot();
+              return access;
+            });
+  }
+
   /** Runs a command through the log, and gives its response, whose type the prototype has. */
-  public <R extends Message> CompletableFuture<R> propose(
-      StoreCommand.Builder command, R prototype, Executor executor) {
-    byte[] bytes = command.setQuotaBytes(limits.memoryBytes()).build().toByteArray();
+  <R extends Message> CompletableFuture<R> propose(Origin from, StoreCommand.Builder command, R prototype) {
+    byte[] bytes = encode(from, command.setQuotaBytes(limits.memoryBytes()));
     if (bytes.length > COMMAND_BYTES_MAX) {
       throw EtcdError.REQUEST_TOO_LARGE.exception();
     }
-    return response(group.propose(bytes), prototype, executor);
+    return response(from, group.propose(bytes), prototype);
+  }
+
+  /** Logs the time, after all that this thread has proposed. */
+  CompletableFuture<EmptyResponse> tick(Executor executor) {
+    StoreCommand.Builder tick = StoreCommand.newBuilder().setTick(EmptyRequest.getDefaultInstance());
+    return propose(Origin.local(executor), tick, EmptyResponse.getDefaultInstance());
   }
 
   /** Asks the machine a linearizable question, for what is not in its keyspace. */
-  public <R extends Message> CompletableFuture<R> query(
-      StoreCommand.Builder question, R prototype, Executor executor) {
-    return response(group.read(question.build().toByteArray()), prototype, executor);
+  <R extends Message> CompletableFuture<R> query(Origin from, StoreCommand.Builder question, R prototype) {
+    return response(from, group.read(encode(from, question)), prototype);
+  }
+
+  private static byte[] encode(Origin from, StoreCommand.Builder command) {
+    return command.setCaller(from.caller()).build().toByteArray();
   }
 
   private <R extends Message> CompletableFuture<R> response(
-      CompletableFuture<byte[]> request, R prototype, Executor executor) {
-    return request.handleAsync(
-        (result, failure) -> {
-          rethrow(failure);
-          return withIdentity(Results.read(result, prototype));
-        },
-        executor);
+      Origin from, CompletableFuture<byte[]> request, R prototype) {
+    return await(from, request).thenApply(result -> withIdentity(Results.read(result, prototype)));
   }
 
   /**
    * The keys, with every write that was answered anywhere before this call; or, if an old state
-   * will do, at once.
+   * will do, at once. The caller's rights are not checked.
    */
-  public CompletableFuture<Keyspace> keys(boolean mayBeOld, Executor executor) {
-    if (mayBeOld) {
-      return CompletableFuture.completedFuture(machine.keys());
-    }
-    return group
-        .barrier()
-        .handleAsync(
-            (_, failure) -> {
-              rethrow(failure);
-              return machine.keys();
-            },
-            executor);
+  CompletableFuture<Keyspace> keys(Origin from, boolean mayBeOld) {
+    return mayBeOld
+        ? CompletableFuture.completedFuture(machine.keys())
+        : await(from, group.barrier()).thenApply(_ -> machine.keys());
   }
 
-  private void rethrow(@Nullable Throwable failure) {
-    if (failure != null) {
-      throw status(failure);
-    }
+  /** Moves a request of the group to the caller's executor, and gives it etcd's errors. */
+  <T> CompletableFuture<T> await(Origin from, CompletableFuture<T> request) {
+    return request.handleAsync(
+        (result, failure) -> {
+          if (failure != null) {
+            throw status(failure);
+          }
+          return result;
+        },
+        from.executor());
   }
 
   /** etcd's error for a request that the group has failed. */
-  public StatusException status(Throwable failure) {
+  StatusException status(Throwable failure) {
     if (failure instanceof CompletionException && failure.getCause() != null) {
       return status(failure.getCause());
     }

@@ -34,6 +34,7 @@ final class Contender {
 
   private final Services services;
   private final Call call;
+  private final Origin from;
   private final ByteString name;
   private final BiFunction<ResponseHeader, LeaderKey, Reply> victory;
   private @Nullable WatchSession waiting;
@@ -51,6 +52,7 @@ final class Contender {
       BiFunction<ResponseHeader, LeaderKey, Reply> victory) {
     this.services = services;
     this.call = call;
+    this.from = Origin.of(call);
     this.name = name;
     this.victory = victory;
   }
@@ -75,7 +77,7 @@ final class Contender {
   void enter(long lease, ByteString value) {
     if (lease == 0) {
       LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(DEFAULT_TTL_SECONDS).build();
-      call.await(services.leases().grant(grant, call.executor()), got -> enter(got.getID(), value));
+      call.await(services.leases().grant(from, grant), got -> enter(got.getID(), value));
       return;
     }
     ByteString key = prefix(name).concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
@@ -96,7 +98,7 @@ final class Contender {
             .build();
     LeaderKey.Builder place = LeaderKey.newBuilder().setName(name).setKey(key).setLease(lease);
     call.await(
-        services.kv().txn(txn, call.executor()),
+        services.kv().txn(from, txn),
         response -> entered(place.setRev(createRevision(response)).build()));
   }
 
@@ -115,7 +117,7 @@ final class Contender {
   private void leave(LeaderKey place) {
     stopWaiting();
     if (!hasWon) {
-      var _ = services.kv().txn(deleting(place), Runnable::run);
+      var _ = services.kv().txn(Origin.local(Runnable::run), deleting(place));
     }
   }
 
@@ -130,7 +132,7 @@ final class Contender {
   }
 
   private void look(LeaderKey place) {
-    call.await(services.backend().keys(false, call.executor()), keys -> decide(place, keys));
+    call.await(services.backend().keys(from, false), keys -> decide(place, keys));
   }
 
   /** Its own key is checked every time, since its lease may have ended while it waited. */
@@ -138,6 +140,7 @@ final class Contender {
     if (call.isEnded()) {
       return;
     }
+    services.backend().rightsOf(from).requireRead(keysOf(name));
     Version own = keys.get(place.getKey().toByteArray());
     if (own == null || own.createRevision() != place.getRev()) {
       throw EtcdError.SESSION_EXPIRED.exception();
@@ -154,8 +157,7 @@ final class Contender {
       return;
     }
     hasWon = true;
-    call.send(victory.apply(services.backend().header(keys.revision()), place));
-    call.finish();
+    call.finish(victory.apply(services.backend().header(keys.revision()), place));
   }
 
   private void awaitDelete(LeaderKey place, List<Version> either, long after) {

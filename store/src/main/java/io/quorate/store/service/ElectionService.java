@@ -40,7 +40,7 @@ final class ElectionService {
   }
 
   void addTo(Routes routes) {
-    routes.service(ElectionProto.getDescriptor().findServiceByName("Election")).stream(
+    Api.of(routes, ElectionProto.getDescriptor(), "Election").stream(
             "Campaign",
             CampaignRequest.getDefaultInstance(),
             call -> request -> campaign(call, request),
@@ -61,7 +61,7 @@ final class ElectionService {
     return Reply.of(CampaignResponse.newBuilder().setHeader(header).setLeader(place).build());
   }
 
-  private CompletableFuture<Reply> proclaim(Call call, ProclaimRequest request) {
+  private CompletableFuture<EmptyResponse> proclaim(Origin from, ProclaimRequest request) {
     requireLeader(request.hasLeader());
     LeaderKey leader = request.getLeader();
     PutRequest.Builder put =
@@ -74,21 +74,21 @@ final class ElectionService {
             .addCompare(Contender.isCreatedAt(leader.getKey(), leader.getRev()))
             .addSuccess(RequestOp.newBuilder().setRequestPut(put))
             .build();
-    return services.kv().txn(txn, call.executor()).thenApply(ElectionService::proclaimed);
+    return services.kv().txn(from, txn).thenApply(ElectionService::proclaimed);
   }
 
-  private static Reply proclaimed(TxnResponse response) {
+  private static EmptyResponse proclaimed(TxnResponse response) {
     if (!response.getSucceeded()) {
       throw EtcdError.ELECTION_NOT_LEADER.exception();
     }
     return done(response);
   }
 
-  private CompletableFuture<Reply> resign(Call call, ResignRequest request) {
+  private CompletableFuture<EmptyResponse> resign(Origin from, ResignRequest request) {
     requireLeader(request.hasLeader());
     return services
         .kv()
-        .txn(Contender.deleting(request.getLeader()), call.executor())
+        .txn(from, Contender.deleting(request.getLeader()))
         .thenApply(ElectionService::done);
   }
 
@@ -98,21 +98,29 @@ final class ElectionService {
     }
   }
 
-  private static Reply done(TxnResponse response) {
-    return Reply.of(EmptyResponse.newBuilder().setHeader(response.getHeader()).build());
+  private static EmptyResponse done(TxnResponse response) {
+    return EmptyResponse.newBuilder().setHeader(response.getHeader()).build();
   }
 
-  private CompletableFuture<Reply> leader(Call call, LeaderRequest request) {
-    return services
-        .backend()
-        .keys(false, call.executor())
-        .thenApply(
+  private CompletableFuture<LeaderResponse> leader(Origin from, LeaderRequest request) {
+    return readable(from, request.getName()).thenApply(
             keys -> {
               Version leader = leaderOf(request.getName(), keys, keys.revision());
               if (leader == null) {
                 throw EtcdError.ELECTION_NO_LEADER.exception();
               }
               return announcing(leader, keys.revision());
+            });
+  }
+
+  private CompletableFuture<Keyspace> readable(Origin from, ByteString name) {
+    Backend backend = services.backend();
+    return backend
+        .keys(from, false)
+        .thenApply(
+            keys -> {
+              backend.rightsOf(from).requireRead(Contender.keysOf(name));
+              return keys;
             });
   }
 
@@ -124,10 +132,9 @@ final class ElectionService {
     return oldest;
   }
 
-  private Reply announcing(Version leader, long revision) {
+  private LeaderResponse announcing(Version leader, long revision) {
     ResponseHeader header = services.backend().header(revision);
-    return Reply.of(
-        LeaderResponse.newBuilder().setHeader(header).setKv(leader.toMessage(true)).build());
+    return LeaderResponse.newBuilder().setHeader(header).setKv(leader.toMessage(true)).build();
   }
 
   /** Tells each leader and each value that one proclaims, in order. */
@@ -146,7 +153,7 @@ final class ElectionService {
     @Override
     public void onRequest(LeaderRequest request) {
       name = request.getName();
-      call.await(services.backend().keys(false, call.executor()), this::start);
+      call.await(readable(Origin.of(call), name), this::start);
     }
 
     private void start(Keyspace keys) {
@@ -179,7 +186,7 @@ final class ElectionService {
       Version leader = leaderOf(name, keys, revision);
       if (leader != null && (announced == null || !isSame(leader, announced))) {
         announced = leader;
-        call.send(announcing(leader, revision));
+        call.send(Reply.of(announcing(leader, revision)));
       }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.store.service;
 
+import io.quorate.store.keys.Keyspace;
+import java.util.List;
 import io.quorate.store.machine.RangeQuery;
 import io.quorate.store.machine.Requests;
 import io.quorate.store.machine.Transaction;
@@ -24,58 +26,42 @@ import java.util.concurrent.Executor;
 public final class KvService {
 
   private final Backend backend;
-  private final Executor workers;
+  private final Executor readers;
 
   /**
    * Serves one member's keys.
    *
-   * @param workers run the reads that may take long
+   * @param readers run the reads that may take long
    */
-  public KvService(Backend backend, Executor workers) {
+  KvService(Backend backend, Executor readers) {
     this.backend = backend;
-    this.workers = workers;
+    this.readers = readers;
   }
 
-  public void addTo(Routes routes) {
-    routes
-        .service(KvProto.getDescriptor().findServiceByName("KV"))
-        .unary(
+  void addTo(Routes routes) {
+    Api.of(routes, KvProto.getDescriptor(), "KV")
+        .stream(
             "Range",
             RangeRequest.getDefaultInstance(),
-            (call, request) -> range(request, call.executor()),
+            call -> request -> call.await(range(Origin.of(call), request), call::finish),
             "kv/range")
-        .unary(
-            "Put",
-            PutRequest.getDefaultInstance(),
-            (call, request) -> put(request, call.executor()).thenApply(Reply::of),
-            "kv/put")
-        .unary(
-            "DeleteRange",
-            DeleteRangeRequest.getDefaultInstance(),
-            (call, request) -> delete(request, call.executor()).thenApply(Reply::of),
-            "kv/deleterange")
-        .unary(
-            "Txn",
-            TxnRequest.getDefaultInstance(),
-            (call, request) -> txn(request, call.executor()).thenApply(Reply::of),
-            "kv/txn")
-        .unary(
-            "Compact",
-            CompactionRequest.getDefaultInstance(),
-            (call, request) -> compact(request, call.executor()).thenApply(Reply::of),
-            "kv/compaction");
+        .unary("Put", PutRequest.getDefaultInstance(), this::put, "kv/put")
+        .unary("DeleteRange", DeleteRangeRequest.getDefaultInstance(), this::delete, "kv/deleterange")
+        .unary("Txn", TxnRequest.getDefaultInstance(), this::txn, "kv/txn")
+        .unary("Compact", CompactionRequest.getDefaultInstance(), this::compact, "kv/compaction");
   }
 
   /** The reply's head is a {@code RangeResponse}, and its items are the keys. */
-  public CompletableFuture<Reply> range(RangeRequest request, Executor executor) {
+  public CompletableFuture<Reply> range(Origin from, RangeRequest request) {
     Requests.check(request);
     return backend
-        .keys(request.getSerializable(), executor)
+        .keys(from, request.getSerializable())
         .thenCompose(
             keys -> {
+              backend.rightsOf(from).check(request);
               RangeQuery query = new RangeQuery(keys, request);
               return query.isLarge()
-                  ? CompletableFuture.supplyAsync(() -> reply(query), workers)
+                  ? CompletableFuture.supplyAsync(() -> reply(query), readers)
                   : CompletableFuture.completedFuture(reply(query));
             });
   }
@@ -87,36 +73,32 @@ public final class KvService {
     return Reply.of(head, RangeResponse.KVS_FIELD_NUMBER, answer.kvs());
   }
 
-  public CompletableFuture<PutResponse> put(PutRequest request, Executor executor) {
+  public CompletableFuture<PutResponse> put(Origin from, PutRequest request) {
     Requests.check(request);
-    return backend.propose(
-        StoreCommand.newBuilder().setPut(request), PutResponse.getDefaultInstance(), executor);
+    return backend.propose(from, StoreCommand.newBuilder().setPut(request), PutResponse.getDefaultInstance());
   }
 
-  public CompletableFuture<DeleteRangeResponse> delete(
-      DeleteRangeRequest request, Executor executor) {
+  public CompletableFuture<DeleteRangeResponse> delete(Origin from, DeleteRangeRequest request) {
     Requests.check(request);
-    return backend.propose(
-        StoreCommand.newBuilder().setDeleteRange(request),
-        DeleteRangeResponse.getDefaultInstance(),
-        executor);
+    return backend.propose(from, StoreCommand.newBuilder().setDeleteRange(request), DeleteRangeResponse.getDefaultInstance());
   }
 
-  public CompletableFuture<TxnResponse> txn(TxnRequest request, Executor executor) {
+  public CompletableFuture<TxnResponse> txn(Origin from, TxnRequest request) {
     Requests.check(request, backend.limits().txnOperations());
     if (Requests.isReadOnly(request)) {
       return backend
-          .keys(Requests.isSerializable(request), workers)
-          .thenApplyAsync(keys -> backend.withIdentity(Transaction.read(keys, request)), workers);
+          .keys(from, Requests.isSerializable(request))
+          .thenApplyAsync(keys -> read(from, request, keys), readers);
     }
-    return backend.propose(
-        StoreCommand.newBuilder().setTxn(request), TxnResponse.getDefaultInstance(), executor);
+    return backend.propose(from, StoreCommand.newBuilder().setTxn(request), TxnResponse.getDefaultInstance());
   }
 
-  public CompletableFuture<EmptyResponse> compact(CompactionRequest request, Executor executor) {
-    return backend.propose(
-        StoreCommand.newBuilder().setCompact(request),
-        EmptyResponse.getDefaultInstance(),
-        executor);
+  private TxnResponse read(Origin from, TxnRequest request, Keyspace keys) {
+    backend.rightsOf(from).check(request, _ -> List.of());
+    return backend.withIdentity(Transaction.read(keys, request));
+  }
+
+  public CompletableFuture<EmptyResponse> compact(Origin from, CompactionRequest request) {
+    return backend.propose(from, StoreCommand.newBuilder().setCompact(request), EmptyResponse.getDefaultInstance());
   }
 }

@@ -23,91 +23,65 @@ public final class LeaseService {
 
   private final Backend backend;
 
-  public LeaseService(Backend backend) {
+  LeaseService(Backend backend) {
     this.backend = backend;
   }
 
-  public void addTo(Routes routes) {
-    routes
-        .service(LeaseProto.getDescriptor().findServiceByName("Lease"))
-        .unary(
-            "LeaseGrant",
-            LeaseGrantRequest.getDefaultInstance(),
-            (call, request) -> grant(request, call.executor()).thenApply(Reply::of),
-            "lease/grant")
-        .unary(
-            "LeaseRevoke",
-            LeaseId.getDefaultInstance(),
-            (call, request) -> revoke(request, call.executor()).thenApply(Reply::of),
-            "lease/revoke",
-            "kv/lease/revoke")
+  void addTo(Routes routes) {
+    Api.of(routes, LeaseProto.getDescriptor(), "Lease")
+        .unary("LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant, "lease/grant")
+        .unary("LeaseRevoke", LeaseId.getDefaultInstance(), this::revoke, "lease/revoke", "kv/lease/revoke")
         .stream("LeaseKeepAlive", LeaseId.getDefaultInstance(), Renewals::new, "lease/keepalive")
-        .unary(
-            "LeaseTimeToLive",
-            LeaseTimeToLiveRequest.getDefaultInstance(),
-            (call, request) -> timeToLive(request, call.executor()).thenApply(Reply::of),
-            "lease/timetolive",
-            "kv/lease/timetolive")
-        .unary(
-            "LeaseLeases",
-            EmptyRequest.getDefaultInstance(),
-            (call, _) -> list(call.executor()).thenApply(Reply::of),
-            "lease/leases",
-            "kv/lease/leases");
+        .unary("LeaseTimeToLive", LeaseTimeToLiveRequest.getDefaultInstance(), this::timeToLive, "lease/timetolive", "kv/lease/timetolive")
+        .unary("LeaseLeases", EmptyRequest.getDefaultInstance(), this::list, "lease/leases", "kv/lease/leases");
   }
 
   /** Draws an id if the request has none. */
-  public CompletableFuture<LeaseResponse> grant(LeaseGrantRequest request, Executor executor) {
+  public CompletableFuture<LeaseResponse> grant(Origin from, LeaseGrantRequest request) {
     LeaseGrantRequest.Builder grant = request.toBuilder();
     if (request.getID() == 0) {
       grant.setID(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
     }
-    return propose(StoreCommand.newBuilder().setLeaseGrant(grant), executor);
+    return propose(from, StoreCommand.newBuilder().setLeaseGrant(grant));
   }
 
-  public CompletableFuture<EmptyResponse> revoke(LeaseId lease, Executor executor) {
-    return backend.propose(
-        StoreCommand.newBuilder().setLeaseRevoke(lease),
-        EmptyResponse.getDefaultInstance(),
-        executor);
+  public CompletableFuture<EmptyResponse> revoke(Origin from, LeaseId lease) {
+    return backend.propose(from, StoreCommand.newBuilder().setLeaseRevoke(lease), EmptyResponse.getDefaultInstance());
   }
 
-  public CompletableFuture<LeaseResponse> keepAlive(LeaseId lease, Executor executor) {
-    return propose(StoreCommand.newBuilder().setLeaseKeepAlive(lease), executor);
+  public CompletableFuture<LeaseResponse> keepAlive(Origin from, LeaseId lease) {
+    return propose(from, StoreCommand.newBuilder().setLeaseKeepAlive(lease));
   }
 
   /** Only a command learns the time, and an older time would promise more than is left. */
-  public CompletableFuture<LeaseResponse> timeToLive(
-      LeaseTimeToLiveRequest request, Executor executor) {
-    return propose(StoreCommand.newBuilder().setLeaseTimeToLive(request), executor);
+  private CompletableFuture<LeaseResponse> timeToLive(Origin from, LeaseTimeToLiveRequest request) {
+    return propose(from, StoreCommand.newBuilder().setLeaseTimeToLive(request));
   }
 
-  private CompletableFuture<LeaseLeasesResponse> list(Executor executor) {
-    return backend.query(
-        StoreCommand.newBuilder().setLeaseList(EmptyRequest.getDefaultInstance()),
-        LeaseLeasesResponse.getDefaultInstance(),
-        executor);
+  private CompletableFuture<LeaseLeasesResponse> list(Origin from, EmptyRequest request) {
+    return backend.query(from, StoreCommand.newBuilder().setLeaseList(request), LeaseLeasesResponse.getDefaultInstance());
   }
 
-  private CompletableFuture<LeaseResponse> propose(
-      StoreCommand.Builder command, Executor executor) {
-    return backend.propose(command, LeaseResponse.getDefaultInstance(), executor);
+  private CompletableFuture<LeaseResponse> propose(Origin from, StoreCommand.Builder command) {
+    return backend.propose(from, command, LeaseResponse.getDefaultInstance());
   }
 
   /** One stream of renewals. The group answers one thread's commands in their order. */
   private final class Renewals implements Call.Listener<LeaseId> {
     private final Call call;
+    private final Origin from;
     private int open;
     private boolean isLast;
 
     Renewals(Call call) {
       this.call = call;
+      this.from = Origin.of(call);
     }
 
     @Override
     public void onRequest(LeaseId lease) {
       open++;
-      call.await(keepAlive(lease, call.executor()), this::answer);
+      call.await(keepAlive(from, lease), this::answer);
       adjust();
     }
 

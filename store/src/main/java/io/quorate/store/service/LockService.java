@@ -24,7 +24,7 @@ final class LockService {
   }
 
   void addTo(Routes routes) {
-    routes.service(LockProto.getDescriptor().findServiceByName("Lock")).stream(
+    Api.of(routes, LockProto.getDescriptor(), "Lock").stream(
             "Lock", LockRequest.getDefaultInstance(), call -> each -> lock(call, each), "lock/lock")
         .unary("Unlock", UnlockRequest.getDefaultInstance(), this::unlock, "lock/unlock");
   }
@@ -38,11 +38,10 @@ final class LockService {
     return Reply.of(LockResponse.newBuilder().setHeader(header).setKey(place.getKey()).build());
   }
 
-  private CompletableFuture<Reply> unlock(Call call, UnlockRequest request) {
+  private CompletableFuture<EmptyResponse> unlock(Origin from, UnlockRequest request) {
     return services
         .kv()
-        .delete(DeleteRangeRequest.newBuilder().setKey(request.getKey()).build(), call.executor())
-        .thenApply(
-            done -> Reply.of(EmptyResponse.newBuilder().setHeader(done.getHeader()).build()));
+        .delete(from, DeleteRangeRequest.newBuilder().setKey(request.getKey()).build())
+        .thenApply(done -> EmptyResponse.newBuilder().setHeader(done.getHeader()).build());
   }
 }

@@ -1,8 +1,10 @@
 package io.quorate.store.service;
 
+import io.quorate.store.proto.Member;
 import io.quorate.store.rpc.Routes;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 
 /** The services of one member that others, and programs in the same process, build on. */
 public record Services(Backend backend, KvService kv, LeaseService leases, WatchService watches) {
@@ -10,22 +12,35 @@ public record Services(Backend backend, KvService kv, LeaseService leases, Watch
   /**
    * Creates them.
    *
-   * @param workers run what may take long
+   * @param readers run the reads that may take long
    */
-  public static Services of(Backend backend, Executor workers, Duration progressInterval) {
+  public static Services of(Backend backend, Executor readers, Duration progressInterval) {
     return new Services(
         backend,
-        new KvService(backend, workers),
+        new KvService(backend, readers),
         new LeaseService(backend),
         new WatchService(backend, progressInterval));
   }
 
-  /** Adds all of etcd's API. */
-  public void addTo(Routes routes) {
+  /** Starts ending leases, and telling the other members where clients reach this one. */
+  public void start(Member self, ScheduledExecutorService timer) {
+    new Housekeeping(backend, self).start(timer);
+  }
+
+  /**
+   * Adds all of etcd's API.
+   *
+   * @param hashing hashes passwords
+   */
+  public void addTo(Routes routes, Member self, Executor hashing) {
     kv.addTo(routes);
     leases.addTo(routes);
     watches.addTo(routes);
     new LockService(this).addTo(routes);
     new ElectionService(this).addTo(routes);
+    new ClusterService(backend, self).addTo(routes);
+    new MaintenanceService(backend).addTo(routes);
+    new AuthService(backend, hashing).addTo(routes);
+    new HealthPages(backend).addTo(routes);
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.store.service;
 
+import io.quorate.store.status.StatusException;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
@@ -35,13 +36,13 @@ public final class WatchService {
    *
    * @param progressInterval how often a quiet watch that asks for it is told the revision
    */
-  public WatchService(Backend backend, Duration progressInterval) {
+  WatchService(Backend backend, Duration progressInterval) {
     this.backend = backend;
     this.progressMs = progressInterval.toMillis();
   }
 
-  public void addTo(Routes routes) {
-    routes.service(WatchProto.getDescriptor().findServiceByName("Watch")).stream(
+  void addTo(Routes routes) {
+ Api.of(routes, WatchProto.getDescriptor(), "Watch").stream(
         "Watch", WatchRequest.getDefaultInstance(), WatchCall::new, "watch");
   }
 
@@ -55,6 +56,7 @@ public final class WatchService {
 
   private final class WatchCall implements Call.Listener<WatchRequest> {
     private final Call call;
+    private final Origin from;
     private final WatchSession session;
 
     /** This call's part of the connection's watches. */
@@ -62,6 +64,7 @@ public final class WatchService {
 
     WatchCall(Call call) {
       this.call = call;
+      this.from = Origin.of(call);
       this.session = open(call.executor(), call::isWritable, this::send);
       Future<?> timer =
           call.executor()
@@ -106,6 +109,12 @@ public final class WatchService {
     }
 
     private void create(WatchStream stream, WatchCreateRequest request) {
+      try {
+        backend.rightsOf(from).requireRead(WatchStream.rangeOf(request));
+      } catch (StatusException e) {
+        stream.refuse(e.asGoPrintsIt());
+        return;
+      }
       int limit = backend.limits().watchesPerConnection();
       if (countWatches() >= limit) {
         stream.refuse("this connection has reached its limit of " + limit + " watches");

@@ -1,5 +1,9 @@
 package io.quorate.store.status;
 
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
 /** Ends a call with a code and a message for the client. */
 public final class StatusException extends RuntimeException {
 
@@ -17,6 +21,15 @@ public final class StatusException extends RuntimeException {
 
   public Code code() {
     return code;
+  }
+
+  /** How etcd words the reason for a refused watch. Its client compares the whole text. */
+  public String asGoPrintsIt() {
+    String name =
+        Arrays.stream(code.name().split("_", -1))
+            .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+            .collect(Collectors.joining());
+    return "rpc error: code = " + name + " desc = " + text;
   }
 
   @Override

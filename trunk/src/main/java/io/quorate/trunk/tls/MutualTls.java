@@ -66,19 +66,7 @@ public final class MutualTls {
   }
 
   private List<String> versions() {
-    return List.of(version(certificateFile), version(keyFile), version(trustFile));
-  }
-
-  /** Changes when the file does. A pipe cannot be read again, so it never changes. */
-  private static String version(Path file) {
-    try {
-      BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-      return now.isRegularFile()
-          ? now.fileKey() + " " + now.lastModifiedTime() + " " + now.size()
-          : "";
-    } catch (IOException _) {
-      return "";
-    }
+    return Stream.of(certificateFile, keyFile, trustFile).map(PemFiles::version).toList();
   }
 
   /**

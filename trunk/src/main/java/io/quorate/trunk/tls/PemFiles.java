@@ -1,5 +1,8 @@
 package io.quorate.trunk.tls;
 
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.Files;
+import java.io.IOException;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.ConfigFile;
 import java.io.ByteArrayInputStream;
@@ -81,6 +84,18 @@ public final class PemFiles {
       return key;
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(mismatch + ", or not an RSA, EC or EdDSA key", e);
+    }
+  }
+
+  /** Changes when the file does. A pipe cannot be read again, so it never changes. */
+  public static String version(Path file) {
+    try {
+      BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+      return now.isRegularFile()
+          ? now.fileKey() + " " + now.lastModifiedTime() + " " + now.size()
+          : "";
+    } catch (IOException _) {
+      return "";
     }
   }
 

@@ -1,0 +1,86 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.store.Store;
+import io.quorate.store.StoreConfig;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate store}: runs one member of a store. */
+@Command(
+    name = "store",
+    description = {
+      "Serves etcd's v3 API, as gRPC and as JSON on one port. Without FILE, the store has one member (docs/store.md)."
+    },
+    footer = {
+      "  ./quorate store",
+      "  ./quorate store --data /srv/store --listen 127.0.0.1:12379",
+      "  ./quorate store a.yaml"
+    })
+final class StoreVerb implements Callable<Integer> {
+
+  private static final Path USUAL_DATA = Path.of("store");
+
+  private final Console console;
+
+  @Parameters(paramLabel = "FILE", arity = "0..1", description = "The member's configuration.")
+  private @Nullable Path file;
+
+  @Option(names = "--data", paramLabel = "DIRECTORY", description = "Where a store of one member keeps its data. Default: ./store.")
+  private @Nullable Path data;
+
+  @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Where clients connect. Default: as in FILE, or 127.0.0.1:2379.")
+  private @Nullable String listen;
+
+  @Option(names = "--insecure", description = "Serve clients beyond the loopback interface without TLS.")
+  private boolean insecure;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Stop after this time. Default: run until Ctrl-C.")
+  private long durationNs = Long.MAX_VALUE;
+
+  StoreVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    Store store;
+    try {
+      store = Store.open(config());
+    } catch (ConfigException | IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
+      console.complain(String.valueOf(e.getMessage()));
+      return ExitCode.BAD_INPUT;
+    }
+    try (store;
+        ShutdownWork _ = new ShutdownWork(store::close)) {
+      console.out().println("serving clients on " + store.endpoint());
+      TimeUnit.NANOSECONDS.sleep(durationNs);
+    }
+    return ExitCode.FINE;
+  }
+
+  private StoreConfig config() {
+    if (file != null && data != null) {
+      throw BadFile.whole(file.toString(), "it names the data directory", "leave out --data");
+    }
+    StoreConfig config =
+        file != null
+            ? StoreConfig.read(file)
+            : StoreConfig.of(Objects.requireNonNullElse(data, USUAL_DATA)).withListen(StoreConfig.USUAL_ADDRESS);
+    config = listen == null ? config : config.withListen(Address.parse(listen));
+    return insecure ? config.withInsecure(true) : config;
+  }
+}

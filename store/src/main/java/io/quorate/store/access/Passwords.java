@@ -1,0 +1,52 @@
+package io.quorate.store.access;
+
+import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.random.RandomGenerator;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/** Hashes by PBKDF2 (RFC 8018), stored as the count of rounds, the salt and the result. Slow. */
+public final class Passwords {
+
+  private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
+  private static final int ROUNDS = 200_000;
+  private static final int SALT_BYTES = 16;
+  private static final int HASH_BYTES = 32;
+
+  private Passwords() {}
+
+  public static ByteString hash(String password, RandomGenerator random) {
+    byte[] salt = new byte[SALT_BYTES];
+    random.nextBytes(salt);
+    return ByteString.copyFrom(hash(password, ROUNDS, salt));
+  }
+
+  /** Takes as long for an empty hash, which nothing matches, so as not to reveal who exists. */
+  public static boolean matches(String password, ByteString stored) {
+    byte[] salt = new byte[SALT_BYTES];
+    int rounds = ROUNDS;
+    if (!stored.isEmpty()) {
+      ByteBuffer fields = stored.asReadOnlyByteBuffer();
+      rounds = fields.getInt();
+      fields.get(salt);
+    }
+    return MessageDigest.isEqual(hash(password, rounds, salt), stored.toByteArray());
+  }
+
+  private static byte[] hash(String password, int rounds, byte[] salt) {
+    PBEKeySpec input = new PBEKeySpec(password.toCharArray(), salt, rounds, HASH_BYTES * Byte.SIZE);
+    try {
+      byte[] hash = SecretKeyFactory.getInstance(ALGORITHM).generateSecret(input).getEncoded();
+      return ByteBuffer.allocate(Integer.BYTES + SALT_BYTES + HASH_BYTES)
+          .putInt(rounds)
+          .put(salt)
+          .put(hash)
+          .array();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.quorate.store.service;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.AsciiString;
+import io.quorate.store.access.Access;
+import io.quorate.store.access.Token;
+import io.quorate.store.http.ServerTls;
+import io.quorate.store.proto.Caller;
+import io.quorate.store.rpc.Call;
+import java.time.Instant;
+import java.util.concurrent.Executor;
+
+/**
+ * Where a request comes from.
+ *
+ * @param executor completes its future
+ */
+public record Origin(Caller caller, Executor executor) {
+
+  private static final AsciiString TOKEN = AsciiString.cached("token");
+  private static final String BEARER = "Bearer ";
+
+  /** No member accepts it, so that the caller gets the usual error and authenticates again. */
+  private static final String UNUSABLE_TOKEN = "-";
+
+  /** The member's own process. */
+  public static Origin local(Executor executor) {
+    return new Origin(Access.LOCAL, executor);
+  }
+
+  static Origin of(Call call) {
+    String token = call.metadata(TOKEN);
+    token = token != null ? token : call.metadata(HttpHeaderNames.AUTHORIZATION);
+    Caller.Builder caller = Caller.newBuilder();
+    if (token == null || token.isEmpty()) {
+      caller.setCertificateName(ServerTls.clientName(call.channel()));
+    } else {
+      caller.setToken(unexpired(token.startsWith(BEARER) ? token.substring(BEARER.length()) : token));
+    }
+    return new Origin(caller.build(), call.executor());
+  }
+
+  private static String unexpired(String text) {
+    Token token = Token.parse(text);
+    return token != null && token.expiresAt() > Instant.now().getEpochSecond() ? text : UNUSABLE_TOKEN;
+  }
+}
