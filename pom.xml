@@ -26,7 +26,7 @@
     <module>fabric-model</module>
     <module>trunk</module>
     <module>paxos-node</module>
-    <module>store</module>
+    <module>paxos-store</module>
     <module>fabric-sim</module>
     <module>testkit</module>
     <module>openflow</module>

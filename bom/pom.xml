@@ -82,7 +82,7 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>store</artifactId>
+        <artifactId>paxos-store</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>store</artifactId>
+      <artifactId>paxos-store</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -66,7 +66,7 @@ final class StoreVerb implements Callable<Integer> {
     }
     try (store;
         ShutdownWork _ = new ShutdownWork(store::close)) {
-      console.out().println("serving clients on " + store.endpoint());
+      console.out().print("serving clients on " + store.endpoint() + "\n");
       TimeUnit.NANOSECONDS.sleep(durationNs);
     }
     return ExitCode.FINE;

@@ -8,8 +8,8 @@
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>store</artifactId>
-  <name>Quorate: store</name>
+  <artifactId>paxos-store</artifactId>
+  <name>Quorate: paxos-store</name>
   <description>A replicated key-value store with transactions, watches and leases, which speaks etcd's v3 API.</description>
 
   <dependencies>
