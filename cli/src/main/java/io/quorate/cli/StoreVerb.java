@@ -35,13 +35,21 @@ final class StoreVerb implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", arity = "0..1", description = "The member's configuration.")
   private @Nullable Path file;
 
-  @Option(names = "--data", paramLabel = "DIRECTORY", description = "Where a store of one member keeps its data. Default: ./store.")
+  @Option(
+      names = "--data",
+      paramLabel = "DIRECTORY",
+      description = "Where a store of one member keeps its data. Default: ./store.")
   private @Nullable Path data;
 
-  @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Where clients connect. Default: as in FILE, or 127.0.0.1:2379.")
+  @Option(
+      names = "--listen",
+      paramLabel = "HOST:PORT",
+      description = "Where clients connect. Default: as in FILE, or 127.0.0.1:2379.")
   private @Nullable String listen;
 
-  @Option(names = "--insecure", description = "Serve clients beyond the loopback interface without TLS.")
+  @Option(
+      names = "--insecure",
+      description = "Serve clients beyond the loopback interface without TLS.")
   private boolean insecure;
 
   @Option(
@@ -60,7 +68,10 @@ final class StoreVerb implements Callable<Integer> {
     Store store;
     try {
       store = Store.open(config());
-    } catch (ConfigException | IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
+    } catch (ConfigException
+        | IllegalArgumentException
+        | IllegalStateException
+        | UncheckedIOException e) {
       console.complain(String.valueOf(e.getMessage()));
       return ExitCode.BAD_INPUT;
     }
@@ -79,7 +90,8 @@ final class StoreVerb implements Callable<Integer> {
     StoreConfig config =
         file != null
             ? StoreConfig.read(file)
-            : StoreConfig.of(Objects.requireNonNullElse(data, USUAL_DATA)).withListen(StoreConfig.USUAL_ADDRESS);
+            : StoreConfig.of(Objects.requireNonNullElse(data, USUAL_DATA))
+                .withListen(StoreConfig.USUAL_ADDRESS);
     config = listen == null ? config : config.withListen(Address.parse(listen));
     return insecure ? config.withInsecure(true) : config;
   }

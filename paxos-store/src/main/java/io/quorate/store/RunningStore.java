@@ -45,17 +45,26 @@ final class RunningStore {
     try {
       StoreLimits limits = config.limits();
       ServerTls tls = config.tls();
-      this.server = new HttpServer("quorate-store", config.resolveListen(tls != null), config.capacity(), tls);
+      this.server =
+          new HttpServer(
+              "quorate-store", config.resolveListen(tls != null), config.capacity(), tls);
       closing.push(server::close);
       NodeConfig nodeConfig = config.node().orElseGet(this::temporaryNode);
       Node node = Node.open(nodeConfig);
       closing.push(node::close);
       Backend backend = new Backend(node, limits);
-      this.services = Services.of(backend, pool("reader", READERS, WAITING_READS_MAX), config.progressInterval());
+      this.services =
+          Services.of(
+              backend, pool("reader", READERS, WAITING_READS_MAX), config.progressInterval());
       this.endpoint =
-          (tls == null ? "http://" : "https://") + config.advertised(server.address(), hostOf(nodeConfig));
+          (tls == null ? "http://" : "https://")
+              + config.advertised(server.address(), hostOf(nodeConfig));
       Member self =
-          Member.newBuilder().setID(node.id()).setName(config.name(node.id())).addClientURLs(endpoint).build();
+          Member.newBuilder()
+              .setID(node.id())
+              .setName(config.name(node.id()))
+              .addClientURLs(endpoint)
+              .build();
       serve(self, nodeConfig);
       if (tls != null) {
         keepFresh(tls);
@@ -87,7 +96,8 @@ final class RunningStore {
             new ArrayBlockingQueue<>(waitingMax),
             threads(name),
             (_, full) -> {
-              throw (full.isShutdown() ? EtcdError.STOPPED : EtcdError.TOO_MANY_REQUESTS).exception();
+              throw (full.isShutdown() ? EtcdError.STOPPED : EtcdError.TOO_MANY_REQUESTS)
+                  .exception();
             });
     closing.push(pool::shutdown);
     return pool;

@@ -102,7 +102,8 @@ public final class Store implements AutoCloseable {
   private static Listing listing(Reply reply) {
     List<StoreEntry> entries = new ArrayList<>();
     reply.items().forEach(each -> entries.add(new StoreEntry((KeyValue) each)));
-    return new Listing(((RangeResponse) reply.head()).getHeader().getRevision(), List.copyOf(entries));
+    return new Listing(
+        ((RangeResponse) reply.head()).getHeader().getRevision(), List.copyOf(entries));
   }
 
   /** Gives a key a value, and returns the store's new revision. */
@@ -119,7 +120,10 @@ public final class Store implements AutoCloseable {
   public CompletableFuture<OptionalLong> commit(StoreTransaction transaction) {
     return call(
         () -> services.kv().txn(LOCAL, transaction.request()),
-        done -> done.getSucceeded() ? OptionalLong.of(done.getHeader().getRevision()) : OptionalLong.empty());
+        done ->
+            done.getSucceeded()
+                ? OptionalLong.of(done.getHeader().getRevision())
+                : OptionalLong.empty());
   }
 
   /** Frees the history before a revision. Reads and watches that need it then fail. */
@@ -160,7 +164,11 @@ public final class Store implements AutoCloseable {
       throw new IllegalArgumentException("a watch starts at revision 1 or later, not " + revision);
     }
     WatchCreateRequest request =
-        WatchCreateRequest.newBuilder().setKey(start(prefix)).setRangeEnd(end(prefix)).setStartRevision(revision).build();
+        WatchCreateRequest.newBuilder()
+            .setKey(start(prefix))
+            .setRangeEnd(end(prefix))
+            .setStartRevision(revision)
+            .build();
     return new StoreWatch(services.watches(), running.server().loops().next(), request);
   }
 
@@ -174,7 +182,8 @@ public final class Store implements AutoCloseable {
   }
 
   /** Starts a request at once, and gives the same kind of failure whenever it fails. */
-  private static <T, R> CompletableFuture<R> call(Supplier<CompletableFuture<T>> request, Function<T, R> result) {
+  private static <T, R> CompletableFuture<R> call(
+      Supplier<CompletableFuture<T>> request, Function<T, R> result) {
     return CompletableFuture.completedFuture(request)
         .thenCompose(Supplier::get)
         .handleAsync(

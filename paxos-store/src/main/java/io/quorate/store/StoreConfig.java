@@ -1,23 +1,23 @@
 package io.quorate.store;
 
-import io.quorate.trunk.config.ConfigException;
-import io.quorate.trunk.config.ConfigValue;
-import io.quorate.store.http.ServerTls;
-import java.net.InetSocketAddress;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.http.HttpServer;
+import io.quorate.store.http.ServerTls;
 import io.quorate.store.service.StoreLimits;
 import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigException;
+import io.quorate.trunk.config.ConfigValue;
 import io.quorate.trunk.config.TrunkConfig;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one member of a store; immutable. {@code docs/store.md} describes the file. */
@@ -25,11 +25,23 @@ public final class StoreConfig {
 
   /** The keys that a store's file may have beside those of a node. */
   public static final List<String> KEYS =
-      List.of("clients", "advertise", "name", "client-tls", "insecure-clients", "memory", "txn-operations", "connections", "streams", "watches", "progress-interval");
+      List.of(
+          "clients",
+          "advertise",
+          "name",
+          "client-tls",
+          "insecure-clients",
+          "memory",
+          "txn-operations",
+          "connections",
+          "streams",
+          "watches",
+          "progress-interval");
 
   /** Where etcd's clients look by default. */
   public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 2379);
 
+  private static final List<String> NODE_KEYS = List.of();
   private static final Address ANY_LOCAL_PORT = new Address("127.0.0.1", 0);
 
   /** Changed only before a configuration is made from it. */
@@ -88,8 +100,8 @@ public final class StoreConfig {
    */
   public static StoreConfig read(Path file) {
     ConfigValue root =
-        ConfigValue.read(file).allowKeys(Stream.concat(NodeConfig.KEYS.stream(), KEYS.stream()).toList());
-    StoreConfig config = of(NodeConfig.from(root)).withListen(USUAL_ADDRESS);
+        ConfigValue.read(file).allowKeys(Stream.concat(NODE_KEYS.stream(), KEYS.stream()).toList());
+    StoreConfig config = of(NodeConfig.read(file)).withListen(USUAL_ADDRESS);
     for (Map.Entry<String, ConfigValue> entry : root.map().entrySet()) {
       StoreConfig before = config;
       config = entry.getValue().check(() -> before.withSetting(entry.getKey(), entry.getValue()));
@@ -136,7 +148,8 @@ public final class StoreConfig {
   /** The member's name in the list of members; by default {@code member-ID}. */
   public StoreConfig withName(String name) {
     if (!name.matches("[\\w.-]{1,100}")) {
-      throw new IllegalArgumentException("a member's name must be 1 to 100 letters, digits, dots, hyphens and underscores");
+      throw new IllegalArgumentException(
+          "a member's name must be 1 to 100 letters, digits, dots, hyphens and underscores");
     }
     return with(next -> next.name = name);
   }
@@ -216,7 +229,9 @@ public final class StoreConfig {
     InetSocketAddress resolved = settings.listen.resolve();
     if (!hasTls && !settings.insecure && !resolved.getAddress().isLoopbackAddress()) {
       throw new IllegalArgumentException(
-          "refusing to serve clients on " + settings.listen + " without TLS, because anyone who reaches it could read and change all keys; set up client-tls, or allow insecure clients on a network that you trust");
+          "refusing to serve clients on "
+              + settings.listen
+              + " without TLS, because anyone who reaches it could read and change all keys; set up client-tls, or allow insecure clients on a network that you trust");
     }
     return resolved;
   }
@@ -242,7 +257,8 @@ public final class StoreConfig {
     long heapBytes = Runtime.getRuntime().maxMemory();
     if (settings.memoryBytes > heapBytes / 3 * 2) {
       throw new IllegalArgumentException(
-          "a store of %d MiB does not fit into two thirds of Java's heap of %d MiB; lower its memory, or raise -Xmx".formatted(settings.memoryBytes >> 20, heapBytes >> 20));
+          "a store of %d MiB does not fit into two thirds of Java's heap of %d MiB; lower its memory, or raise -Xmx"
+              .formatted(settings.memoryBytes >> 20, heapBytes >> 20));
     }
     return new StoreLimits(settings.memoryBytes, settings.txnOperations, settings.watches);
   }

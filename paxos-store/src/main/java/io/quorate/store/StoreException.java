@@ -21,7 +21,8 @@ public final class StoreException extends RuntimeException {
     if (failure instanceof CompletionException && failure.getCause() != null) {
       return of(failure.getCause());
     }
-    return new StoreException(failure instanceof StatusException status ? status.code() : Code.INTERNAL, failure);
+    return new StoreException(
+        failure instanceof StatusException status ? status.code() : Code.INTERNAL, failure);
   }
 
   /** gRPC's status code. */

@@ -54,7 +54,8 @@ public final class StoreTransaction {
 
   /** Deletes all keys that begin with a prefix, which may be empty. */
   public StoreTransaction deleteAll(String prefix) {
-    return delete(DeleteRangeRequest.newBuilder().setKey(Store.start(prefix)).setRangeEnd(Store.end(prefix)));
+    return delete(
+        DeleteRangeRequest.newBuilder().setKey(Store.start(prefix)).setRangeEnd(Store.end(prefix)));
   }
 
   private StoreTransaction delete(DeleteRangeRequest.Builder delete) {

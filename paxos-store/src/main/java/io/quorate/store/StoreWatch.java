@@ -40,8 +40,8 @@ public final class StoreWatch implements AutoCloseable {
   }
 
   /**
-   * The next changes: one or more whole revisions, in order, each once. The future has no deadline; after a wait that has timed out, wait for the same future again.
-   * It fails with a {@link
+   * The next changes: one or more whole revisions, in order, each once. The future has no deadline;
+   * after a wait that has timed out, wait for the same future again. It fails with a {@link
    * StoreException} if they are {@linkplain StoreException#isCompacted compacted}, or if the watch
    * or the store is closed.
    */
@@ -62,7 +62,7 @@ public final class StoreWatch implements AutoCloseable {
   }
 
   private synchronized boolean isAsked() {
-    
+
     return !waiting.isEmpty();
   }
 
@@ -72,7 +72,9 @@ public final class StoreWatch implements AutoCloseable {
     } else if (!events.isEmpty() && !waiting.isEmpty()) {
       waiting
           .remove()
-          .completeAsync(() -> events.stream().map(each -> new StoreEntry(each.getKv())).toList(), Store.CALLBACKS);
+          .completeAsync(
+              () -> events.stream().map(each -> new StoreEntry(each.getKv())).toList(),
+              Store.CALLBACKS);
     }
   }
 
@@ -81,7 +83,10 @@ public final class StoreWatch implements AutoCloseable {
       return;
     }
     ending = reason;
-    waiting.forEach(each -> Store.CALLBACKS.execute(() -> each.completeExceptionally(StoreException.of(reason.exception()))));
+    waiting.forEach(
+        each ->
+            Store.CALLBACKS.execute(
+                () -> each.completeExceptionally(StoreException.of(reason.exception()))));
     waiting.clear();
     loop.terminationFuture().removeListener(onStoreClosed);
     onLoop(

@@ -65,7 +65,8 @@ public final class LocalCluster implements AutoCloseable {
   /** Waits until every open member knows the same open leader, and returns its id. */
   public int leader() throws InterruptedException {
     while (true) {
-      List<Integer> known = members.values().stream().map(each -> each.status().leader()).distinct().toList();
+      List<Integer> known =
+          members.values().stream().map(each -> each.status().leader()).distinct().toList();
       if (known.size() == 1 && members.containsKey(known.getFirst())) {
         return known.getFirst();
       }

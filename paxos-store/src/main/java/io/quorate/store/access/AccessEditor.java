@@ -45,8 +45,10 @@ final class AccessEditor {
       case ADD_USER -> addUser(change.getAddUser());
       case SET_PASSWORD -> setPassword(change.getSetPassword());
       case DELETE_USER -> deleteUser(change.getDeleteUser());
-      case GRANT_ROLE -> grantRole(change.getGrantRole().getUser(), change.getGrantRole().getRole());
-      case REVOKE_ROLE -> revokeRole(change.getRevokeRole().getName(), change.getRevokeRole().getRole());
+      case GRANT_ROLE ->
+          grantRole(change.getGrantRole().getUser(), change.getGrantRole().getRole());
+      case REVOKE_ROLE ->
+          revokeRole(change.getRevokeRole().getName(), change.getRevokeRole().getRole());
       case ADD_ROLE -> addRole(change.getAddRole());
       case DELETE_ROLE -> deleteRole(change.getDeleteRole());
       case GRANT_PERMISSION -> grantPermission(change.getGrantPermission());
@@ -127,12 +129,14 @@ final class AccessEditor {
     Permission granted = request.getPerm();
     require(request.hasPerm(), EtcdError.PERMISSION_NOT_GIVEN);
     require(
-        !granted.getKey().isEmpty() && !KeyRange.of(granted.getKey(), granted.getRangeEnd()).isEmpty(),
+        !granted.getKey().isEmpty()
+            && !KeyRange.of(granted.getKey(), granted.getRangeEnd()).isEmpty(),
         EtcdError.INVALID_AUTH_MANAGEMENT);
     Role role = role(request.getName());
     List<Permission> all = except(role, granted.getKey(), granted.getRangeEnd());
     all.add(granted);
-    all.sort(Comparator.comparing(Permission::getKey, ByteString.unsignedLexicographicalComparator()));
+    all.sort(
+        Comparator.comparing(Permission::getKey, ByteString.unsignedLexicographicalComparator()));
     put(role, all);
   }
 
@@ -154,7 +158,8 @@ final class AccessEditor {
   }
 
   private void put(Role role, List<Permission> permissions) {
-    roles.put(role.getName(), role.toBuilder().clearPermissions().addAllPermissions(permissions).build());
+    roles.put(
+        role.getName(), role.toBuilder().clearPermissions().addAllPermissions(permissions).build());
   }
 
   private User user(String name) {

@@ -36,7 +36,9 @@ public final class Rights {
   private List<KeyRange> rangesBut(Permission.Type only) {
     return roles.stream()
         .flatMap(role -> role.getPermissionsList().stream())
-        .filter(each -> each.getPermType() != only && each.getPermType() != Permission.Type.UNRECOGNIZED)
+        .filter(
+            each ->
+                each.getPermType() != only && each.getPermType() != Permission.Type.UNRECOGNIZED)
         .map(each -> KeyRange.of(each.getKey(), each.getRangeEnd()))
         .sorted(KeyRange.BY_START)
         .toList();
@@ -82,7 +84,8 @@ public final class Rights {
       case DELETE_RANGE -> check(command.getDeleteRange());
       case TXN -> check(command.getTxn(), keysOfLease);
       case LEASE_REVOKE -> requireWrites(keysOfLease.apply(command.getLeaseRevoke().getID()));
-      case LEASE_KEEP_ALIVE -> requireWrites(keysOfLease.apply(command.getLeaseKeepAlive().getID()));
+      case LEASE_KEEP_ALIVE ->
+          requireWrites(keysOfLease.apply(command.getLeaseKeepAlive().getID()));
       case LEASE_TIME_TO_LIVE -> {
         if (command.getLeaseTimeToLive().getKeys()) {
           keysOfLease
@@ -91,7 +94,8 @@ public final class Rights {
         }
       }
       case LEASE_GRANT, LEASE_LIST -> {}
-      case COMPACT, TICK, ACCESS, ALARM, PUBLISH_MEMBER, RESERVE_MEMBER_ID, KIND_NOT_SET -> requireRoot();
+      case COMPACT, TICK, ACCESS, ALARM, PUBLISH_MEMBER, RESERVE_MEMBER_ID, KIND_NOT_SET ->
+          requireRoot();
     }
   }
 
@@ -103,7 +107,8 @@ public final class Rights {
 
   /** Both branches count, whichever would be taken. */
   public void check(TxnRequest txn, LongFunction<Collection<byte[]>> keysOfLease) {
-    txn.getCompareList().forEach(each -> requireRead(KeyRange.of(each.getKey(), each.getRangeEnd())));
+    txn.getCompareList()
+        .forEach(each -> requireRead(KeyRange.of(each.getKey(), each.getRangeEnd())));
     txn.getSuccessList().forEach(each -> check(each, keysOfLease));
     txn.getFailureList().forEach(each -> check(each, keysOfLease));
   }

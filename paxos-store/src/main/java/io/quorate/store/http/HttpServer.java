@@ -1,6 +1,5 @@
 package io.quorate.store.http;
 
-import org.jspecify.annotations.Nullable;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -20,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Listens on one port, and tells HTTP/2 from HTTP/1 by the first bytes of each connection. */
 public final class HttpServer implements AutoCloseable {
@@ -49,7 +49,7 @@ public final class HttpServer implements AutoCloseable {
   private final EventLoopGroup loops;
   private final Capacity capacity;
   private final @Nullable ServerTls tls;
- private final AtomicInteger connections = new AtomicInteger();
+  private final AtomicInteger connections = new AtomicInteger();
   private final Channel listener;
   private volatile Handler handler = _ -> Exchange.Listener.NONE;
 
@@ -60,10 +60,11 @@ public final class HttpServer implements AutoCloseable {
    * @param tls null for plain HTTP
    * @throws IllegalStateException if the address cannot be used
    */
-  public HttpServer(String name, InetSocketAddress address, Capacity capacity, @Nullable ServerTls tls) {
- int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+  public HttpServer(
+      String name, InetSocketAddress address, Capacity capacity, @Nullable ServerTls tls) {
+    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     this.capacity = capacity;
- this.tls = tls;
+    this.tls = tls;
     this.loops =
         new MultiThreadIoEventLoopGroup(
             threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
@@ -118,7 +119,7 @@ public final class HttpServer implements AutoCloseable {
       channel.closeFuture().addListener(_ -> connections.decrementAndGet());
       if (connections.incrementAndGet() > capacity.connections()) {
         var _ = channel.close();
-      return;
+        return;
       }
       if (tls != null) {
         tls.secure(channel);

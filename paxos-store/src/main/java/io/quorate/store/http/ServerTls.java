@@ -75,7 +75,10 @@ public final class ServerTls {
   }
 
   private List<String> versions() {
-    return Stream.of(certificate, key, trust).filter(Objects::nonNull).map(PemFiles::version).toList();
+    return Stream.of(certificate, key, trust)
+        .filter(Objects::nonNull)
+        .map(PemFiles::version)
+        .toList();
   }
 
   /** Loads renewed files for later connections, if they are usable. Blocks; for one thread. */

@@ -1,9 +1,9 @@
 package io.quorate.store.keys;
 
-import java.util.Comparator;
-import java.util.List;
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The keys from one up to, but without, another. Keys are ordered as unsigned bytes. */
@@ -11,7 +11,8 @@ public final class KeyRange {
 
   public static final KeyRange ALL = new KeyRange(new byte[0], null);
 
-  public static final Comparator<KeyRange> BY_START = Comparator.comparing(KeyRange::start, Arrays::compareUnsigned);
+  public static final Comparator<KeyRange> BY_START =
+      Comparator.comparing(KeyRange::start, Arrays::compareUnsigned);
 
   private final byte[] start;
   private final byte @Nullable [] end;

@@ -34,7 +34,9 @@ public record Cluster(ClusterState state) {
   }
 
   Cluster withFull(boolean isFull) {
-    return state.getIsFull() == isFull ? this : new Cluster(state.toBuilder().setIsFull(isFull).build());
+    return state.getIsFull() == isFull
+        ? this
+        : new Cluster(state.toBuilder().setIsFull(isFull).build());
   }
 
   static AlarmMember alarmOf(AlarmRequest request) {
@@ -72,7 +74,8 @@ public record Cluster(ClusterState state) {
     return new Cluster(
         state.toBuilder()
             .clearMembers()
-            .addAllMembers(members.subList(Math.max(0, members.size() - ENTRIES_MAX), members.size()))
+            .addAllMembers(
+                members.subList(Math.max(0, members.size() - ENTRIES_MAX), members.size()))
             .setHighestMemberId(Math.max(state.getHighestMemberId(), member.getID()))
             .build());
   }

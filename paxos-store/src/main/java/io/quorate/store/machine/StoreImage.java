@@ -1,14 +1,14 @@
 package io.quorate.store.machine;
 
-import io.quorate.store.proto.ClusterState;
-import io.quorate.store.proto.AccessState;
-import io.quorate.store.access.Access;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.quorate.node.StreamingStateMachine;
+import io.quorate.store.access.Access;
 import io.quorate.store.keys.Keyspace;
 import io.quorate.store.keys.KeyspaceCodec;
 import io.quorate.store.machine.Leases.Lease;
+import io.quorate.store.proto.AccessState;
+import io.quorate.store.proto.ClusterState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

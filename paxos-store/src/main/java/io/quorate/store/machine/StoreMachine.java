@@ -1,35 +1,35 @@
 package io.quorate.store.machine;
 
-import java.util.Arrays;
-import io.quorate.store.proto.MemberAddResponse;
-import io.quorate.store.proto.Member;
-import io.quorate.store.proto.AlarmType;
-import io.quorate.store.proto.AlarmResponse;
-import io.quorate.store.proto.AlarmRequest;
-import io.quorate.store.proto.AlarmMember;
-import io.quorate.store.access.Access;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.quorate.node.Stamp;
 import io.quorate.node.StampedStateMachine;
 import io.quorate.node.StreamingStateMachine;
+import io.quorate.store.access.Access;
 import io.quorate.store.keys.KeyRange;
 import io.quorate.store.keys.Keyspace;
 import io.quorate.store.keys.Version;
 import io.quorate.store.machine.Leases.Lease;
+import io.quorate.store.proto.AlarmMember;
+import io.quorate.store.proto.AlarmRequest;
+import io.quorate.store.proto.AlarmResponse;
+import io.quorate.store.proto.AlarmType;
 import io.quorate.store.proto.EmptyResponse;
 import io.quorate.store.proto.LeaseGrantRequest;
 import io.quorate.store.proto.LeaseId;
 import io.quorate.store.proto.LeaseLeasesResponse;
 import io.quorate.store.proto.LeaseResponse;
 import io.quorate.store.proto.LeaseTimeToLiveRequest;
+import io.quorate.store.proto.Member;
+import io.quorate.store.proto.MemberAddResponse;
 import io.quorate.store.proto.StoreCommand;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import io.quorate.store.status.StatusException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -185,7 +185,8 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     boolean wasActive = cluster.alarms().contains(alarm);
     cluster = cluster.with(request);
     AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(Results.header(keys));
-    return (wasActive || cluster.alarms().contains(alarm) ? response.addAlarms(alarm) : response).build();
+    return (wasActive || cluster.alarms().contains(alarm) ? response.addAlarms(alarm) : response)
+        .build();
   }
 
   private Message reserveMemberId(long above) {
@@ -318,7 +319,9 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     Keyspace now = keys;
     long ofKeys =
         Version.mix(Version.mix(now.digest(now.revision()), now.revision()), now.compacted());
-    int ofRest = Arrays.hashCode(access.state().toByteString().concat(cluster.state().toByteString()).toByteArray());
+    int ofRest =
+        Arrays.hashCode(
+            access.state().toByteString().concat(cluster.state().toByteString()).toByteArray());
     return Version.mix(Version.mix(Version.mix(ofKeys, leases.digest()), timeMs), ofRest);
   }
 

@@ -3,7 +3,6 @@ package io.quorate.store.rpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -12,9 +11,6 @@ import io.quorate.store.http.HttpServer;
 import io.quorate.store.status.Code;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -54,10 +50,14 @@ public final class Routes implements HttpServer.Handler {
    * @param paths for JSON, relative to {@code /v3/}
    */
   public <Q extends Message> void add(
-      MethodDescriptor descriptor, Q request, Function<Call, Call.Listener<Q>> service, String... paths) {
+      MethodDescriptor descriptor,
+      Q request,
+      Function<Call, Call.Listener<Q>> service,
+      String... paths) {
     assert descriptor.getInputType().equals(request.getDescriptorForType());
     Method<Q> method = new Method<>(descriptor, request, service);
-    byGrpcPath.put("/" + descriptor.getService().getFullName() + "/" + descriptor.getName(), method);
+    byGrpcPath.put(
+        "/" + descriptor.getService().getFullName() + "/" + descriptor.getName(), method);
     for (String path : paths) {
       byJsonPath.put("/v3/" + path, method);
     }

@@ -26,7 +26,8 @@ record Api(Routes routes, ServiceDescriptor service) {
     return stream(
         name,
         request,
-        call -> each -> call.await(answer.apply(Origin.of(call), each), r -> call.finish(Reply.of(r))),
+        call ->
+            each -> call.await(answer.apply(Origin.of(call), each), r -> call.finish(Reply.of(r))),
         paths);
   }
 

@@ -1,10 +1,8 @@
 package io.quorate.store.service;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.quorate.store.access.Access;
 import io.quorate.store.access.Passwords;
-import io.quorate.store.access.Rights;
 import io.quorate.store.access.Token;
 import io.quorate.store.proto.AccessChange;
 import io.quorate.store.proto.AuthProto;
@@ -24,7 +22,6 @@ import io.quorate.store.proto.TokenResponse;
 import io.quorate.store.proto.User;
 import io.quorate.store.proto.UserRequest;
 import io.quorate.store.proto.UsersResponse;
-import io.quorate.store.rpc.Reply;
 import io.quorate.store.rpc.Routes;
 import io.quorate.store.status.EtcdError;
 import java.security.SecureRandom;
@@ -66,24 +63,57 @@ final class AuthService {
   }
 
   void addTo(Routes routes) {
- Api.of(routes, AuthProto.getDescriptor(), "Auth")
+    Api.of(routes, AuthProto.getDescriptor(), "Auth")
         .unary("AuthEnable", NOTHING, changing(_ -> change().setEnable(newKey())), "auth/enable")
-        .unary("AuthDisable", NOTHING, changing(change -> change().setDisable(change)), "auth/disable")
+        .unary(
+            "AuthDisable", NOTHING, changing(change -> change().setDisable(change)), "auth/disable")
         .unary("AuthStatus", NOTHING, (from, _) -> read(from, this::status), "auth/status")
         .unary("Authenticate", USER, this::authenticate, "auth/authenticate")
         .unary("UserAdd", USER, withPassword(user -> change().setAddUser(user)), "auth/user/add")
         .unary("UserGet", USER, this::user, "auth/user/get")
         .unary("UserList", NOTHING, (from, _) -> users(from), "auth/user/list")
-        .unary("UserDelete", USER, changing(user -> change().setDeleteUser(user.getName())), "auth/user/delete")
-        .unary("UserChangePassword", USER, withPassword(user -> change().setSetPassword(user)), "auth/user/changepw")
-        .unary("UserGrantRole", GrantRoleRequest.getDefaultInstance(), changing(grant -> change().setGrantRole(grant)), "auth/user/grant")
-        .unary("UserRevokeRole", RevokeRoleRequest.getDefaultInstance(), changing(revoke -> change().setRevokeRole(revoke)), "auth/user/revoke")
-        .unary("RoleAdd", ROLE_CHANGE, changing(role -> change().setAddRole(role.getName())), "auth/role/add")
+        .unary(
+            "UserDelete",
+            USER,
+            changing(user -> change().setDeleteUser(user.getName())),
+            "auth/user/delete")
+        .unary(
+            "UserChangePassword",
+            USER,
+            withPassword(user -> change().setSetPassword(user)),
+            "auth/user/changepw")
+        .unary(
+            "UserGrantRole",
+            GrantRoleRequest.getDefaultInstance(),
+            changing(grant -> change().setGrantRole(grant)),
+            "auth/user/grant")
+        .unary(
+            "UserRevokeRole",
+            RevokeRoleRequest.getDefaultInstance(),
+            changing(revoke -> change().setRevokeRole(revoke)),
+            "auth/user/revoke")
+        .unary(
+            "RoleAdd",
+            ROLE_CHANGE,
+            changing(role -> change().setAddRole(role.getName())),
+            "auth/role/add")
         .unary("RoleGet", ROLE, this::role, "auth/role/get")
         .unary("RoleList", NOTHING, (from, _) -> roles(from), "auth/role/list")
-        .unary("RoleDelete", ROLE, changing(role -> change().setDeleteRole(role.getRole())), "auth/role/delete")
-        .unary("RoleGrantPermission", ROLE_CHANGE, changing(grant -> change().setGrantPermission(grant)), "auth/role/grant")
-        .unary("RoleRevokePermission", ROLE, changing(revoke -> change().setRevokePermission(revoke)), "auth/role/revoke");
+        .unary(
+            "RoleDelete",
+            ROLE,
+            changing(role -> change().setDeleteRole(role.getRole())),
+            "auth/role/delete")
+        .unary(
+            "RoleGrantPermission",
+            ROLE_CHANGE,
+            changing(grant -> change().setGrantPermission(grant)),
+            "auth/role/grant")
+        .unary(
+            "RoleRevokePermission",
+            ROLE,
+            changing(revoke -> change().setRevokePermission(revoke)),
+            "auth/role/revoke");
   }
 
   private static AccessChange.Builder change() {
@@ -137,7 +167,8 @@ final class AuthService {
 
   /** If the password changes meanwhile, the token is of the old one and so is never valid. */
   private CompletableFuture<TokenResponse> authenticate(Origin from, UserRequest request) {
-    return read(from, AuthService::enabled).thenApplyAsync(access -> token(access, request), hashing);
+    return read(from, AuthService::enabled)
+        .thenApplyAsync(access -> token(access, request), hashing);
   }
 
   private static Access enabled(Access access) {
@@ -182,7 +213,10 @@ final class AuthService {
           }
           return PermissionsResponse.newBuilder()
               .setHeader(backend.header())
-              .addAllPerm(role.getName().equals(Access.ROOT) ? List.of(EVERYTHING) : role.getPermissionsList())
+              .addAllPerm(
+                  role.getName().equals(Access.ROOT)
+                      ? List.of(EVERYTHING)
+                      : role.getPermissionsList())
               .build();
         });
   }
@@ -191,13 +225,17 @@ final class AuthService {
     return backend
         .asRoot(from)
         .thenApply(access -> access.state().getUsersList().stream().map(User::getName).toList())
-        .thenApply(names -> UsersResponse.newBuilder().setHeader(backend.header()).addAllUsers(names).build());
+        .thenApply(
+            names ->
+                UsersResponse.newBuilder().setHeader(backend.header()).addAllUsers(names).build());
   }
 
   private CompletableFuture<RolesResponse> roles(Origin from) {
     return backend
         .asRoot(from)
-        .thenApply(access -> roleNames(access.state().getRolesList().stream().map(Role::getName).toList()));
+        .thenApply(
+            access ->
+                roleNames(access.state().getRolesList().stream().map(Role::getName).toList()));
   }
 
   private RolesResponse roleNames(List<String> names) {

@@ -1,18 +1,18 @@
 package io.quorate.store.service;
 
-import io.quorate.store.proto.EmptyResponse;
-import io.quorate.store.proto.EmptyRequest;
-import io.quorate.store.access.Rights;
-import io.quorate.store.access.Access;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.quorate.node.Group;
 import io.quorate.node.GroupReport;
 import io.quorate.node.Node;
 import io.quorate.node.RefusedException;
+import io.quorate.store.access.Access;
+import io.quorate.store.access.Rights;
 import io.quorate.store.keys.Keyspace;
 import io.quorate.store.machine.Results;
 import io.quorate.store.machine.StoreMachine;
+import io.quorate.store.proto.EmptyRequest;
+import io.quorate.store.proto.EmptyResponse;
 import io.quorate.store.proto.ResponseHeader;
 import io.quorate.store.proto.StoreCommand;
 import io.quorate.store.status.Code;
@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * This node's member of the store's group, in the terms of the services. Thread-safe. Its futures
@@ -89,7 +88,12 @@ public final class Backend {
 
   /** For the only member: waits until it has made itself the leader, or has failed to in time. */
   public void awaitLeadership() {
-    group.barrier().thenCompose(_ -> group.report()).thenAccept(this::setIdentity).exceptionally(_ -> null).join();
+    group
+        .barrier()
+        .thenCompose(_ -> group.report())
+        .thenAccept(this::setIdentity)
+        .exceptionally(_ -> null)
+        .join();
   }
 
   public ResponseHeader header(long revision) {
@@ -130,7 +134,8 @@ public final class Backend {
   }
 
   /** Runs a command through the log, and gives its response, whose type the prototype has. */
-  <R extends Message> CompletableFuture<R> propose(Origin from, StoreCommand.Builder command, R prototype) {
+  <R extends Message> CompletableFuture<R> propose(
+      Origin from, StoreCommand.Builder command, R prototype) {
     byte[] bytes = encode(from, command.setQuotaBytes(limits.memoryBytes()));
     if (bytes.length > COMMAND_BYTES_MAX) {
       throw EtcdError.REQUEST_TOO_LARGE.exception();
@@ -140,12 +145,14 @@ public final class Backend {
 
   /** Logs the time, after all that this thread has proposed. */
   CompletableFuture<EmptyResponse> tick(Executor executor) {
-    StoreCommand.Builder tick = StoreCommand.newBuilder().setTick(EmptyRequest.getDefaultInstance());
+    StoreCommand.Builder tick =
+        StoreCommand.newBuilder().setTick(EmptyRequest.getDefaultInstance());
     return propose(Origin.local(executor), tick, EmptyResponse.getDefaultInstance());
   }
 
   /** Asks the machine a linearizable question, for what is not in its keyspace. */
-  <R extends Message> CompletableFuture<R> query(Origin from, StoreCommand.Builder question, R prototype) {
+  <R extends Message> CompletableFuture<R> query(
+      Origin from, StoreCommand.Builder question, R prototype) {
     return response(from, group.read(encode(from, question)), prototype);
   }
 

@@ -40,7 +40,8 @@ final class ClusterService {
 
   void addTo(Routes routes) {
     Api.of(routes, ClusterProto.getDescriptor(), "Cluster")
-        .unary("MemberList", MemberListRequest.getDefaultInstance(), this::list, "cluster/member/list")
+        .unary(
+            "MemberList", MemberListRequest.getDefaultInstance(), this::list, "cluster/member/list")
         .unary("MemberAdd", MemberAddRequest.getDefaultInstance(), this::add, "cluster/member/add")
         .unary("MemberRemove", MEMBER, this::remove, "cluster/member/remove")
         .unary("MemberUpdate", MEMBER, this::update, "cluster/member/update")
@@ -66,7 +67,9 @@ final class ClusterService {
   /** A member that has never run has no name, by which clients know that it has not started. */
   private Member describe(GroupReport.Member member) {
     Optional<Member> published =
-        member.id() == self.getID() ? Optional.of(self) : backend.machine().cluster().member(member.id());
+        member.id() == self.getID()
+            ? Optional.of(self)
+            : backend.machine().cluster().member(member.id());
     return published.orElse(Member.getDefaultInstance()).toBuilder()
         .setID(member.id())
         .addAllPeerURLs(member.address().map(address -> "http://" + address).stream().toList())
@@ -113,7 +116,10 @@ final class ClusterService {
     return backend
         .tick(from.executor())
         .thenCompose(
-            _ -> change.isDone() ? backend.await(from, change) : CompletableFuture.completedFuture(null))
+            _ ->
+                change.isDone()
+                    ? backend.await(from, change)
+                    : CompletableFuture.completedFuture(null))
         .thenCompose(_ -> members(from));
   }
 
@@ -137,7 +143,9 @@ final class ClusterService {
   }
 
   private CompletableFuture<MembersResponse> change(
-      Origin from, MemberRequest request, Function<GroupReport.Member, CompletableFuture<Void>> change) {
+      Origin from,
+      MemberRequest request,
+      Function<GroupReport.Member, CompletableFuture<Void>> change) {
     return reportForRoot(from)
         .thenCompose(report -> backend.await(from, change.apply(find(request.getID(), report))))
         .thenCompose(_ -> members(from));

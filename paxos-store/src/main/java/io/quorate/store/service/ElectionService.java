@@ -103,7 +103,8 @@ final class ElectionService {
   }
 
   private CompletableFuture<LeaderResponse> leader(Origin from, LeaderRequest request) {
-    return readable(from, request.getName()).thenApply(
+    return readable(from, request.getName())
+        .thenApply(
             keys -> {
               Version leader = leaderOf(request.getName(), keys, keys.revision());
               if (leader == null) {

@@ -7,7 +7,6 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorate.store.http.Exchange;
 import io.quorate.store.proto.AlarmMember;
 import io.quorate.store.rpc.Routes;
-import io.quorate.store.status.EtcdError;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +64,8 @@ final class HealthPages {
     var _ =
         read.whenCompleteAsync(
             (_, failure) ->
-                answer.accept(failure == null ? "" : "RANGE ERROR:" + backend.status(failure).getMessage()),
+                answer.accept(
+                    failure == null ? "" : "RANGE ERROR:" + backend.status(failure).getMessage()),
             exchange.channel().eventLoop());
   }
 

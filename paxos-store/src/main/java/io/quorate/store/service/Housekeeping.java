@@ -36,7 +36,8 @@ final class Housekeeping {
     }
     if (!backend.machine().cluster().member(self.getID()).equals(Optional.of(self))) {
       StoreCommand.Builder publish = StoreCommand.newBuilder().setPublishMember(self);
-      last = backend.propose(Origin.local(Runnable::run), publish, EmptyResponse.getDefaultInstance());
+      last =
+          backend.propose(Origin.local(Runnable::run), publish, EmptyResponse.getDefaultInstance());
     } else if (isTickDue()) {
       sinceTickMs = 0;
       last = backend.tick(Runnable::run);

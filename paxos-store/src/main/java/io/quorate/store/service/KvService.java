@@ -1,7 +1,6 @@
 package io.quorate.store.service;
 
 import io.quorate.store.keys.Keyspace;
-import java.util.List;
 import io.quorate.store.machine.RangeQuery;
 import io.quorate.store.machine.Requests;
 import io.quorate.store.machine.Transaction;
@@ -19,6 +18,7 @@ import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.proto.TxnResponse;
 import io.quorate.store.rpc.Reply;
 import io.quorate.store.rpc.Routes;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -39,14 +39,14 @@ public final class KvService {
   }
 
   void addTo(Routes routes) {
-    Api.of(routes, KvProto.getDescriptor(), "KV")
-        .stream(
+    Api.of(routes, KvProto.getDescriptor(), "KV").stream(
             "Range",
             RangeRequest.getDefaultInstance(),
             call -> request -> call.await(range(Origin.of(call), request), call::finish),
             "kv/range")
         .unary("Put", PutRequest.getDefaultInstance(), this::put, "kv/put")
-        .unary("DeleteRange", DeleteRangeRequest.getDefaultInstance(), this::delete, "kv/deleterange")
+        .unary(
+            "DeleteRange", DeleteRangeRequest.getDefaultInstance(), this::delete, "kv/deleterange")
         .unary("Txn", TxnRequest.getDefaultInstance(), this::txn, "kv/txn")
         .unary("Compact", CompactionRequest.getDefaultInstance(), this::compact, "kv/compaction");
   }
@@ -75,12 +75,16 @@ public final class KvService {
 
   public CompletableFuture<PutResponse> put(Origin from, PutRequest request) {
     Requests.check(request);
-    return backend.propose(from, StoreCommand.newBuilder().setPut(request), PutResponse.getDefaultInstance());
+    return backend.propose(
+        from, StoreCommand.newBuilder().setPut(request), PutResponse.getDefaultInstance());
   }
 
   public CompletableFuture<DeleteRangeResponse> delete(Origin from, DeleteRangeRequest request) {
     Requests.check(request);
-    return backend.propose(from, StoreCommand.newBuilder().setDeleteRange(request), DeleteRangeResponse.getDefaultInstance());
+    return backend.propose(
+        from,
+        StoreCommand.newBuilder().setDeleteRange(request),
+        DeleteRangeResponse.getDefaultInstance());
   }
 
   public CompletableFuture<TxnResponse> txn(Origin from, TxnRequest request) {
@@ -90,7 +94,8 @@ public final class KvService {
           .keys(from, Requests.isSerializable(request))
           .thenApplyAsync(keys -> read(from, request, keys), readers);
     }
-    return backend.propose(from, StoreCommand.newBuilder().setTxn(request), TxnResponse.getDefaultInstance());
+    return backend.propose(
+        from, StoreCommand.newBuilder().setTxn(request), TxnResponse.getDefaultInstance());
   }
 
   private TxnResponse read(Origin from, TxnRequest request, Keyspace keys) {
@@ -99,6 +104,7 @@ public final class KvService {
   }
 
   public CompletableFuture<EmptyResponse> compact(Origin from, CompactionRequest request) {
-    return backend.propose(from, StoreCommand.newBuilder().setCompact(request), EmptyResponse.getDefaultInstance());
+    return backend.propose(
+        from, StoreCommand.newBuilder().setCompact(request), EmptyResponse.getDefaultInstance());
   }
 }

@@ -13,7 +13,6 @@ import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
 import io.quorate.store.rpc.Routes;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Leases. Renewals go through the log, where those of many clients share a slot. */
@@ -30,10 +29,25 @@ public final class LeaseService {
   void addTo(Routes routes) {
     Api.of(routes, LeaseProto.getDescriptor(), "Lease")
         .unary("LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant, "lease/grant")
-        .unary("LeaseRevoke", LeaseId.getDefaultInstance(), this::revoke, "lease/revoke", "kv/lease/revoke")
+        .unary(
+            "LeaseRevoke",
+            LeaseId.getDefaultInstance(),
+            this::revoke,
+            "lease/revoke",
+            "kv/lease/revoke")
         .stream("LeaseKeepAlive", LeaseId.getDefaultInstance(), Renewals::new, "lease/keepalive")
-        .unary("LeaseTimeToLive", LeaseTimeToLiveRequest.getDefaultInstance(), this::timeToLive, "lease/timetolive", "kv/lease/timetolive")
-        .unary("LeaseLeases", EmptyRequest.getDefaultInstance(), this::list, "lease/leases", "kv/lease/leases");
+        .unary(
+            "LeaseTimeToLive",
+            LeaseTimeToLiveRequest.getDefaultInstance(),
+            this::timeToLive,
+            "lease/timetolive",
+            "kv/lease/timetolive")
+        .unary(
+            "LeaseLeases",
+            EmptyRequest.getDefaultInstance(),
+            this::list,
+            "lease/leases",
+            "kv/lease/leases");
   }
 
   /** Draws an id if the request has none. */
@@ -46,7 +60,8 @@ public final class LeaseService {
   }
 
   public CompletableFuture<EmptyResponse> revoke(Origin from, LeaseId lease) {
-    return backend.propose(from, StoreCommand.newBuilder().setLeaseRevoke(lease), EmptyResponse.getDefaultInstance());
+    return backend.propose(
+        from, StoreCommand.newBuilder().setLeaseRevoke(lease), EmptyResponse.getDefaultInstance());
   }
 
   public CompletableFuture<LeaseResponse> keepAlive(Origin from, LeaseId lease) {
@@ -59,7 +74,10 @@ public final class LeaseService {
   }
 
   private CompletableFuture<LeaseLeasesResponse> list(Origin from, EmptyRequest request) {
-    return backend.query(from, StoreCommand.newBuilder().setLeaseList(request), LeaseLeasesResponse.getDefaultInstance());
+    return backend.query(
+        from,
+        StoreCommand.newBuilder().setLeaseList(request),
+        LeaseLeasesResponse.getDefaultInstance());
   }
 
   private CompletableFuture<LeaseResponse> propose(Origin from, StoreCommand.Builder command) {

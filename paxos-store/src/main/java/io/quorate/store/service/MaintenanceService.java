@@ -50,7 +50,11 @@ final class MaintenanceService {
             HashRequest.getDefaultInstance(),
             (from, request) -> hash(from, request.getRevision()),
             "maintenance/hashkv")
-        .stream("Snapshot", NOTHING, call -> new SnapshotCall(backend, snapshots, call), "maintenance/snapshot")
+        .stream(
+            "Snapshot",
+            NOTHING,
+            call -> new SnapshotCall(backend, snapshots, call),
+            "maintenance/snapshot")
         .unary(
             "MoveLeader",
             MoveLeaderRequest.getDefaultInstance(),
@@ -81,7 +85,11 @@ final class MaintenanceService {
     if (status.leader() == 0) {
       response.addErrors(EtcdError.NO_LEADER.message());
     }
-    backend.machine().cluster().alarms().forEach(each -> response.addErrors("alarm:" + each.getAlarm()));
+    backend
+        .machine()
+        .cluster()
+        .alarms()
+        .forEach(each -> response.addErrors("alarm:" + each.getAlarm()));
     status.problem().ifPresent(response::addErrors);
     return response.build();
   }
@@ -94,7 +102,11 @@ final class MaintenanceService {
     return backend
         .keys(from, false)
         .thenApply(
-            _ -> AlarmResponse.newBuilder().setHeader(backend.header()).addAllAlarms(alarms(request.getAlarm())).build());
+            _ ->
+                AlarmResponse.newBuilder()
+                    .setHeader(backend.header())
+                    .addAllAlarms(alarms(request.getAlarm()))
+                    .build());
   }
 
   private List<AlarmMember> alarms(AlarmType type) {
@@ -128,7 +140,9 @@ final class MaintenanceService {
     if (backend.group().status().voters().stream().noneMatch(voter -> voter == target)) {
       throw EtcdError.BAD_TRANSFEREE.exception();
     }
-    return backend.await(from, backend.group().transferLeadership((int) target)).thenApply(_ -> done());
+    return backend
+        .await(from, backend.group().transferLeadership((int) target))
+        .thenApply(_ -> done());
   }
 
   private EmptyResponse done() {

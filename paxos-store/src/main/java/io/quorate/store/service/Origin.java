@@ -35,13 +35,16 @@ public record Origin(Caller caller, Executor executor) {
     if (token == null || token.isEmpty()) {
       caller.setCertificateName(ServerTls.clientName(call.channel()));
     } else {
-      caller.setToken(unexpired(token.startsWith(BEARER) ? token.substring(BEARER.length()) : token));
+      caller.setToken(
+          unexpired(token.startsWith(BEARER) ? token.substring(BEARER.length()) : token));
     }
     return new Origin(caller.build(), call.executor());
   }
 
   private static String unexpired(String text) {
     Token token = Token.parse(text);
-    return token != null && token.expiresAt() > Instant.now().getEpochSecond() ? text : UNUSABLE_TOKEN;
+    return token != null && token.expiresAt() > Instant.now().getEpochSecond()
+        ? text
+        : UNUSABLE_TOKEN;
   }
 }

@@ -87,7 +87,8 @@ final class SnapshotCall implements Call.Listener<EmptyRequest> {
     public void write(byte[] bytes, int offset, int count) throws IOException {
       for (int done = 0; done < count; done += BLOB_BYTES_MAX) {
         awaitClient();
-        ByteString blob = ByteString.copyFrom(bytes, offset + done, Math.min(BLOB_BYTES_MAX, count - done));
+        ByteString blob =
+            ByteString.copyFrom(bytes, offset + done, Math.min(BLOB_BYTES_MAX, count - done));
         call.executor().execute(() -> send(blob));
       }
     }

@@ -1,6 +1,5 @@
 package io.quorate.store.service;
 
-import io.quorate.store.status.StatusException;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
@@ -12,6 +11,7 @@ import io.quorate.store.proto.WatchResponse;
 import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
 import io.quorate.store.rpc.Routes;
+import io.quorate.store.status.StatusException;
 import io.quorate.store.watch.WatchStream;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class WatchService {
   }
 
   void addTo(Routes routes) {
- Api.of(routes, WatchProto.getDescriptor(), "Watch").stream(
+    Api.of(routes, WatchProto.getDescriptor(), "Watch").stream(
         "Watch", WatchRequest.getDefaultInstance(), WatchCall::new, "watch");
   }
 
