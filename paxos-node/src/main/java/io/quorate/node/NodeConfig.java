@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** The settings of a node; immutable. {@code docs/nodes.md} describes the file. */
 public final class NodeConfig {
 
-  private static final List<String> KEYS =
+  private static final List<String> OWN_KEYS =
       List.of(
           "data",
           "founders",
@@ -33,6 +33,10 @@ public final class NodeConfig {
           "snapshot-rate",
           "compare-interval",
           "format");
+
+  /** The top-level keys that {@link #from} reads. */
+  public static final List<String> KEYS =
+      Stream.concat(TrunkConfig.KEYS.stream(), OWN_KEYS.stream()).toList();
 
   private static final Pattern RATE = Pattern.compile("(?i)/|bit|ps|per");
   static final Duration TIMEOUT_MAX = Duration.ofDays(365);
@@ -98,9 +102,11 @@ public final class NodeConfig {
    * @throws ConfigException with the file, line and column of the first mistake
    */
   public static NodeConfig read(Path file) {
-    ConfigValue root =
-        ConfigValue.read(file)
-            .allowKeys(Stream.concat(TrunkConfig.KEYS.stream(), KEYS.stream()).toList());
+    return from(ConfigValue.read(file).allowKeys(KEYS));
+  }
+
+  /** Reads {@link #KEYS} from a mapping and ignores its other keys, which may be a program's. */
+  public static NodeConfig from(ConfigValue root) {
     TrunkConfig trunk = TrunkConfig.from(root);
     readId(root.get("id"));
     root.find("peers").ifPresent(peers -> peers.list().forEach(peer -> readId(peer.get("id"))));

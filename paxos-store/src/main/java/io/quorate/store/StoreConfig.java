@@ -41,7 +41,6 @@ public final class StoreConfig {
   /** Where etcd's clients look by default. */
   public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 2379);
 
-  private static final List<String> NODE_KEYS = List.of();
   private static final Address ANY_LOCAL_PORT = new Address("127.0.0.1", 0);
 
   /** Changed only before a configuration is made from it. */
@@ -100,8 +99,9 @@ public final class StoreConfig {
    */
   public static StoreConfig read(Path file) {
     ConfigValue root =
-        ConfigValue.read(file).allowKeys(Stream.concat(NODE_KEYS.stream(), KEYS.stream()).toList());
-    StoreConfig config = of(NodeConfig.read(file)).withListen(USUAL_ADDRESS);
+        ConfigValue.read(file)
+            .allowKeys(Stream.concat(NodeConfig.KEYS.stream(), KEYS.stream()).toList());
+    StoreConfig config = of(NodeConfig.from(root)).withListen(USUAL_ADDRESS);
     for (Map.Entry<String, ConfigValue> entry : root.map().entrySet()) {
       StoreConfig before = config;
       config = entry.getValue().check(() -> before.withSetting(entry.getKey(), entry.getValue()));
