@@ -218,6 +218,14 @@ final class VirtualCluster {
     disks.remove(id);
   }
 
+  SimulatedLoop loop(int id) {
+    return transport(id).loop;
+  }
+
+  long nowNs() {
+    return simulator.nowNs();
+  }
+
   void inject(int from, int to, byte[] frame) {
     transport(to).received(from, frame);
   }

@@ -91,7 +91,7 @@ final class NodeConfigTest {
             .map(row -> row.group(1) + ": " + row.group(2))
             .toList();
 
-    assertThat(defaults).hasSize(9);
+    assertThat(defaults).hasSize(10);
     assertThat(settings(read(BASE + String.join("\n", defaults)))).isEqualTo(settings(read(BASE)));
   }
 
