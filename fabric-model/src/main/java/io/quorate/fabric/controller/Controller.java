@@ -7,6 +7,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook.Entries;
@@ -136,6 +137,12 @@ public final class Controller {
 
   /** Gives a whole frame to the app whose table sent it. */
   public Output packetIn(String switchName, int inPort, int table, byte[] frame, long nowNs) {
+    return packetIn(switchName, inPort, TunnelKey.NONE, table, frame, nowNs);
+  }
+
+  /** For a frame with tunnel fields. */
+  public Output packetIn(
+      String switchName, int inPort, TunnelKey tunnel, int table, byte[] frame, long nowNs) {
     expire(nowNs);
     for (App app : pipeline.apps()) {
       if (app.table() == table) {
@@ -143,7 +150,9 @@ public final class Controller {
             app,
             () ->
                 carryOut(
-                    app, plan.snapshot().packetIn(app, switchName, inPort, frame, nowNs), nowNs));
+                    app,
+                    plan.snapshot().packetIn(app, switchName, inPort, tunnel, frame, nowNs),
+                    nowNs));
       }
     }
     return output();
@@ -319,7 +328,9 @@ public final class Controller {
               ? packet.frame()
               : Ethernet.pushTag(packet.frame(), Ethernet.TYPE_VLAN, packet.vlan());
       Port port = packet.port();
-      commands.add(new Command.Resubmit(port.switchName(), port.number(), app.table(), frame));
+      commands.add(
+          new Command.Resubmit(
+              port.switchName(), port.number(), packet.tunnel(), app.table(), frame));
     }
   }
 

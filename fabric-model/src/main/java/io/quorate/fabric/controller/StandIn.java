@@ -38,7 +38,7 @@ final class StandIn implements Datapath {
     StandIn standIn = new StandIn(fabric, resubmit.switchName());
     Pipeline tables = new Pipeline(standIn);
     new Update(resubmit.switchName(), entries, Entries.NONE, List.of()).applyTo(tables, 0);
-    tables.process(resubmit.frame(), resubmit.inPort(), resubmit.table(), 0);
+    tables.process(resubmit.frame(), resubmit.inPort(), resubmit.tunnel(), resubmit.table(), 0);
     return standIn.packetOuts;
   }
 

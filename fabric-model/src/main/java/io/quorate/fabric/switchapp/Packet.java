@@ -1,5 +1,6 @@
 package io.quorate.fabric.switchapp;
 
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.packet.BigEndian;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
@@ -16,10 +17,17 @@ public final class Packet {
   private final Port port;
   private final int vlan;
   private final byte[] frame;
+  private final TunnelKey tunnel;
   private final long timeNs;
 
   /** Takes a frame with a whole Ethernet header, with or without a VLAN tag. */
   public Packet(Port port, byte[] frame, long timeNs) {
+    this(port, frame, TunnelKey.NONE, timeNs);
+  }
+
+  /** A packet with tunnel fields. */
+  public Packet(Port port, byte[] frame, TunnelKey tunnel, long timeNs) {
+    this.tunnel = tunnel;
     boolean tagged =
         Ethernet.type(frame) == Ethernet.TYPE_VLAN
             && frame.length >= Ethernet.HEADER_BYTES + Ethernet.TAG_BYTES;
@@ -37,6 +45,11 @@ public final class Packet {
   /** Its VLAN; 0 in a network without VLANs. */
   public int vlan() {
     return vlan;
+  }
+
+  /** Its {@code tun_id}, {@code tun_src} and {@code tun_dst}; a resubmit keeps them. */
+  public TunnelKey tunnel() {
+    return tunnel;
   }
 
   /** A copy of the Ethernet frame, without the VLAN tag. */

@@ -7,6 +7,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.pipeline.App;
@@ -215,13 +216,16 @@ public final class Snapshot {
   }
 
   /** Ignores a frame that is too short or comes from a port that the fabric does not have. */
-  public Reaction packetIn(App app, String switchName, int inPort, byte[] frame, long nowNs) {
+  public Reaction packetIn(
+      App app, String switchName, int inPort, TunnelKey tunnel, byte[] frame, long nowNs) {
     dependencies.dropUnreadMemos();
     SwitchView view = view(app.name(), switchName);
     return scene
         .port(switchName, inPort)
         .filter(_ -> Ethernet.isWhole(frame))
-        .map(port -> pipeline.named(app.name()).packetIn(new Packet(port, frame, nowNs), view))
+        .map(
+            port ->
+                pipeline.named(app.name()).packetIn(new Packet(port, frame, tunnel, nowNs), view))
         .orElseGet(Reaction::new);
   }
 

@@ -12,6 +12,7 @@ import io.quorate.fabric.flow.Datapath;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.Pipeline;
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.packet.Ipv4Address;
@@ -235,8 +236,8 @@ public final class TestNetwork {
 
   private void carryOut(Command command) {
     switch (command) {
-      case Command.Resubmit(String name, int inPort, int table, byte[] frame) ->
-          pipeline(name).process(frame, inPort, table, nowNs);
+      case Command.Resubmit(String name, int inPort, TunnelKey tunnel, int table, byte[] frame) ->
+          pipeline(name).process(frame, inPort, tunnel, table, nowNs);
       case Command.FlushZone(String name, int zone) -> pipeline(name).flushConnections(zone);
     }
   }

@@ -153,7 +153,7 @@ final class PathWalk {
     if (seen.add(packet.switchName() + HexFormat.of().formatHex(packet.frame()))) {
       SwitchNode node = network.switchNode(packet.switchName());
       process(
-          node, packet.frame(), packet.inPort(), TunnelKey.NONE, packet.table(), lookups, results);
+          node, packet.frame(), packet.inPort(), packet.tunnel(), packet.table(), lookups, results);
     } else {
       results.add("not followed: the controller resubmitted the same frame before");
     }

@@ -11,6 +11,7 @@ import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.PacketText;
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.link.LatencyDraw;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.random.SeededRandom;
@@ -147,14 +148,20 @@ public final class SimulatedController implements SwitchControl {
           () -> PacketText.of(frame),
           () ->
               controller.packetIn(
-                  node.name(), about.inPort(), about.table(), frame, simulator.nowNs()));
+                  node.name(),
+                  about.inPort(),
+                  about.tunnel(),
+                  about.table(),
+                  frame,
+                  simulator.nowNs()));
     }
   }
 
   /** Handles a packet-in at once, and leaves the packet-outs and commands to the caller. */
   public Output trace(SwitchNode node, byte[] frame, PacketIn about) {
     Output output =
-        controller.packetIn(node.name(), about.inPort(), about.table(), frame, simulator.nowNs());
+        controller.packetIn(
+            node.name(), about.inPort(), about.tunnel(), about.table(), frame, simulator.nowNs());
     collectMessages(output);
     order.submit(output.updates()).forEach(this::installAtOnce);
     setTimer();
@@ -305,9 +312,9 @@ public final class SimulatedController implements SwitchControl {
 
   private void carryOut(SwitchNode node, Command command) {
     switch (command) {
-      case Command.Resubmit(String name, int inPort, int table, byte[] frame) -> {
+      case Command.Resubmit(String name, int inPort, TunnelKey tunnel, int table, byte[] frame) -> {
         listener.arrived(name, Message.PACKET_OUT, () -> PacketText.of(frame));
-        node.pipeline().process(frame, inPort, table, simulator.nowNs());
+        node.pipeline().process(frame, inPort, tunnel, table, simulator.nowNs());
         node.drainEmitted();
       }
       case Command.FlushZone(String _, int zone) -> node.pipeline().flushConnections(zone);

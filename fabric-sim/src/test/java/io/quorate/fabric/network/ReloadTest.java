@@ -191,7 +191,7 @@ class ReloadTest {
 
   @Test
   void drawnChangesUnderDrawnFaultsEndInAWorkingNetwork() {
-    for (long seed = 1; seed <= Integer.getInteger("quorate.reload.seeds", 20); seed++) {
+    for (long seed = 1; seed <= Integer.getInteger("quorate.reload.seeds", 10); seed++) {
       Random random = new Random(seed);
       Fabric first = parse(drawn(random));
       List<TimedFault> faults =

@@ -6,7 +6,9 @@ import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.controller.Update;
 import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.Ports;
+import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.ovs.openflow.Bytes;
 import io.quorate.ovs.openflow.Change;
 import io.quorate.ovs.openflow.FlowSync;
@@ -130,7 +132,13 @@ final class ManagedSwitch implements SwitchListener {
           () ->
               owner.handle(
                   (apps, nowNs) ->
-                      apps.packetIn(of.name(), packet.inPort(), packet.table(), frame, nowNs)));
+                      apps.packetIn(
+                          of.name(),
+                          packet.inPort(),
+                          packet.tunnel(),
+                          packet.table(),
+                          frame,
+                          nowNs)));
     }
   }
 
@@ -173,21 +181,37 @@ final class ManagedSwitch implements SwitchListener {
   }
 
   void send(PacketOut packet) {
-    packetOut(Ports.NONE, new Action.Output(packet.port()), packet.frame());
+    packetOut(Ports.NONE, List.of(new Action.Output(packet.port())), packet.frame());
   }
 
   void send(Command command) {
     switch (command) {
-      case Command.Resubmit(String _, int inPort, int table, byte[] frame) ->
-          packetOut(inPort, new Action.Resubmit(Ports.IN_PORT, table), frame);
+      case Command.Resubmit(String _, int inPort, TunnelKey tunnel, int table, byte[] frame) ->
+          packetOut(inPort, resubmit(tunnel, table), frame);
       case Command.FlushZone(String _, int zone) -> submit(() -> connection.flushConnections(zone));
     }
   }
 
-  private void packetOut(int inPort, Action action, byte[] frame) {
+  /** A packet-out of OpenFlow 1.3 has no tunnel fields, so its actions set them. */
+  private static List<Action> resubmit(TunnelKey tunnel, int table) {
+    Action resubmit = new Action.Resubmit(Ports.IN_PORT, table);
+    return tunnel.equals(TunnelKey.NONE)
+        ? List.of(resubmit)
+        : List.of(
+            set(Field.TUN_ID, tunnel.id()),
+            set(Field.TUN_SRC, tunnel.source()),
+            set(Field.TUN_DST, tunnel.destination()),
+            resubmit);
+  }
+
+  private static Action set(Field field, long value) {
+    return new Action.SetField(field, value & field.ones(), field.ones());
+  }
+
+  private void packetOut(int inPort, List<Action> actions, byte[] frame) {
     if (!channel.isCongested()) {
       OpenFlowSwitch.FrameOut out =
-          new OpenFlowSwitch.FrameOut(inPort, SwitchAction.of(List.of(action)), Bytes.of(frame));
+          new OpenFlowSwitch.FrameOut(inPort, SwitchAction.of(actions), Bytes.of(frame));
       // A lost packet-out is a lost frame, which hosts retry.
       submit(
           () -> {

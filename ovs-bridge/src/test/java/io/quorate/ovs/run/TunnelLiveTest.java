@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.ovs.Live;
+import io.quorate.ovs.launch.LiveReload;
 import io.quorate.ovs.link.LinkControl;
 import io.quorate.ovs.topology.LinkMode;
 import java.io.IOException;
@@ -84,6 +85,11 @@ final class TunnelLiveTest {
       network.live.stopSwitchDaemon(false);
       network.live.startSwitchDaemon();
       network.awaitPing("a1", "10.0.0.2");
+
+      String moved = NETWORK.replace("192.168.0.3", "192.168.0.33");
+      assertThat(LiveReload.apply(network.live, TestNetwork.parse(moved)))
+          .contains("removed link S3-core", "added link S3-core");
+      network.awaitPing("b1", "10.0.0.4");
     }
   }
 }
