@@ -62,7 +62,7 @@ final class PingVerb implements Callable<Integer> {
     Fabric fabric = KeptTables.plainNetwork(console, fabricName, "ping");
     Fabric other = against == null ? null : KeptTables.plainNetwork(console, against, "ping");
     List<ReachProbe> probes = ReachProbe.all(fabric);
-    PingAll result = PingAll.of(fabric, seed, probes);
+    PingAll result = ping(fabric, probes);
     result.warnings().forEach(each -> console.complain("warning: " + each));
     PingReport report = new PingReport(result);
     report.compare("expect", result, Reachability.expected(fabric));
@@ -80,14 +80,20 @@ final class PingVerb implements Callable<Integer> {
     return report.isFine() ? ExitCode.FINE : ExitCode.VIOLATION;
   }
 
+  private PingAll ping(Fabric fabric, List<ReachProbe> probes) {
+    try (StatusLine line = new StatusLine(console)) {
+      return PingAll.of(fabric, seed, probes, line::offer);
+    }
+  }
+
   private void compareVersions(PingReport report, Fabric fabric, Fabric other) {
     warnOfExtraHosts(fabric, other, fabricName);
     warnOfExtraHosts(other, fabric, String.valueOf(against));
     List<ReachProbe> common = PingAll.commonProbes(fabric, other);
-    PingAll before = PingAll.of(other, seed, common);
+    PingAll before = ping(other, common);
     report.compare(
         "against " + against,
-        before.violations().isEmpty() ? PingAll.of(fabric, seed, common) : before,
+        before.violations().isEmpty() ? ping(fabric, common) : before,
         before.reachability());
   }
 
@@ -105,9 +111,14 @@ final class PingVerb implements Callable<Integer> {
     if (fabric.switchLinks().isEmpty()) {
       console.complain("warning: " + fabricName + " has no link between switches to take down");
     }
-    for (Link link : fabric.switchLinks()) {
-      report.compare(
-          link.name() + " down", PingAll.withLinkDown(fabric, seed, probes, link), intact);
+    try (StatusLine line = new StatusLine(console)) {
+      for (Link link : fabric.switchLinks()) {
+        String what = link.name() + " down";
+        PingAll result =
+            PingAll.withLinkDown(
+                fabric, seed, probes, link, status -> line.offer(() -> what + ": " + status.get()));
+        report.compare(what, result, intact);
+      }
     }
   }
 }

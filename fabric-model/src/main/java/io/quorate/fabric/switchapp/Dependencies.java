@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class Dependencies {
     }
   }
 
-  /** A result that is kept while somebody reads it. It is an input of its readers. */
+  /** A result that is an input of its readers. Without any, it is dropped when it goes stale. */
   private final class Memo extends Computation {
     private final Object key;
     private final Supplier<?> function;
@@ -78,11 +79,15 @@ final class Dependencies {
     }
   }
 
+  private static final int UNREAD_MAX = 4_096;
+
   private final Map<Object, Set<Computation>> readers = new LinkedHashMap<>();
   private final List<ArrayDeque<Computation>> staleByRank = new ArrayList<>();
   private final Map<Object, Memo> memos = new LinkedHashMap<>();
-  private final Set<Object> kept = new LinkedHashSet<>();
-  private final ArrayDeque<Memo> perhapsUnread = new ArrayDeque<>();
+
+  /** Memos that are no input of any computation, oldest first. {@code packetIn} may use them. */
+  private final SequencedSet<Memo> unread = new LinkedHashSet<>();
+
   private @Nullable Computation running;
 
   /** Runs code as this computation, whose inputs are then exactly what the code has read. */
@@ -106,7 +111,7 @@ final class Dependencies {
       if (others.isEmpty()) {
         readers.remove(input);
         if (input instanceof Memo memo) {
-          perhapsUnread.add(memo);
+          unread.add(memo);
         }
       }
     }
@@ -149,18 +154,17 @@ final class Dependencies {
       memo = new Memo(rank, key, function);
       memo.refresh();
       memos.put(key, memo);
-      perhapsUnread.add(memo);
+      unread.add(memo);
     } else if (((Computation) memo).stale) {
       memo.refresh();
     }
-    read(memo);
+    if (running == null) {
+      trimUnread();
+    } else {
+      unread.remove(memo);
+      read(memo);
+    }
     return (T) memo.get();
-  }
-
-  /** As {@link #memo}, but the result is kept even while no computation reads it. */
-  <T> T keptMemo(int rank, Object key, Supplier<T> function) {
-    kept.add(key);
-    return memo(rank, key, function);
   }
 
   /** Runs computations until none is stale. */
@@ -171,19 +175,26 @@ final class Dependencies {
         rank++;
       } else if (next.stale) {
         next.stale = false;
-        next.refresh();
+        if (next instanceof Memo memo && unread.contains(memo)) {
+          drop(memo);
+        } else {
+          next.refresh();
+        }
         rank = 0;
       }
     }
-    dropUnreadMemos();
+    trimUnread();
   }
 
-  void dropUnreadMemos() {
-    for (Memo memo = perhapsUnread.poll(); memo != null; memo = perhapsUnread.poll()) {
-      if (!readers.containsKey(memo) && !kept.contains(memo.key)) {
-        memos.remove(memo.key, memo);
-        forget(memo);
-      }
+  private void trimUnread() {
+    while (unread.size() > UNREAD_MAX) {
+      drop(unread.getFirst());
     }
+  }
+
+  private void drop(Memo memo) {
+    unread.remove(memo);
+    memos.remove(memo.key, memo);
+    forget(memo);
   }
 }

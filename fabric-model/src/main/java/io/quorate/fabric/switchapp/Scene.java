@@ -60,12 +60,8 @@ final class Scene {
         });
   }
 
-  /** Kept for {@code packetIn}, even if no table reads it. */
   private Topology topology() {
-    return dependencies.keptMemo(
-        rank,
-        new Key(this, Topology.class),
-        () -> new Topology(fabric, liveLinks(), facts.all(Port.class)));
+    return memo("topology", () -> new Topology(fabric, liveLinks(), facts.all(Port.class)));
   }
 
   /** The reader runs again only if this part of the topology changes. */

@@ -218,7 +218,6 @@ public final class Snapshot {
   /** Ignores a frame that is too short or comes from a port that the fabric does not have. */
   public Reaction packetIn(
       App app, String switchName, int inPort, TunnelKey tunnel, byte[] frame, long nowNs) {
-    dependencies.dropUnreadMemos();
     SwitchView view = view(app.name(), switchName);
     return scene
         .port(switchName, inPort)
@@ -235,7 +234,6 @@ public final class Snapshot {
   }
 
   public Reaction expired(App app, String key, String value) {
-    dependencies.dropUnreadMemos();
     return pipeline.named(app.name()).expired(key, value, view(app));
   }
 

@@ -202,7 +202,7 @@ final class IncrementalTest {
         nowNs += seconds * 1_000_000_000L;
         net.pass(seconds);
       }
-      case 2 -> lease(net, net.mac("laptop") + 2 * random.nextInt(2), 101 + random.nextInt(2));
+      case 2 -> lease(net, net.mac("laptop") + 2L * random.nextInt(2), 101 + random.nextInt(2));
       case 3 -> net.send("a1", net.udp("a1", TestNetwork.ROUTER, "10.0.2.50", 9));
       default -> net.apply(write(net.controller, randomWrite(random) + "," + randomWrite(random)));
     }

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,7 @@ public final class Network {
   private final SimulatedFabric fabric;
   private final Map<String, SimulatedProber> probers = new LinkedHashMap<>();
   private final List<Violation> violations = new ArrayList<>();
+  private Consumer<Supplier<String>> progress = _ -> {};
   private final Map<String, HostNode> hosts = new LinkedHashMap<>();
   private @Nullable Tap frameChecks;
   private boolean reloaded;
@@ -183,6 +185,11 @@ public final class Network {
     }
   }
 
+  /** While it settles or measures, the network offers a line that says how far it is. */
+  void showProgress(Consumer<Supplier<String>> listener) {
+    progress = listener;
+  }
+
   /** Fills the tables and starts the hosts. No time passes. */
   public void powerOn() {
     fabric.powerOn();
@@ -225,7 +232,14 @@ public final class Network {
 
   /** Runs until all hosts have addresses and the controller is idle, for at most ten seconds. */
   public void settle() {
-    runUntil(() -> channels.isIdle() && hostsWithoutAddress().isEmpty(), SETTLE_NS_MAX);
+    runUntil(
+        () -> {
+          int hosts = fabric.hosts().size();
+          int waiting = hostsWithoutAddress().size();
+          progress.accept(() -> "%d of %d hosts have an address".formatted(hosts - waiting, hosts));
+          return channels.isIdle() && waiting == 0;
+        },
+        SETTLE_NS_MAX);
   }
 
   public void runFor(long timeNs) {
@@ -270,7 +284,14 @@ public final class Network {
     Set<ReachProbe> unanswered = new LinkedHashSet<>(probes);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       long sendingNs = send(List.copyOf(unanswered), unanswered::remove);
-      runUntil(unanswered::isEmpty, sendingNs + PROBE_TIMEOUT_NS);
+      String of =
+          " of %d probes answered, try %d of %d".formatted(probes.size(), attempt + 1, ATTEMPTS);
+      runUntil(
+          () -> {
+            progress.accept(() -> (probes.size() - unanswered.size()) + of);
+            return unanswered.isEmpty();
+          },
+          sendingNs + PROBE_TIMEOUT_NS);
     }
     SequencedMap<ReachProbe, Boolean> results = new LinkedHashMap<>();
     probes.forEach(probe -> results.put(probe, !unanswered.contains(probe)));

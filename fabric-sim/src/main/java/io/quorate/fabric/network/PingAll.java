@@ -12,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -28,12 +30,32 @@ public record PingAll(
 
   /** With all links up. */
   public static PingAll of(Fabric fabric, long seed, List<ReachProbe> probes) {
-    return measure(started(fabric, seed), probes);
+    return of(fabric, seed, probes, _ -> {});
+  }
+
+  /**
+   * With all links up.
+   *
+   * @param progress is often offered a line that says how far the work is
+   */
+  public static PingAll of(
+      Fabric fabric, long seed, List<ReachProbe> probes, Consumer<Supplier<String>> progress) {
+    return measure(started(fabric, seed, progress), probes);
   }
 
   /** The link fails after the switches have learned all hosts, so that stale entries show. */
   public static PingAll withLinkDown(Fabric fabric, long seed, List<ReachProbe> probes, Link link) {
-    Network network = started(fabric, seed);
+    return withLinkDown(fabric, seed, probes, link, _ -> {});
+  }
+
+  /** As above, and tells its progress as {@link #of} does. */
+  public static PingAll withLinkDown(
+      Fabric fabric,
+      long seed,
+      List<ReachProbe> probes,
+      Link link,
+      Consumer<Supplier<String>> progress) {
+    Network network = started(fabric, seed, progress);
     network.measure(probes);
     network.cable(link.name()).takeDown();
     network.settle();
@@ -53,8 +75,10 @@ public record PingAll(
         .toList();
   }
 
-  private static Network started(Fabric fabric, long seed) {
+  private static Network started(Fabric fabric, long seed, Consumer<Supplier<String>> progress) {
+    progress.accept(() -> "computing the tables of " + fabric.switches().size() + " switches");
     Network network = new Network(fabric, seed);
+    network.showProgress(progress);
     network.powerOn();
     network.settle();
     return network;
