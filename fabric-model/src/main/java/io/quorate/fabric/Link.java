@@ -12,8 +12,8 @@ package io.quorate.fabric;
  *     dropped
  * @param loss probability that a frame is lost, 0..1, without any fault injected
  * @param backup true if routes use it only where no other path exists
- * @param bfdIntervalNs time between the BFD packets (RFC 5880) by which two switches notice that
- *     the link has stopped carrying frames; 0 for none
+ * @param bfdIntervalNs time between the BFD packets (RFC 5880) by which its ends notice that the
+ *     link has stopped carrying frames; 0 for none
  */
 public record Link(
     String name,

@@ -27,7 +27,7 @@ public final class LinkBuilder extends WireBuilder<LinkBuilder> {
     return this;
   }
 
-  /** Between switches: both ends send BFD packets at this interval, to notice a silent failure. */
+  /** Both ends send BFD packets at this interval, to notice a silent failure. */
   public LinkBuilder bfd(Duration interval) {
     put("bfd", interval);
     return this;

@@ -40,7 +40,7 @@ final class Wiring {
   /** Where the last link of each host is written. */
   private final Map<String, Entry> written = new LinkedHashMap<>();
 
-  /** {@code bfd} is the default of the links between switches. */
+  /** {@code bfd} is the default of all links, except those of hosts that have only one. */
   Wiring(Nodes nodes, @Nullable Entry linkList, @Nullable Entry bfd) {
     this.nodes = nodes;
     this.bfdDefaultNs = bfd == null ? 0 : bfdIntervalNs(bfd);
@@ -105,10 +105,15 @@ final class Wiring {
     Entry backup = fields.get("backup");
     boolean spare = backup != null && backup.yesOrNo();
     Entry bfd = fields.get("bfd");
-    if (ofHost && bfd != null) {
-      throw bfd.bad("hosts do not speak BFD", "remove it: it is for links between switches");
+    boolean onlyLink =
+        ofHost
+            && nodes.hosts().stream()
+                .anyMatch(
+                    host -> List.of(a, b).contains(host.name()) && host.switches().size() == 1);
+    if (onlyLink && bfd != null) {
+      throw bfd.bad("a host with one link does not run BFD", "remove it");
     }
-    long bfdNs = bfd != null ? bfdIntervalNs(bfd) : ofHost ? 0 : bfdDefaultNs;
+    long bfdNs = bfd != null ? bfdIntervalNs(bfd) : onlyLink ? 0 : bfdDefaultNs;
     Entry where = given == null ? ends.get(0) : given;
     add(link(name, a, b, properties, spare, bfdNs), where);
     written.put(nodes.isSwitch(a) ? b : a, where);
@@ -174,8 +179,11 @@ final class Wiring {
       }
     }
     LinkFields properties = LinkFields.read(host.fields(), LinkFields.OF_HOST);
+    long bfdNs = host.switches().size() == 1 ? 0 : bfdDefaultNs;
     for (String to : unwired(host)) {
-      add(link(defaultName(host.name(), to), host.name(), to, properties, false, 0), host.where());
+      add(
+          link(defaultName(host.name(), to), host.name(), to, properties, false, bfdNs),
+          host.where());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.cause;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
@@ -15,15 +16,32 @@ final class ViolationCause {
   private static final List<String> AT_THE_END =
       List.of("", "liveness", "convergence", "snapshots are whole", "loss of memory is reported");
 
+  /** These are about ordinary hosts and their apps, so no step of Paxos leads to them. */
+  private static final List<String> OF_THE_NETWORK =
+      List.of(
+          "expect",
+          "expect after healing",
+          "unique addresses",
+          "no forwarding loop",
+          "isolation",
+          "no needless flooding",
+          "no app fails",
+          "tables converge");
+
   private static final int SLOTS_MAX = 3;
 
   private final Violation violation;
+  private final boolean besidePaxos;
   private final Suspects suspects;
   private final EventGraph graph;
 
   private ViolationCause(SavedRun run, Violation violation) {
     this.violation = violation;
-    this.suspects = Suspects.of(run.fabric(), violation);
+    Fabric fabric = run.fabric();
+    this.besidePaxos =
+        fabric != null && fabric.hasPaxos() && OF_THE_NETWORK.contains(violation.invariant());
+    this.suspects =
+        besidePaxos ? Suspects.none(null, 0, violation.timeNs()) : Suspects.of(fabric, violation);
     this.graph = EventGraph.read(run, suspects);
   }
 
@@ -57,7 +75,7 @@ final class ViolationCause {
 
   /** The event at which the violation was noticed, if one was recorded at that time. */
   private @Nullable Occurrence lastEvent() {
-    if (AT_THE_END.contains(violation.invariant())) {
+    if (besidePaxos || AT_THE_END.contains(violation.invariant())) {
       return null;
     }
     return graph.events().reversed().stream()

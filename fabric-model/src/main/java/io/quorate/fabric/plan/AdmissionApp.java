@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -45,7 +46,7 @@ final class AdmissionApp extends PaxosApp {
     List<String> gotos = new ArrayList<>(own.gotos());
     String network = "";
     if (group.fabric().hasNetwork()) {
-      String app = networkApp(group.fabric(), gotos);
+      String app = networkApp(group.fabric(), gotos).orElseThrow();
       gotos.remove(app);
       network = own.goTo(app);
     }
@@ -67,7 +68,7 @@ final class AdmissionApp extends PaxosApp {
     admit(own, network.isEmpty() ? 100 : 150, "in_port=" + FlowPlan.PAXOS_PORT, onward);
   }
 
-  private static String networkApp(Fabric fabric, List<String> gotos) {
+  static Optional<String> networkApp(Fabric fabric, List<String> gotos) {
     Set<String> ofPaxos = new LinkedHashSet<>();
     for (App app : fabric.apps().apps().reversed()) {
       if (app.kind().equalsIgnoreCase(ForwardingApp.NAME)
@@ -75,13 +76,7 @@ final class AdmissionApp extends PaxosApp {
         ofPaxos.add(app.name());
       }
     }
-    return gotos.stream()
-        .filter(name -> !ofPaxos.contains(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no app gets the frames of ordinary hosts; add one to its gotos, like \"goto: [ordering, forwarding, classifier]\""));
+    return gotos.stream().filter(name -> !ofPaxos.contains(name)).findFirst();
   }
 
   /** Only another switch may send Paxos messages, or the network would carry forged ones. */

@@ -73,6 +73,15 @@ public final class FlowPlan {
     requirePath(pipeline.apps().getFirst(), admission);
     requirePath(admission, ordering);
     requirePath(ordering, forwarding);
+    if (fabric.hasNetwork() && AdmissionApp.networkApp(fabric, admission.gotos()).isEmpty()) {
+      throw admission
+          .place()
+          .bad(
+              "no app gets the frames of ordinary hosts",
+              "add one to the gotos of "
+                  + Entry.quoted(admission.name())
+                  + ", like \"goto: [ordering, forwarding, classifier]\"");
+    }
   }
 
   private static App only(AppPipeline pipeline, String kind) {

@@ -5,10 +5,11 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.switchapp.FabricView;
+import java.util.function.BooleanSupplier;
 
 /**
- * One switch's end of BFD (RFC 5880) on a link, as Open vSwitch runs it below the flow tables. The
- * port is live while both ends have heard the other within three intervals.
+ * One end of BFD (RFC 5880) on a link, as Open vSwitch runs it below the flow tables. The port is
+ * live while both ends have heard the other within three intervals.
  */
 final class BfdSession {
   private static final int DETECT_MULTIPLIER = 3;
@@ -25,7 +26,7 @@ final class BfdSession {
   private static final int DESTINATION_IP = Ipv4Address.parse("169.254.1.0");
 
   private final Simulator simulator;
-  private final SwitchNode node;
+  private final BooleanSupplier running;
   private final Lane out;
   private final long intervalNs;
   private long heardNs;
@@ -33,9 +34,9 @@ final class BfdSession {
   private boolean up = true;
   private boolean stopped;
 
-  BfdSession(Simulator simulator, SwitchNode node, Lane out, long intervalNs) {
+  BfdSession(Simulator simulator, BooleanSupplier running, Lane out, long intervalNs) {
     this.simulator = simulator;
-    this.node = node;
+    this.running = running;
     this.out = out;
     this.intervalNs = intervalNs;
     this.heardNs = simulator.nowNs();
@@ -71,7 +72,7 @@ final class BfdSession {
       return;
     }
     simulator.after(intervalNs, this::tick);
-    if (node.isRunning()) {
+    if (running.getAsBoolean()) {
       update();
       byte[] packet = new byte[PACKET_BYTES];
       packet[0] = VERSION_1;
@@ -97,7 +98,7 @@ final class BfdSession {
   private void update() {
     if (up != (hears() && peerHears)) {
       up = !up;
-      node.carrierChanged(out.fromPort(), up);
+      out.from().carrierChanged(out.fromPort(), up);
     }
   }
 }

@@ -10,13 +10,15 @@ import java.util.List;
 
 /**
  * The one or two links of a host. Two links to one switch share the traffic. Of links to two
- * switches, the host uses that to its first switch while it has a carrier, and else the other.
+ * switches, the host uses that to its first switch while that is live, and else the other.
  */
 final class HostLinks {
   private final String preferredSwitch;
 
   /** Those to the preferred switch first. */
   private final List<Lane> lanes = new ArrayList<>();
+
+  final BfdPorts bfd = new BfdPorts();
 
   HostLinks(String preferredSwitch) {
     this.preferredSwitch = preferredSwitch;
@@ -27,12 +29,16 @@ final class HostLinks {
     lanes.add(first ? 0 : lanes.size(), lane);
   }
 
-  /** The first link with a carrier, or else the first. */
+  private boolean isLive(Lane lane) {
+    return lane.carrier() && bfd.isUp(lane.fromPort());
+  }
+
+  /** The first link that is live, or else the first. */
   Lane active() {
     if (lanes.isEmpty()) {
       throw new IllegalStateException("the host is not attached to a link");
     }
-    return !lanes.getFirst().carrier() && lanes.getLast().carrier()
+    return !isLive(lanes.getFirst()) && isLive(lanes.getLast())
         ? lanes.getLast()
         : lanes.getFirst();
   }
@@ -44,7 +50,7 @@ final class HostLinks {
 
   /** The link for a frame; the same for all frames of a connection. */
   Lane choose(byte[] frame) {
-    boolean both = isAggregated() && lanes.getFirst().carrier() && lanes.getLast().carrier();
+    boolean both = isAggregated() && isLive(lanes.getFirst()) && isLive(lanes.getLast());
     return both ? lanes.get(Long.bitCount(connection(frame)) % 2) : active();
   }
 

@@ -78,6 +78,12 @@ public final class HostNode implements FabricNode, ClientHost {
     links.add(lane);
   }
 
+  /** As {@link #attach}, and starts BFD if the link has it. */
+  void plug(Simulator simulator, Cable cable) {
+    attach(cable.from(this));
+    links.bfd.monitor(simulator, cable.link(), cable.from(this), () -> true);
+  }
+
   @Override
   public String name() {
     return host.name();
@@ -212,6 +218,9 @@ public final class HostNode implements FabricNode, ClientHost {
   @Override
   public void receive(int port, byte[] frame) {
 
+    if (links.bfd.takes(port, frame)) {
+      return;
+    }
     count(HostCount.FRAMES_IN, 1);
     if (!uses(port) || !accepts(frame)) {
       count(HostCount.NOT_FOR_US, 1);

@@ -244,7 +244,7 @@ public final class SimulatedFabric {
   private void plug(FabricNode node, int port, Cable cable) {
     switch (node) {
       case SwitchNode each -> each.plug(port, cable);
-      case HostNode each -> each.attach(cable.from(each));
+      case HostNode each -> each.plug(simulator, cable);
       default -> throw new AssertionError("a node is a switch or a host");
     }
   }

@@ -30,7 +30,7 @@ final class SwitchDatapath implements Datapath {
   private int[] portNumbers = {};
 
   private final Map<Integer, TunnelPort> tunnels = new LinkedHashMap<>();
-  private final Map<Integer, BfdSession> bfd = new LinkedHashMap<>();
+  final BfdPorts bfd = new BfdPorts();
 
   SwitchDatapath(
       SwitchNode node,
@@ -58,20 +58,7 @@ final class SwitchDatapath implements Datapath {
     lanes[port] = null;
     portNumbers = Arrays.stream(portNumbers).filter(each -> each != port).toArray();
     tunnels.remove(port);
-    BfdSession session = bfd.remove(port);
-    if (session != null) {
-      session.stop();
-    }
-  }
-
-  void monitor(int port, BfdSession session) {
-    bfd.put(port, session);
-  }
-
-  /** True if the frame is a BFD packet, which the port handles itself. */
-  boolean takesBfd(int port, byte[] frame) {
-    BfdSession session = bfd.isEmpty() ? null : bfd.get(port);
-    return session != null && session.receive(frame);
+    bfd.stop(port);
   }
 
   @Nullable Lane lane(int port) {
@@ -127,10 +114,8 @@ final class SwitchDatapath implements Datapath {
   @Override
   public boolean isLive(int port) {
     Lane lane = lane(port);
-    BfdSession session = bfd.isEmpty() ? null : bfd.get(port);
-    return lane != null
-        && (lane.carrier() || tunnel(port) != null)
-        && (session == null || session.isUp());
+
+    return lane != null && (lane.carrier() || tunnel(port) != null) && bfd.isUp(port);
   }
 
   @Override

@@ -95,9 +95,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     Lane lane = cable.from(this);
     VxlanPort vxlan = description.tunnel(port);
     datapath.plug(port, lane, vxlan == null ? null : new TunnelPort(simulator, vxlan, lane));
-    if (cable.link().bfdIntervalNs() > 0) {
-      datapath.monitor(port, new BfdSession(simulator, this, lane, cable.link().bfdIntervalNs()));
-    }
+    datapath.bfd.monitor(simulator, cable.link(), lane, this::isRunning);
     if (lane.to() instanceof HostNode host && host.host().role() == Host.Role.SERVICE) {
       hostLanes.put(host.name(), lane);
     } else {
@@ -222,7 +220,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private void process(int port, byte[] frame) {
     TunnelPort tunnel = tunnel(port);
     TunnelKey key = tunnel == null ? TunnelKey.NONE : tunnel.receive(frame);
-    if (key != null && !datapath.takesBfd(port, frame)) {
+    if (key != null && !datapath.bfd.takes(port, frame)) {
       byte[] inner = tunnel == null ? frame : Vxlan.inner(frame, Vxlan.at(frame));
       pipeline.process(inner, port, key, 0, simulator.nowNs());
     }

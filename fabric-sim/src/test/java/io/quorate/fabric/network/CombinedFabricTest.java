@@ -17,7 +17,7 @@ import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
@@ -135,8 +135,7 @@ final class CombinedFabricTest {
       10.0.8.1}                       | 10.0.8.1, listen: tcp/1} | is not for service hosts
       """)
   void aFileThatCannotWorkIsRefused(String right, String wrong, String message) {
-    assertThatThrownBy(
-            () -> new FlowPlan(campus(right, wrong)).fixed(campus().switches().getFirst()))
+    assertThatThrownBy(() -> new FlowBook(campus(right, wrong)))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining(message);
   }

@@ -182,6 +182,18 @@ final class PathsTest {
     assertThat(Campus.differences(network)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"db-L1, db", "web-L2, web"})
+  void aHostBypassesItsSilentLink(String link, String host) {
+    Network network = leafSpine();
+
+    network.cable(link).forth().impose(new Impairment.Loss(1));
+    network.runFor(600 * MS);
+
+    assertThat(stream(network, "a", host)).isEqualTo(CONNECTIONS);
+    assertThat(stream(network, host, "c")).isEqualTo(CONNECTIONS);
+  }
+
   @Test
   void aHungSwitchIsBypassedOnlyWithBfd() {
     for (String bfd : List.of("100ms", "no")) {

@@ -147,7 +147,8 @@ final class Bridges {
     commands.addAll(bfd(plugs.link(each.name(), number)));
   }
 
-  private static List<String> bfd(@Nullable Link link) {
+  /** The settings of an interface for its link. */
+  static List<String> bfd(@Nullable Link link) {
     if (link == null || link.bfdIntervalNs() == 0) {
       return List.of();
     }

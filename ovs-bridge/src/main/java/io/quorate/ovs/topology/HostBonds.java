@@ -20,6 +20,7 @@ record HostBonds(Fabric fabric, LiveNames names, PortType portType, OvsDaemons d
 
   /** Creates the bridges that are missing, and installs their entries. */
   void install() {
+
     install(fabric.hosts());
   }
 
@@ -28,6 +29,7 @@ record HostBonds(Fabric fabric, LiveNames names, PortType portType, OvsDaemons d
   }
 
   void install(List<Host> hosts) {
+    LinkPorts plugs = new LinkPorts(fabric);
     for (String host : names.bonded(hosts)) {
       String bridge = names.bridge(host);
       List<String> commands = new ArrayList<>(List.of("--may-exist", "add-br", bridge));
@@ -44,14 +46,14 @@ record HostBonds(Fabric fabric, LiveNames names, PortType portType, OvsDaemons d
                 port,
                 "ofport_request=" + number,
                 "type=" + portType.word()));
+        commands.addAll(Bridges.bfd(plugs.link(host, number)));
       }
       daemons.vsctl(commands.toArray(String[]::new));
-      daemons.bundle(bridge, entries(fabric.host(host)));
+      daemons.bundle(bridge, entries(fabric.host(host), plugs));
     }
   }
 
-  private String entries(Host host) {
-    LinkPorts plugs = new LinkPorts(fabric);
+  private static String entries(Host host, LinkPorts plugs) {
     List<Integer> preferred =
         Stream.of(1, 2)
             .filter(

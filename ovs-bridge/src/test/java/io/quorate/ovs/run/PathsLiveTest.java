@@ -10,6 +10,7 @@ import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.host.KernelProber;
 import io.quorate.ovs.host.Listeners;
+import io.quorate.ovs.launch.LiveReload;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.Scratch;
 import io.quorate.ovs.topology.Wait;
@@ -41,6 +42,15 @@ final class PathsLiveTest {
       assertThat(result.figures()).containsEntry("expect", "holds");
       assertThat(result.figures().get("sampler votes")).matches("[1-9].*");
       assertThat(result.figures().get("sampler web")).matches("[1-9].*");
+
+      String changed =
+          Files.readString(Scratch.file("campus-paxos"))
+              .replace("name: web,", "name: www,")
+              .replace("table: 16, on", "table: 20, on")
+              .replace("{vlan: 20, address: 10.0.2.1/24}", "{vlan: 20, address: 10.0.2.2/24}");
+      assertThat(LiveReload.apply(campus.live, TestNetwork.parse(changed)))
+          .anyMatch(line -> line.matches("core: \\d+ changes"))
+          .contains("core: samplers [votes, www]");
     }
   }
 
@@ -52,18 +62,18 @@ final class PathsLiveTest {
         Listeners _ = new Listeners(network.live)) {
       new LiveNetwork(network.live, _ -> {}).start();
       awaitConnections(network);
-      for (String port : List.of("L1 1", "L1 2", "L1 3", "L1 5", "L1 6", "bond1 1", "bond1 2")) {
+      String bond = network.live.names().bridge("db");
+      for (String port :
+          List.of("L1 1", "L1 2", "L1 3", "L1 5", "L1 6", bond + " 1", bond + " 2")) {
         long before = sent(network, port);
         Wait.until(
             port + " carries no connection",
             () -> connects(network) && sent(network, port) > before + 20);
       }
 
-      for (String link : List.of("L1-P1", "L2-P2")) {
+      for (String link : List.of("L1-P1", "L2-P2", "db-L1", "web-L2")) {
         links.apply(new Fault.Loss(link, 1), true);
       }
-      links.apply(new Fault.LinkDown("db-L1"), true);
-      links.apply(new Fault.LinkDown("web-L2"), true);
 
       awaitConnections(network);
       network.awaitPing("a", network.live.fabric().host("web").ip());
