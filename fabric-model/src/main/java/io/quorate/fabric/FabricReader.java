@@ -92,7 +92,7 @@ final class FabricReader {
   }
 
   private HostReader hostReader() {
-    return new HostReader(nodes.hosts(), running == null ? List.of() : running.hosts());
+    return new HostReader(nodes.hosts(), running == null ? List.of() : running.hosts(), hasVlans());
   }
 
   private Fabric plain(String name, int mtuBytes, List<Switch> switches) {
@@ -169,6 +169,12 @@ final class FabricReader {
   private List<FlowLine> flows() {
     Entry flows = top.get("flows");
     return flows == null ? List.of() : flowLines(flows);
+  }
+
+  /** Paxos finds its hosts by their addresses, so with it VLANs do not keep those apart. */
+  private boolean hasVlans() {
+    PipelineDesign design = top.has("paxos") ? null : pipeline();
+    return design != null && design.apps().stream().anyMatch(app -> app.isCalled("VLAN"));
   }
 
   private @Nullable PipelineDesign pipeline() {

@@ -84,7 +84,10 @@ final class FabricWriter {
             ? ", group: " + host.group()
             : "",
         host.gateway() == 0 ? "" : ", gateway: " + Ipv4Address.format(host.gateway()),
-        host.listens().isEmpty() ? "" : ", listen: " + host.listens());
+        (host.listens().isEmpty() ? "" : ", listen: " + host.listens())
+            + (host.aliases().isEmpty()
+                ? ""
+                : ", aliases: " + host.aliases().stream().map(Ipv4Address::format).toList()));
   }
 
   /** A list of groups, each with its service in its own table. */

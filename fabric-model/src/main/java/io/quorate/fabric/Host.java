@@ -16,6 +16,7 @@ import java.util.List;
  * @param prefixLength of its subnet; 0 where every address is on the link, as in a Paxos fabric
  * @param gateway address of its default router; 0 for none
  * @param listens ports on which it accepts TCP connections or echoes UDP datagrams
+ * @param aliases further addresses on which it answers, as for the networks behind a router
  */
 public record Host(
     String name,
@@ -26,7 +27,8 @@ public record Host(
     int group,
     int prefixLength,
     int gateway,
-    List<TransportPort> listens) {
+    List<TransportPort> listens,
+    List<Integer> aliases) {
 
   /** The group of a client. */
   public static final int EVERY = -1;
@@ -34,6 +36,21 @@ public record Host(
   public Host {
     Checks.within("prefix length of host " + name, prefixLength, 0, 32);
     listens = List.copyOf(listens);
+    aliases = List.copyOf(aliases);
+  }
+
+  /** A host with one address. */
+  public Host(
+      String name,
+      Role role,
+      String attachedTo,
+      int ipv4,
+      long mac,
+      int group,
+      int prefixLength,
+      int gateway,
+      List<TransportPort> listens) {
+    this(name, role, attachedTo, ipv4, mac, group, prefixLength, gateway, listens, List.of());
   }
 
   /** A host of a Paxos fabric. */
@@ -57,11 +74,13 @@ public record Host(
   }
 
   public Host withIpv4(int address) {
-    return new Host(name, role, attachedTo, address, mac, group, prefixLength, gateway, listens);
+    return new Host(
+        name, role, attachedTo, address, mac, group, prefixLength, gateway, listens, aliases);
   }
 
   Host of(int otherGroup) {
-    return new Host(name, role, attachedTo, ipv4, mac, otherGroup, prefixLength, gateway, listens);
+    return new Host(
+        name, role, attachedTo, ipv4, mac, otherGroup, prefixLength, gateway, listens, aliases);
   }
 
   /** What a host has to do with the replicated services. */

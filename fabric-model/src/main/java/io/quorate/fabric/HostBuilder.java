@@ -41,6 +41,12 @@ public final class HostBuilder extends WireBuilder<HostBuilder> {
     return this;
   }
 
+  /** For an ordinary host: further addresses on which it answers, in any subnet. */
+  public HostBuilder aliases(String... addresses) {
+    put("aliases", List.of(addresses));
+    return this;
+  }
+
   /** For an ordinary host: a second link, to its own switch or to another. */
   public HostBuilder secondLink(String to) {
     put("on", List.of(on, to));

@@ -24,8 +24,12 @@ final class HostReader {
   private final Map<String, Long> givenMacs = new LinkedHashMap<>();
   private int dhcpHosts;
 
+  /** With VLANs an address may repeat; the VLAN app checks that its hosts are apart. */
+  private final boolean hasVlans;
+
   /** Reserves the addresses that the file gives, so that no default collides with one. */
-  HostReader(List<Nodes.HostDraft> drafts, List<Host> running) {
+  HostReader(List<Nodes.HostDraft> drafts, List<Host> running, boolean hasVlans) {
+    this.hasVlans = hasVlans;
     drafts.forEach(this::reserveGiven);
     running.forEach(this::keep);
   }
@@ -53,16 +57,21 @@ final class HostReader {
     Entry ip = draft.fields().get("ip");
     Entry mac = draft.fields().get("mac");
     if (ip != null) {
-      givenIps.put(draft.name(), isDhcp(ip) ? 0 : addresses.ipv4(ip));
+      givenIps.put(draft.name(), isDhcp(ip) ? 0 : givenIpv4(ip));
     }
     if (mac != null) {
       givenMacs.put(draft.name(), addresses.mac(mac));
     }
   }
 
+  private int givenIpv4(Entry ip) {
+    int address = Addresses.parseIpv4(ip);
+    return hasVlans && givenIps.containsValue(address) ? address : addresses.ipv4(ip);
+  }
+
   /** A client or service host for which the fabric answers ARP, so that it needs no subnet. */
   Host withoutSubnet(Nodes.HostDraft draft, int group) {
-    for (String key : List.of("gateway", "listen")) {
+    for (String key : List.of("gateway", "listen", "aliases")) {
       Entry given = draft.fields().key(key);
       if (given != null) {
         throw given.bad(
@@ -97,7 +106,18 @@ final class HostReader {
         Host.EVERY,
         prefix,
         gateway(fields, ip, prefix),
-        listens(fields.get("listen")));
+        listens(fields.get("listen")),
+        aliases(fields.get("aliases"), ip));
+  }
+
+  private List<Integer> aliases(@Nullable Entry given, int ip) {
+    if (given == null) {
+      return List.of();
+    }
+    if (ip == 0) {
+      throw given.bad("a host without a fixed address cannot have aliases", "remove them");
+    }
+    return given.oneOrMore("addresses, like [198.51.100.7]").stream().map(addresses::ipv4).toList();
   }
 
   private static int prefixLength(@Nullable Entry given, int ip) {

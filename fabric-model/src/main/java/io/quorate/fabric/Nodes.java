@@ -42,8 +42,10 @@ final class Nodes {
   private static final List<String> ALL_KINDS =
       Stream.concat(PAXOS_KINDS.stream(), PLAIN_KINDS.stream()).toList();
   private static final List<String> PAXOS_KEYS = hostKeys(PAXOS_KINDS, "group");
-  private static final List<String> ALL_KEYS = hostKeys(ALL_KINDS, "group", "gateway", "listen");
-  private static final List<String> PLAIN_KEYS = hostKeys(PLAIN_KINDS, "gateway", "listen");
+  private static final List<String> ALL_KEYS =
+      hostKeys(ALL_KINDS, "group", "gateway", "listen", "aliases");
+  private static final List<String> PLAIN_KEYS =
+      hostKeys(PLAIN_KINDS, "gateway", "listen", "aliases");
 
   private final boolean hasPaxos;
   private final DeclaredNames names = new DeclaredNames("a switch or host");

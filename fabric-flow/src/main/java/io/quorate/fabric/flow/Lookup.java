@@ -29,6 +29,7 @@ public record Lookup(int table, @Nullable Flow matched, @Nullable Flow nearest, 
             .filter(flow -> !differing(flow.match(), key).isEmpty())
             .min(
                 Comparator.<Flow, Boolean>comparing(flow -> flow.actions().isEmpty())
+                    .thenComparing(flow -> isOfOtherStage(flow.match(), key))
                     .thenComparingInt(flow -> differing(flow.match(), key).size())
                     .thenComparingInt(flow -> -matchingBits(flow.match(), key)))
             .orElse(null);
@@ -64,6 +65,11 @@ public record Lookup(int table, @Nullable Flow matched, @Nullable Flow nearest, 
       }
     }
     return fields;
+  }
+
+  /** No sender can change a register, so such an entry explains little. */
+  private static boolean isOfOtherStage(Match match, FlowKey key) {
+    return differing(match, key).stream().anyMatch(field -> field.matchName().contains("reg"));
   }
 
   private static int matchingBits(Match match, FlowKey key) {

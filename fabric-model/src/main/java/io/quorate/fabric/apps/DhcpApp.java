@@ -52,7 +52,7 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
       return new Addresses(Ip.parse(ends[0]), Ip.parse(shared + last));
     }
 
-    boolean contains(Ip ip) {
+    public boolean contains(Ip ip) {
       return Integer.compareUnsigned(ip.bits() - first.bits(), last.bits() - first.bits()) <= 0;
     }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The addresses that a DHCP pool must not give to just any client.
@@ -44,7 +45,7 @@ record FixedAddresses(Set<Ip> taken, Map<Mac, Ip> reservations) {
     return new FixedAddresses(taken, reservations);
   }
 
-  /** Routers, name servers and the servers behind DNAT. A reservation may name them. */
+  /** Routers, aliases, name servers and the servers behind DNAT. A reservation may name them. */
   private static void addServers(FabricView now, DhcpApp.Pool pool, Set<Ip> taken) {
     pool.gateway().ifPresent(taken::add);
     pool.routes().forEach(route -> taken.add(route.via()));
@@ -52,10 +53,10 @@ record FixedAddresses(Set<Ip> taken, Map<Mac, Ip> reservations) {
       config.pools().forEach(each -> taken.addAll(DhcpOptions.nameServers(config, each)));
     }
     for (Host host : now.fabric().networkHosts()) {
-      Ip gateway = new Ip(host.gateway());
-      if (pool.range().contains(gateway) && now.port(host.name()).carries(pool.vlan())) {
-        taken.add(gateway);
-      }
+      Stream.concat(Stream.of(host.gateway()), host.aliases().stream())
+          .map(Ip::new)
+          .filter(ip -> pool.range().contains(ip) && now.port(host.name()).carries(pool.vlan()))
+          .forEach(taken::add);
     }
     for (Router router : Router.configured(now)) {
       if (router.gateways().stream().anyMatch(gateway -> gateway.vlan() == pool.vlan())) {

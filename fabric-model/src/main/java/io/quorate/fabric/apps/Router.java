@@ -23,7 +23,6 @@ record Router(Optional<String> tenant, List<Gateway> gateways, List<Route> route
 
   private static final Pattern NAME = Pattern.compile("[\\w.-]{1,64}");
   private static final int DNAT_ZONES = 0x4000;
-  private static final int SNAT_ZONES = 0x5000;
 
   static List<Router> all(List<Gateway> gateways, List<Route> routes) {
     return Stream.concat(gateways.stream().map(Gateway::tenant), routes.stream().map(Route::tenant))
@@ -114,10 +113,6 @@ record Router(Optional<String> tenant, List<Gateway> gateways, List<Route> route
 
   int dnatZone() {
     return DNAT_ZONES + id();
-  }
-
-  int snatZone() {
-    return SNAT_ZONES + id();
   }
 
   /** A value and mask of {@code metadata}: DNAT lets this packet in from the outside. */

@@ -5,6 +5,7 @@ import io.quorate.fabric.apps.L3App.Route;
 import io.quorate.fabric.apps.Neighbours.Found;
 import io.quorate.fabric.apps.Neighbours.Overrun;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.random.TextDigest;
 import io.quorate.fabric.switchapp.AddressLease;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
@@ -17,6 +18,8 @@ import io.quorate.fabric.switchapp.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The table of L3 on one switch. A packet passes it several times, and a register holds the stage:
@@ -30,6 +33,10 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
   private static final PacketIns UNRESOLVED = new PacketIns(0);
   private static final PacketIns ARP = new PacketIns(1);
   private static final PacketIns FLOODED = new PacketIns(2);
+
+  /** Source NAT uses the upper half of the conntrack zones. */
+  private static final int SNAT_ZONES = 0x7fff;
+
   private static final int OVERRUN_PER_SECOND = 10;
 
   // Stages. The lower half holds the router's id, or for EXIT and TRANSLATED the gateway's index.
@@ -187,7 +194,7 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
     } else if (relays.ends().contains(now.name())) {
       Ip address = gateway.address().ip();
       String nat = "commit,nat(src=" + address + ")";
-      own.add(200, exit, route, track(TRANSLATED + index, router.snatZone(), nat));
+      own.add(200, exit, route, track(TRANSLATED + index, snatZone(gateway), nat));
       DnatApp.rulesOf(now, router).stream()
           .map(rule -> rule.from().ip())
           .filter(gateway.address()::contains)
@@ -214,11 +221,24 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
       String toGateway = from + ",nw_dst=" + gateway.address().ip();
       own.add(230, from + ",metadata=" + router.admitted(), admit);
       own.add(220, toGateway + ",nw_proto=1,icmp_type=8", run(route));
-      own.add(210, toGateway, track(inbound, router.snatZone(), "nat"));
+      own.add(210, toGateway, track(inbound, snatZone(gateway), "nat"));
       own.add(200, from, "drop");
     }
     own.add(200, in(inbound, "ip", vlan, "nw_dst=" + gateway.address().ip()), run(route));
     own.add(100, in(inbound, "ip", vlan), admit);
+  }
+
+  /** It follows the address and the tenant, so that a changed gateway has no stale connections. */
+  private int snatZone(Gateway gateway) {
+    Set<Integer> taken = new TreeSet<>();
+    int zone = 0;
+    for (Gateway each : config.gateways().subList(0, config.gateways().indexOf(gateway) + 1)) {
+      zone = (int) TextDigest.of(each.address().ip() + each.tenant().orElse("")) & SNAT_ZONES;
+      while (each.snat() && !taken.add(zone)) {
+        zone = (zone + 1) & SNAT_ZONES;
+      }
+    }
+    return SNAT_ZONES + 1 + zone;
   }
 
   private String exit(Gateway gateway, Mac nextHop) {

@@ -59,13 +59,17 @@ public record ReachProbe(String from, String to, @Nullable TransportPort port) {
     List<ReachProbe> probes = new ArrayList<>();
     for (Target target : targets) {
       for (Host host : hosts) {
-        if (!target.to().equals(host.name())
-            && !target.to().equals(Ipv4Address.format(host.ipv4()))) {
+        if (!target.to().equals(host.name()) && !isOwn(host, target.to())) {
           probes.add(new ReachProbe(host.name(), target.to(), target.port()));
         }
       }
     }
     return probes;
+  }
+
+  private static boolean isOwn(Host host, String to) {
+    return to.equals(host.ip())
+        || (isAddress(to) && host.aliases().contains(Ipv4Address.parse(to)));
   }
 
   /** A name begins with a letter. */

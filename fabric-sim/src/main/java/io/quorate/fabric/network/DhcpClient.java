@@ -2,12 +2,16 @@ package io.quorate.fabric.network;
 
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Dhcp;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.IpConfig;
 import io.quorate.fabric.sim.Simulator;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A host's DHCP client (RFC 2131, 4.4): it gets a lease, renews it by unicast at T1 and by
@@ -130,10 +134,29 @@ final class DhcpClient implements HostNode.PacketHandler {
     boolean isNew = host.ipv4() != ack.yourIp();
     host.configure(
         new IpConfig(
-            ack.yourIp(), Integer.bitCount(ack.option(Dhcp.SUBNET_MASK)), ack.option(Dhcp.ROUTER)));
+            ack.yourIp(),
+            Integer.bitCount(ack.option(Dhcp.SUBNET_MASK)),
+            ack.option(Dhcp.ROUTER),
+            routes(ack)));
     if (isNew) {
       host.transmit(Arp.request(host.mac(), host.ipv4(), host.ipv4()));
     }
+  }
+
+  /** RFC 3442: each is a prefix length, the bytes that it covers, and a router. */
+  private static List<IpConfig.Route> routes(Dhcp ack) {
+    List<IpConfig.Route> routes = new ArrayList<>();
+    ByteBuffer bytes = ByteBuffer.wrap(ack.bytes(Dhcp.ROUTES));
+    while (bytes.hasRemaining()) {
+      int length = Byte.toUnsignedInt(bytes.get());
+      int via = bytes.position() + Math.ceilDiv(length, Byte.SIZE);
+      if (length > Integer.SIZE || via + Integer.BYTES > bytes.limit()) {
+        return List.of();
+      }
+      int network = bytes.getInt(bytes.position()) & Ipv4Address.prefixMask(length);
+      routes.add(new IpConfig.Route(network, length, bytes.position(via).getInt()));
+    }
+    return routes;
   }
 
   private static long timeNs(Dhcp ack, int option, long fallbackNs) {

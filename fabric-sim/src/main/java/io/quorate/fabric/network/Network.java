@@ -12,6 +12,7 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.PaxosApps;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.reach.AddressSpaces;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.sim.Cable;
@@ -261,20 +262,21 @@ public final class Network {
    * @return the time until the last one is sent
    */
   public long send(List<ReachProbe> probes, Consumer<ReachProbe> onAnswer) {
+    AddressSpaces spaces = new AddressSpaces(controller.view());
     long delayNs = 0;
     for (ReachProbe probe : probes) {
-      simulator.at(simulator.nowNs() + delayNs, () -> send(probe, onAnswer));
+      simulator.at(simulator.nowNs() + delayNs, () -> send(probe, spaces, onAnswer));
       delayNs += PROBE_SPACING_NS;
     }
     return delayNs;
   }
 
-  private void send(ReachProbe probe, Consumer<ReachProbe> onAnswer) {
+  private void send(ReachProbe probe, AddressSpaces spaces, Consumer<ReachProbe> onAnswer) {
     // A reload may have removed either host since the probe was scheduled.
     SimulatedProber prober = probers.get(probe.from());
     HostNode to = hosts.get(probe.to());
     int address = probe.toAddress().orElse(to == null ? 0 : to.ipv4());
-    if (prober != null && address != 0) {
+    if (prober != null && address != 0 && !spaces.misdirects(probe, address)) {
       prober.send(probe, address, () -> onAnswer.accept(probe));
     }
   }

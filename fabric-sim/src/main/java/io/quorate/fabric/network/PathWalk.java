@@ -98,8 +98,9 @@ final class PathWalk {
   static byte @Nullable [] answer(HostNode host, byte[] frame) {
     int arp = Arp.at(frame);
     if (arp >= 0) {
-      return Arp.operation(frame, arp) == Arp.REQUEST
-          ? Arp.reply(host.mac(), host.ipv4(), Arp.senderMac(frame, arp), Arp.senderIp(frame, arp))
+      int target = Arp.targetIp(frame, arp);
+      return Arp.operation(frame, arp) == Arp.REQUEST && host.has(target)
+          ? Arp.reply(host.mac(), target, Arp.senderMac(frame, arp), Arp.senderIp(frame, arp))
           : null;
     }
     byte[] answer = new Responder(host).answer(frame, Ipv4.at(frame));
@@ -208,7 +209,9 @@ final class PathWalk {
       return "ignored: neither IPv4 nor ARP";
     }
     int destination = arp >= 0 ? Arp.targetIp(frame, arp) : Ipv4.destination(frame, ip);
-    if (destination != host.ipv4() && !host.config().isBroadcast(destination)) {
+    boolean announces =
+        arp >= 0 && Arp.at(original) >= 0 && Arp.senderIp(frame, arp) == destination;
+    if (!announces && !host.has(destination) && !host.config().isBroadcast(destination)) {
       return "ignored: " + host.name() + " has " + host.config();
     }
     byte[] answer = answer(host, frame);

@@ -28,7 +28,7 @@ record Responder(HostNode host) implements HostNode.PacketHandler {
 
   /** The host's answer to an IPv4 packet, yet to be routed; null if it gives none. */
   byte @Nullable [] answer(byte[] frame, int ip) {
-    if (Ipv4.destination(frame, ip) != host.ipv4() || Ethernet.destination(frame) != host.mac()) {
+    if (!host.has(Ipv4.destination(frame, ip)) || Ethernet.destination(frame) != host.mac()) {
       return null;
     }
     int tcp = Tcp.at(frame, ip);
@@ -43,7 +43,7 @@ record Responder(HostNode host) implements HostNode.PacketHandler {
           ? Udp.frame(
               0,
               host.mac(),
-              host.ipv4(),
+              Ipv4.destination(frame, ip),
               Ipv4.source(frame, ip),
               port,
               Udp.sourcePort(frame, udp),

@@ -6,6 +6,7 @@ import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Tcp;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.random.TextDigest;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.sim.HostNode;
 import java.nio.ByteBuffer;
@@ -39,6 +40,8 @@ final class SimulatedProber implements HostNode.PacketHandler {
 
   SimulatedProber(HostNode host) {
     this.host = host;
+    // Source NAT cannot tell two hosts' pings apart if they have the same identifier.
+    this.number = (int) TextDigest.of(host.name()) << Short.SIZE;
   }
 
   void send(ReachProbe probe, int address, Runnable onAnswer) {

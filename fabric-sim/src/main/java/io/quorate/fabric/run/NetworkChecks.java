@@ -7,6 +7,7 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.reach.AddressSpaces;
 import io.quorate.fabric.reach.Difference;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
@@ -120,9 +121,11 @@ final class NetworkChecks {
   }
 
   private void checkAddresses() {
-    Map<Integer, String> owners = new LinkedHashMap<>();
+    AddressSpaces spaces = new AddressSpaces(network.controller().view());
+    Map<String, String> owners = new LinkedHashMap<>();
     for (HostNode host : network.fabric().hosts().values()) {
-      String other = host.ipv4() == 0 ? null : owners.put(host.ipv4(), host.name());
+      String address = host.ipv4() + " in " + spaces.of(host.name());
+      String other = host.ipv4() == 0 ? null : owners.put(address, host.name());
       if (other != null) {
         network.violated(
             "unique addresses", other + " and " + host.name() + " have " + host.config());

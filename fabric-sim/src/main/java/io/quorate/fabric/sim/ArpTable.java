@@ -147,17 +147,18 @@ final class ArpTable implements EventTarget {
   void receive(byte[] frame, int at) {
     int senderIp = Arp.senderIp(frame, at);
     long senderMac = Arp.senderMac(frame, at);
-    boolean forUs = host.ipv4() != 0 && Arp.targetIp(frame, at) == host.ipv4();
+    int targetIp = Arp.targetIp(frame, at);
+    boolean forUs = host.ipv4() != 0 && host.has(targetIp);
     boolean request = Arp.operation(frame, at) == Arp.REQUEST;
     Entry entry = entries.get(senderIp);
     if (entry == null && forUs && request) {
       entry = add(senderIp);
     }
-    if (entry != null && forUs) {
+    if (entry != null && (forUs || senderIp == targetIp)) {
       learn(entry, senderMac);
     }
     if (forUs && request) {
-      host.transmit(Arp.reply(host.mac(), host.ipv4(), senderMac, senderIp));
+      host.transmit(Arp.reply(host.mac(), targetIp, senderMac, senderIp));
     }
   }
 

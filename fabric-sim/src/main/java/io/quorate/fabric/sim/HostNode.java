@@ -97,6 +97,11 @@ public final class HostNode implements FabricNode, ClientHost {
     return config.address();
   }
 
+  /** True for its address and its aliases. */
+  public boolean has(int address) {
+    return address == ipv4() || host.aliases().contains(address);
+  }
+
   /** The longest UDP payload that its link takes. */
   public int payloadBytesMax() {
     return payloadBytesMax;

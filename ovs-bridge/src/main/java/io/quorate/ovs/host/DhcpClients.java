@@ -26,6 +26,9 @@ public final class DhcpClients {
       """
     ip address replace "$ip/${mask:-32}" dev "$interface"
     [ -z "$router" ] || ip route replace default via "${router%% *}"
+    [ -z "$mtu" ] || ip link set "$interface" mtu "$mtu"
+    set -- $staticroutes
+    while [ $# -gt 1 ]; do ip route replace "$1" via "$2"; shift 2; done
     """;
 
   /** By udhcpc's event. They replace its default script, which rewrites /etc/resolv.conf. */

@@ -2,9 +2,17 @@ package io.quorate.ovs.host;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TransportPort;
+import io.quorate.fabric.apps.L3App;
+import io.quorate.fabric.controller.Controller;
+import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.reach.AddressSpaces;
 import io.quorate.fabric.reach.ReachProbe;
+import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -39,17 +47,24 @@ public final class KernelProber {
     for (Host host : live.fabric().hosts()) {
       DhcpClients.address(live, host).ifPresent(each -> addresses.put(host.name(), each));
     }
+    FabricView view = new Controller(live.fabric(), Store.inMemory(), 0).view();
+    AddressSpaces spaces = new AddressSpaces(view);
+    boolean snat = view.facts(L3App.Gateway.class).stream().anyMatch(L3App.Gateway::snat);
+    if (snat) {
+      var _ = SystemPrograms.ofThisProcess().demand("ping");
+    }
     Map<ReachProbe, CompletableFuture<Boolean>> sent = new HashMap<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
       for (ReachProbe probe : probes) {
         String to = probe.toAddress().isPresent() ? probe.to() : addresses.get(probe.to());
-        if (to != null) {
+        if (to != null && !spaces.misdirects(probe, Ipv4Address.parse(to))) {
           Path namespace = live.hostNamespace(probe.from());
           Supplier<Boolean> send = () -> send(InetAddress.ofLiteral(to), probe.port(), timeoutMs);
-          sent.put(
-              probe,
-              CompletableFuture.supplyAsync(
-                  () -> NetworkNamespace.callIn(namespace, send), threads));
+          Supplier<Boolean> inNamespace =
+              snat && probe.port() == null
+                  ? () -> ping(live, namespace, to, timeoutMs)
+                  : () -> NetworkNamespace.callIn(namespace, send);
+          sent.put(probe, CompletableFuture.supplyAsync(inNamespace, threads));
         }
       }
       sent.values().removeIf(each -> !each.join());
@@ -58,6 +73,12 @@ public final class KernelProber {
       throw new TopologyException(
           "cannot send probes: " + Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
     }
+  }
+
+  /** The JDK gives all its pings one identifier, which source NAT allows to only one host. */
+  private static boolean ping(Deployment live, Path namespace, String to, int timeoutMs) {
+    String command = "ping -n -c1 -W%d %s".formatted(Math.ceilDiv(timeoutMs, 1000), to);
+    return new Shell(live.runDirectory()).attemptIn(namespace, "", command).exit() == 0;
   }
 
   private static boolean send(InetAddress to, @Nullable TransportPort port, int timeoutMs) {

@@ -2,11 +2,13 @@ package io.quorate.ovs.host;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TransportPort;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
@@ -16,6 +18,7 @@ import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Opens the ports that hosts list under {@code listen}: TCP accepts and closes, UDP echoes. A port
@@ -28,12 +31,27 @@ public final class Listeners implements AutoCloseable {
   public Listeners(Deployment live) {
     for (Host host : live.fabric().hosts()) {
       for (TransportPort port : host.listens()) {
-        sockets.add(NetworkNamespace.callIn(live.hostNamespace(host.name()), () -> open(port)));
+        for (InetSocketAddress address : addresses(host, port)) {
+          sockets.add(
+              NetworkNamespace.callIn(live.hostNamespace(host.name()), () -> open(port, address)));
+        }
       }
     }
   }
 
-  private static NetworkChannel open(TransportPort port) {
+  /** An echo from a wildcard socket would leave with the host's first address. */
+  private static List<InetSocketAddress> addresses(Host host, TransportPort port) {
+    if (host.aliases().isEmpty()) {
+      return List.of(new InetSocketAddress(port.number()));
+    }
+    return Stream.concat(Stream.of(host.ipv4()), host.aliases().stream())
+        .map(
+            ip ->
+                new InetSocketAddress(InetAddress.ofLiteral(Ipv4Address.format(ip)), port.number()))
+        .toList();
+  }
+
+  private static NetworkChannel open(TransportPort port, InetSocketAddress address) {
     try {
       NetworkChannel socket =
           switch (port.protocol()) {
@@ -41,7 +59,7 @@ public final class Listeners implements AutoCloseable {
             case UDP -> DatagramChannel.open(StandardProtocolFamily.INET);
           };
       try {
-        socket.bind(new InetSocketAddress(port.number()));
+        socket.bind(address);
         Thread.ofPlatform().daemon().name("listen " + port).start(() -> serve(socket));
       } catch (BindException taken) {
         socket.close();

@@ -199,6 +199,9 @@ final class VethPairs {
       if (!host.usesDhcp()) {
         script.add("addr add " + ip + "/" + host.prefixLength() + " dev " + device);
       }
+      for (int alias : host.aliases()) {
+        script.add("addr add " + Ipv4Address.format(alias) + "/32 dev " + device);
+      }
       if (host.gateway() != 0) {
         script.add("route add default via " + Ipv4Address.format(host.gateway()));
       }

@@ -24,6 +24,10 @@ import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.PortUnreachableException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -50,9 +54,24 @@ final class CampusLiveTest {
       - {host: desk, on: east, ip: 10.0.1.21/24, mac: "02:00:00:00:99:01"}
       - {host: lab, on: west, ip: 10.0.1.22/24}
       - {host: busy, on: west, ip: 10.0.1.23/24}
-      - {host: isc, on: east, ip: 10.0.1.24/24}
+      - {host: isc, on: east, ip: 10.0.1.24/24, mac: "02:00:00:00:99:02"}
+      - {host: isp, on: west, ip: 203.0.113.1/24, aliases: 198.51.100.7}
+      - {host: twin, on: east, ip: 10.0.2.7/24, gateway: 10.0.2.1}
       - {host: visitor, on: west, ip: 10.0.1.25/24}
     """;
+  private static final String MORE_OF_L3 =
+      """
+      routes:
+              - {to: 198.51.100.0/24, via: 203.0.113.1}
+              - {to: 198.51.100.0/24, via: 203.0.113.1, tenant: red}
+            gateways:
+              - {vlan: 99, address: 203.0.113.2/24, snat: yes}
+              - {vlan: 99, address: 203.0.113.3/24, snat: yes, tenant: red}
+              - {vlan: 40, address: 10.0.2.1/24, tenant: red}
+      """;
+  private static final String MORE_OF_POOL =
+      "mtu: 1400, domain: campus.example, routes: {to: 172.16.0.0/12, via: 10.0.1.2},"
+          + " reservations: {\"02:00:00:00:99:02\": 10.0.1.50}, ";
   private static final String CURL =
       "curl -q -sS --noproxy '*' -m 20 --retry 5 --retry-connrefused ";
   private String yaml;
@@ -64,7 +83,21 @@ final class CampusLiveTest {
     yaml =
         TestNetwork.campus()
             .replace("\nhosts:\n", "\n" + MORE_HOSTS)
-            .replace("access: {", "access: {desk: 10, lab: 10, busy: 10, isc: 10, visitor: 30, ");
+            .replace(
+                "access: {",
+                """
+                trunk: {"core:east": [10-19, 30-49], "east:west": [10-19, 30-49]}
+                      access: {isp: 99, twin: 40, desk: 10, lab: 10, busy: 10, isc: 10, visitor: 30, \
+                """)
+            .replace("gateways:\n", MORE_OF_L3)
+            .replace("{vlan: 10, server", "{vlan: 10, " + MORE_OF_POOL + "server")
+            .replace(
+                "- {protocol: tcp",
+                """
+                - {from: "203.0.113.2:80", to: "10.0.2.8:8080"}
+                        - {protocol: udp, from: "10.0.9.9:53", to: "10.0.2.8:53"}
+                        - {protocol: tcp\
+                """);
     network = new TestNetwork(yaml, LinkMode.DIRECT);
     controller = new ControllerProcess(network.live);
     new LiveNetwork(network.live, _ -> {}).start();
@@ -81,13 +114,17 @@ final class CampusLiveTest {
   @Test
   void udhcpcGetsRenewsAndReleasesALease(@TempDir Path directory) throws IOException {
     Path events = directory.resolve("events");
-    Path script = script(directory, "$1", "$ip", "$mask", "$router $dns $lease");
+    Path script =
+        script(directory, "$1", "$ip", "$mask", "$router $dns $lease $mtu $domain $staticroutes");
     network.on("busy", "ip address flush eth0");
     Process client =
         network.live.startOn(
             "busy", "udhcpc", List.of("udhcpc", "-f", "-i", "eth0", "-s", script.toString()));
     String address = awaitEvent(events, "bound");
-    assertThat(read(events)).contains(address + " 24 10.0.1.1 10.0.2.7 3600");
+    assertThat(read(events))
+        .contains(
+            address
+                + " 24 10.0.1.1 10.0.2.7 3600 1400 campus.example 172.16.0.0/12 10.0.1.2 0.0.0.0/0 10.0.1.1");
     network.awaitPing("dns", address);
     network.on("busy", "kill -USR1 " + client.pid());
     assertThat(awaitEvent(events, "renew")).isEqualTo(address);
@@ -115,6 +152,7 @@ final class CampusLiveTest {
             .formatted(script, directory);
     network.live.startOn("isc", "dhclient", List.of(dhclient.split(" ", -1)));
     String address = awaitEvent(events, "BOUND");
+    assertThat(address).as("its reservation").isEqualTo("10.0.1.50");
     assertThat(read(events)).contains(address + " 255.255.255.0 10.0.1.1 10.0.2.7");
     assertThat(awaitEvent(events, "RENEW")).isEqualTo(address);
     assertThat(log("dhclient")).contains("DHCPREQUEST for " + address + " on eth0 to 10.0.1.1");
@@ -176,9 +214,52 @@ final class CampusLiveTest {
   }
 
   @Test
-  void theRouterFindsASilentHostByArp() {
+  void theRouterFindsASilentHostByArpAndFollowsItsAnnouncement() {
     network.on("dns", "ip address add 10.0.2.77/24 dev eth0");
     network.awaitPing("h1", "10.0.2.77");
+    network.on("dns", "ip address delete 10.0.2.77/24 dev eth0");
+    network.on("web", "ip address add 10.0.2.77/24 dev eth0; arping -U -c1 -I eth0 10.0.2.77");
+    String moved = MacAddress.format(mac("web"));
+    Wait.until(
+        "the route stays",
+        () ->
+            network.flows("east").stream()
+                .anyMatch(each -> each.matches(".*10.0.2.77 .*" + moved + ".*")));
+    network.awaitPing("h1", "10.0.2.77");
+  }
+
+  @Test
+  void tenantsWithTheSameAddressReachTheOutsideWhichReachesOnlyAForwardedPort() {
+    for (String inside : List.of("dns", "twin", "h1")) {
+      network.awaitPing(inside, "198.51.100.7");
+    }
+    assertThat(network.on("isp", "ip neigh")).contains("203.0.113.2 ", "203.0.113.3 ");
+    assertThat(network.on("twin", "traceroute -n -q1 -N1 -m3 -w20,0,0 198.51.100.7"))
+        .containsPattern("1 +10.0.2.1 .*\n +2 +198.51.100.7 ");
+    assertThat(network.on("isp", CURL + "http://203.0.113.2/")).hasSize(70_000);
+    network.on("isp", "ip route add 10.0.0.0/16 via 203.0.113.2");
+    assertThat(network.attempt("isp", "ping -c1 -W0.3 10.0.1.11").exit()).isOne();
+    assertThat(network.attempt("twin", "ping -c1 -W0.3 10.0.2.8").exit()).isOne();
+  }
+
+  @Test
+  void aClosedUdpPortBehindDnatRefusesItsClient() {
+    assertThatThrownBy(
+            () ->
+                NetworkNamespace.callIn(
+                    network.live.hostNamespace("h1"),
+                    () -> {
+                      try (DatagramSocket socket = new DatagramSocket()) {
+                        socket.setSoTimeout(20_000);
+                        socket.connect(InetAddress.ofLiteral("10.0.9.9"), 53);
+                        socket.send(new DatagramPacket(new byte[1], 1));
+                        socket.receive(new DatagramPacket(new byte[1], 1));
+                        return true;
+                      } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                      }
+                    }))
+        .hasRootCauseInstanceOf(PortUnreachableException.class);
   }
 
   @Test
@@ -190,6 +271,11 @@ final class CampusLiveTest {
   @Test
   void curlReachesAWebServerThroughDnat() {
     assertThat(network.on("h1", CURL + "http://10.0.9.9/")).isEqualTo("campus\n".repeat(10_000));
+    Wait.until(
+        "east keeps the closed connection",
+        () ->
+            network.flows("east").stream()
+                .noneMatch(each -> each.matches(".*table=14, idle.*tcp,.*")));
   }
 
   @Test
