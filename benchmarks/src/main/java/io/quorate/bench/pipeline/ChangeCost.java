@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  */
 final class ChangeCost {
   private static final int CHANGES = 40;
-  private static final int WARM_UPS = 3;
+  private static final int WARM_UPS = 2;
   private static final int HOSTS_PER_VLAN = 100;
   private static final int DHCP_TABLE = 20;
   private static final long FIRST_MAC = 0x0200_0000_0000L;
