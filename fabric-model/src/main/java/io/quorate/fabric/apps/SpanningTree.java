@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * links count as one.
  *
  * <p>Links that have been up longer come first, so a link that returns displaces no other (except a
- * backup link). Switches that still have the previous tree therefore form no loop with the rest.
+ * backup link).
  */
 record SpanningTree(int vlan, SortedSet<String> ends) {
 

@@ -1,6 +1,7 @@
 package io.quorate.fabric.controller;
 
 import io.quorate.fabric.Link;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,9 +51,9 @@ final class Closings {
    * @param links those whose ports they match; if there are any, all the entries are taken to close
    *     these
    */
-  void add(long number, int table, String switchName, Set<Link> links) {
+  void add(long number, int table, String switchName, Collection<Link> links) {
     boolean awaited = reachable.containsKey(switchName);
-    for (Object subject : links.isEmpty() && awaited ? Set.of(switchName) : links) {
+    for (Object subject : links.isEmpty() && awaited ? List.of(switchName) : links) {
       pending
           .computeIfAbsent(new Closing(number, table, subject), _ -> new LinkedHashSet<>())
           .add(switchName);
@@ -67,7 +68,7 @@ final class Closings {
 
   void expect(String switchName) {
     reachable.put(switchName, Long.MAX_VALUE);
-    add(0, ANY_TABLE, switchName, Set.of());
+    add(0, ANY_TABLE, switchName, List.of());
   }
 
   void connected(String switchName, long number) {
