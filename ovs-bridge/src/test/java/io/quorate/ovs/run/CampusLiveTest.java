@@ -377,8 +377,8 @@ final class CampusLiveTest {
     assertThatThrownBy(() -> reload(yaml.replace("lease: 1h", "lase: 1h")))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining("lase");
-    assertThatThrownBy(() -> reload(yaml.replace("10.0.1.25/24", "10.0.1.27/24")))
-        .hasMessageContaining("hosts differ");
+    assertThatThrownBy(() -> reload(yaml + "mtu: 9000\n"))
+        .hasMessageContaining("the MTU of a running fabric cannot change");
     assertThat(reload(changed)).allMatch(each -> each.endsWith("unchanged"));
   }
 
