@@ -62,6 +62,7 @@
       JMH, HdrHistogram    benchmarks and latency percentiles.
       MicroRaft            benchmarks only: the peer beside the core's figure.
       Aeron, Apache Ratis, SOFAJRaft   benchmarks only: the peers beside three durable nodes.
+      grpc-java            benchmarks only: the peer beside the store's own framing.
       OpenSearch test framework   benchmarks only: its LinearizabilityChecker is the peer beside the
                            checkers' figures. Nothing of what it depends on comes along but the three
                            libraries whose classes that checker touches: OpenSearch's common classes
@@ -102,6 +103,7 @@
     <jmh.version>1.37</jmh.version>
     <microraft.version>0.7</microraft.version>
     <aeron.version>1.51.0</aeron.version>
+    <grpc.version>1.85.1</grpc.version>
     <ratis.version>3.3.0</ratis.version>
     <jraft.version>1.4.1</jraft.version>
     <opensearch.version>3.8.0</opensearch.version>

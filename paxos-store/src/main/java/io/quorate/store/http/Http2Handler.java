@@ -3,11 +3,14 @@ package io.quorate.store.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
 import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Connection;
-import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.Http2ConnectionDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -20,6 +23,9 @@ final class Http2Handler extends Http2EventAdapter {
 
   private static final int WINDOW_BYTES = 1 << 20;
   private static final float REFILL_AT = 0.5f;
+
+  /** A client cancels each call that it no longer needs, and may cancel all of them at once. */
+  private static final int RESETS_PER_SECOND = 20_000;
 
   private final HttpConnection connection;
   private final HttpServer.Handler handler;
@@ -41,19 +47,34 @@ final class Http2Handler extends Http2EventAdapter {
 
   static void install(ChannelPipeline pipeline, HttpServer.Handler handler, int streamsMax) {
     Http2Handler listener = new Http2Handler(new HttpConnection(pipeline.channel()), handler);
-    Http2Settings settings =
-        new Http2Settings()
-            .maxConcurrentStreams(streamsMax)
-            .initialWindowSize(WINDOW_BYTES)
-            .maxHeaderListSize(HttpServer.HEADER_BYTES_MAX);
-    pipeline.addLast(
-        new Http2ConnectionHandlerBuilder()
-            .connection(listener.streams)
-            .frameListener(listener)
-            .initialSettings(settings)
-            .gracefulShutdownTimeoutMillis(0)
-            .build(),
-        new CloseOnError());
+    pipeline.addLast(new Codec().of(listener, streamsMax), new CloseOnError());
+  }
+
+  /** Netty lets only a builder's subclass change its limit on resets. */
+  private static final class Codec
+      extends AbstractHttp2ConnectionHandlerBuilder<Http2ConnectionHandler, Codec> {
+
+    Http2ConnectionHandler of(Http2Handler listener, int streamsMax) {
+      Http2Settings settings =
+          new Http2Settings()
+              .maxConcurrentStreams(streamsMax)
+              .initialWindowSize(WINDOW_BYTES)
+              .maxHeaderListSize(HttpServer.HEADER_BYTES_MAX);
+      int resets = Math.max(streamsMax, RESETS_PER_SECOND);
+      return connection(listener.streams)
+          .frameListener(listener)
+          .initialSettings(settings)
+          .decoderEnforceMaxRstFramesPerWindow(resets, 1)
+          .encoderEnforceMaxRstFramesPerWindow(resets, 1)
+          .gracefulShutdownTimeoutMillis(0)
+          .build();
+    }
+
+    @Override
+    protected Http2ConnectionHandler build(
+        Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
+      return new Http2ConnectionHandler(decoder, encoder, settings) {};
+    }
   }
 
   private @Nullable Http2Exchange exchange(int id) {
