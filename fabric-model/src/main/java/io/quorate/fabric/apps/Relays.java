@@ -1,8 +1,6 @@
 package io.quorate.fabric.apps;
 
-import io.quorate.fabric.Link;
 import io.quorate.fabric.apps.L3App.Gateway;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Mac;
 import io.quorate.fabric.switchapp.Port;
@@ -46,17 +44,17 @@ record Relays(SortedSet<String> ends, Map<String, Hop> hops) {
       Map<String, List<Trunk>> trunks = new LinkedHashMap<>();
       Map<Integer, SortedSet<String>> switches = new LinkedHashMap<>();
       vlans.forEach(vlan -> switches.put(vlan, new TreeSet<>()));
-      LinkPorts plugs = new LinkPorts(now.fabric());
+      Cabling cabling = Cabling.of(now);
       for (Port port : now.allPorts()) {
         if (port.edge()) {
           switches.getOrDefault(port.untagged(), new TreeSet<>()).add(port.switchName());
           port.tagged()
               .forEach(vlan -> switches.getOrDefault(vlan, new TreeSet<>()).add(port.switchName()));
         } else {
-          Link link = Objects.requireNonNull(plugs.link(port.switchName(), port.number()));
+          String far = cabling.farEnds().getOrDefault(Cabling.name(port), Cabling.name(port));
           trunks
               .computeIfAbsent(port.switchName(), _ -> new ArrayList<>())
-              .add(new Trunk(port, now.port(port.peer() + ":" + plugs.port(link, port.peer()))));
+              .add(new Trunk(port, now.port(far)));
         }
       }
       return new Layout(trunks, switches);

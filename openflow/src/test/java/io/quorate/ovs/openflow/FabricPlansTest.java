@@ -69,7 +69,8 @@ class FabricPlansTest {
   private static void check(OpenFlowSwitch real, FlowBook.Entries entries, Detours detours) {
     List<Flow> compiled = new ArrayList<>(detours.compile(entries.flows()));
     compiled.addAll(detours.returns());
-    SwitchTables want = SwitchTables.of(new FlowBook.Entries(entries.groups(), compiled));
+    SwitchTables want =
+        SwitchTables.of(new FlowBook.Entries(entries.groups(), compiled, entries.meters()));
     real.synchronise(want);
     assertThat(real.synchronise(want)).isEmpty();
     List<Flow> expected = new ArrayList<>(lastOfEach(entries.flows()));
