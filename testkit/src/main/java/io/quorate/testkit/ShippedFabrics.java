@@ -16,6 +16,7 @@ final class ShippedFabrics {
 
   static final List<String> NAMES =
       List.of(
+          "campus-paxos",
           "leaf-spine-five-kv",
           "leaf-spine-five",
           "server-backed",

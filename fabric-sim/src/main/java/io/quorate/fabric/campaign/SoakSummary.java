@@ -32,9 +32,13 @@ public final class SoakSummary {
   /** {@code command} gives the command line that runs one seed. */
   public static Report of(SoakReport soak, LongFunction<String> command) {
     RunOutcome outcome = SimulatedReport.outcome(soak.outcome());
-    boolean paxos = !soak.totals().containsKey(Figure.PROBES);
+    boolean paxos = !soak.totals().containsKey(Figure.PACKET_INS);
     return Report.indented(outcome, RunLines.outcome(outcome), seeds(soak))
         .plus(paxos ? paxos(soak) : SimulatedReport.networkTraffic(soak::total))
+        .plus(
+            paxos && soak.totals().containsKey(Figure.PROBES)
+                ? SimulatedReport.probes(soak::total)
+                : List.of())
         .plus(
             paxos ? failOver(soak) : Line.fields(failOver(soak).fields()),
             faults(soak),

@@ -17,10 +17,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Checks every frame that reaches a host. It must be in a VLAN of the host's port. A bridged frame
- * stays in a VLAN of its sender's port; a routed one goes between VLANs that have a gateway.
+ * stays in a VLAN of its sender's port; a routed one goes between VLANs with gateways of one
+ * tenant.
  */
 final class IsolationCheck implements Tap {
   /** Is told of a frame that should not have reached a host. */
@@ -58,9 +60,8 @@ final class IsolationCheck implements Tap {
   }
 
   private void checkRouted(FabricView now, Ip source, Packet packet, byte[] frame) {
-    List<Integer> routed =
-        now.facts(L3App.Gateway.class).stream().map(L3App.Gateway::vlan).toList();
-    if (routed.isEmpty()
+    List<L3App.Gateway> gateways = now.facts(L3App.Gateway.class);
+    if (gateways.isEmpty()
         || now.facts(LocalAddress.class).stream().anyMatch(own -> own.ip().equals(source))) {
       return;
     }
@@ -70,9 +71,15 @@ final class IsolationCheck implements Tap {
             .filter(host -> host.ipv4() == source.bits())
             .map(host -> now.port(host.name()))
             .toList();
+    List<Optional<String>> tenants =
+        gateways.stream()
+            .filter(each -> each.vlan() == packet.vlan())
+            .map(L3App.Gateway::tenant)
+            .toList();
     boolean allowed =
-        routed.contains(packet.vlan())
-            && senders.stream().anyMatch(port -> routed.stream().anyMatch(port::carries));
+        gateways.stream()
+            .filter(each -> tenants.contains(each.tenant()))
+            .anyMatch(each -> senders.stream().anyMatch(port -> port.carries(each.vlan())));
     if (!senders.isEmpty() && !allowed) {
       report(senders.getFirst().peer(), packet, frame);
     }

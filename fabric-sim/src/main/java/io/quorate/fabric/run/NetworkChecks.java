@@ -43,10 +43,14 @@ final class NetworkChecks {
   private final Set<String> warnings = new LinkedHashSet<>();
   private long sent;
   private long answered;
-  private long roundDueNs = ROUND_NS;
+  private final long roundNs;
+  private long roundDueNs;
   private long faultsSeen;
 
-  NetworkChecks(Network network, FaultInjection faults) {
+  /** {@code roundNs} is the time between rounds of probes, unless sending them takes longer. */
+  NetworkChecks(Network network, FaultInjection faults, long roundNs) {
+    this.roundNs = roundNs;
+    this.roundDueNs = roundNs;
     this.network = network;
     this.faults = faults;
     this.probes = ReachProbe.all(network.fabric().description());
@@ -104,7 +108,7 @@ final class NetworkChecks {
     if (isFine()) {
       sent += probes.stream().filter(this::isAllowed).count();
       roundDueNs =
-          network.simulator().nowNs() + Math.max(ROUND_NS, network.send(probes, this::onAnswer));
+          network.simulator().nowNs() + Math.max(roundNs, network.send(probes, this::onAnswer));
     }
   }
 

@@ -36,7 +36,7 @@ final class NetworkRun {
     this.faults =
         new FaultInjection(
             network.simulator(), network.fabric().cables(), network.fabric().switches(), recorder);
-    this.checks = new NetworkChecks(network, faults);
+    this.checks = new NetworkChecks(network, faults, NetworkChecks.ROUND_NS);
     faults.onReload(network.fabric(), checks::reload);
     for (TimedFault timed : scenario.faults().faults()) {
       if (timed.fault() instanceof Fault.Reload(Fabric changed)) {

@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunContext {
 
+  private static final int ROUNDS_MIN = 8;
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   final Scenario scenario;
@@ -121,7 +122,9 @@ final class RunContext {
             fabric.switches(),
             fabric::reconfigure,
             recorded(outputs.capture()));
-    this.networkChecks = network == null ? null : new NetworkChecks(network, faults);
+    // Campaigns draw runs that are shorter than the usual round.
+    long roundNs = Math.min(NetworkChecks.ROUND_NS, scenario.durationNs() / ROUNDS_MIN);
+    this.networkChecks = network == null ? null : new NetworkChecks(network, faults, roundNs);
     populate(random);
   }
 

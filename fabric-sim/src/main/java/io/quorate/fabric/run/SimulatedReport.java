@@ -147,7 +147,8 @@ public final class SimulatedReport {
     return lines;
   }
 
-  private static List<Line> probes(ToLongFunction<Figure> count) {
+  /** Those about ordinary hosts. */
+  public static List<Line> probes(ToLongFunction<Figure> count) {
     return List.of(
         line(count, "probes", "{probes} before healing, {probes-answered} answered"),
         line(count, "DHCP", "{leases} of {dhcp-hosts} hosts have a lease")

@@ -122,6 +122,27 @@ final class EveryFrameTest {
   }
 
   @Test
+  void aRoutedPacketOfAnotherTenantIsFound() {
+    Network network =
+        checked(
+            Campus.shipped(
+                "tenants",
+                "host: red2, on: edge, ip: 10.0.1.8/",
+                "host: red2, on: edge, ip: 10.0.1.9/"));
+    assertThat(Campus.differences(network)).isEmpty();
+    String leak =
+        "priority=999,in_port=red2,ip,actions=mod_dl_src:" + FabricView.MAC + ",output:blue2";
+    network
+        .switchNode("edge")
+        .pipeline()
+        .add(FlowSyntax.flow(leak, network.controller().names("edge")), 0);
+
+    network.measure(ReachProbe.all(network.fabric().description()));
+
+    assertThat(network.violations()).first().asString().contains("a frame of red2 reached blue2");
+  }
+
+  @Test
   void aMirrorInTheFileIsAWarningUnlessExpectForbidsIt() {
     String mirror =
         "flows: ['add-flow east priority=999,in_port=g1,actions=output:h1,resubmit(,10)']\nlinks:";
