@@ -27,6 +27,7 @@
     <module>trunk</module>
     <module>paxos-node</module>
     <module>paxos-store</module>
+    <module>store-sim</module>
     <module>fabric-sim</module>
     <module>testkit</module>
     <module>openflow</module>

@@ -25,6 +25,12 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>store-sim</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>trunk</artifactId>
       <version>${project.version}</version>
     </dependency>

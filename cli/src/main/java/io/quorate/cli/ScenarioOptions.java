@@ -5,6 +5,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.Knobs;
 import io.quorate.fabric.fault.FaultFile;
@@ -104,7 +105,7 @@ final class ScenarioOptions {
     if (fabric.hasNetwork()) {
       var _ = ReachProbe.all(fabric);
     }
-    Application application = application(asked);
+    Application application = application(fabric, asked);
     boolean drawsKnobs = knobs && fabric.hasPaxos() && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
     if (faultsName.equals(RANDOM)) {
@@ -145,7 +146,7 @@ final class ScenarioOptions {
     }
   }
 
-  private Application application(Workload asked) {
+  private Application application(Fabric fabric, Workload asked) {
     if (service == null) {
       if (model != null) {
         throw BadFile.whole(
@@ -153,7 +154,7 @@ final class ScenarioOptions {
             "a model needs a service of your own",
             "add --service, or leave it out");
       }
-      return asked.protocol();
+      return ProvidedStore.orProtocol(fabric, asked);
     }
     if (asked.protocol() != Protocol.KEY_VALUE) {
       throw BadFile.whole(

@@ -122,6 +122,8 @@ final class FabricWriter {
         });
     if (service.delivery() == Service.Delivery.PACKETS) {
       line("  agree: %d", service.agree());
+    } else if (service.machine() == Service.Machine.STORE) {
+      line("  machine: store");
     }
   }
 

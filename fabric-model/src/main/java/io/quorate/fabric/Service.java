@@ -8,8 +8,15 @@ package io.quorate.fabric;
  * @param udpPort UDP port of the service
  * @param delivery what a switch does with an ordered value
  * @param agree replies of distinct hosts that must agree before the client is answered; 1 = first
+ * @param machine the state machine in the switches; unused if packets are delivered
  */
-public record Service(int ipv4, long mac, int udpPort, Delivery delivery, int agree) {
+public record Service(
+    int ipv4, long mac, int udpPort, Delivery delivery, int agree, Machine machine) {
+
+  /** A service whose state machine, if it has one, is {@link Machine#KEY_VALUE}. */
+  public Service(int ipv4, long mac, int udpPort, Delivery delivery, int agree) {
+    this(ipv4, mac, udpPort, delivery, agree, Machine.KEY_VALUE);
+  }
 
   public Service {
     Checks.within("UDP port of a service", udpPort, 1, 65_535);
@@ -21,5 +28,13 @@ public record Service(int ipv4, long mac, int udpPort, Delivery delivery, int ag
     PACKETS,
     /** The ordered value is a command, applied to a state machine in the switch's replica. */
     STATE_MACHINE
+  }
+
+  /** The built-in state machines. */
+  public enum Machine {
+    /** Single keys with get, put, append, compare-and-set and delete. */
+    KEY_VALUE,
+    /** That of {@code quorate store}, with revisions, transactions and leases; simulated only. */
+    STORE
   }
 }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the {@code service:} table of a fabric file, which may be left out. */
 final class ServiceReader {
 
-  private static final List<String> KEYS = List.of("ip", "mac", "port", "delivery", "agree");
+  private static final List<String> KEYS =
+      List.of("ip", "mac", "port", "delivery", "agree", "machine");
   private static final int IPV4_DEFAULT = 0x0a000064; // 10.0.0.100
   private static final int UDP_PORT_DEFAULT = 7_000;
 
@@ -38,7 +39,25 @@ final class ServiceReader {
     long hardware = mac == null ? addresses.freeMac(ipv4) : addresses.mac(mac);
     int udpPort = port == null ? UDP_PORT_DEFAULT : (int) Units.count(port, "ports", 1, 65_535);
     Service.Delivery delivery = given == null ? Service.Delivery.PACKETS : delivery(given);
-    return new Service(ipv4, hardware, udpPort, delivery, agree(delivery));
+    return new Service(ipv4, hardware, udpPort, delivery, agree(delivery), machine(delivery));
+  }
+
+  private Service.Machine machine(Service.Delivery delivery) {
+    Entry given = get("machine");
+    if (given == null) {
+      return Service.Machine.KEY_VALUE;
+    }
+    if (delivery == Service.Delivery.PACKETS) {
+      throw given.bad(
+          "with packet delivery, the switches have no state machine",
+          "add \"delivery: state machine\", or leave \"machine\" out");
+    }
+    String text = given.word("kv or store");
+    return switch (text) {
+      case "kv" -> Service.Machine.KEY_VALUE;
+      case "store" -> Service.Machine.STORE;
+      default -> throw given.bad("unknown machine " + Entry.quoted(text), "write kv or store");
+    };
   }
 
   private static Service.Delivery delivery(Entry entry) {

@@ -4,6 +4,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.spi.TextService;
@@ -25,7 +26,7 @@ final class FirstException {
     return switch (tried) {
       case OwnService service -> watch(service);
       case OwnMachine machine -> machine.reportingTo(this::note);
-      case Protocol shipped -> shipped;
+      case Protocol _, ProvidedStore _ -> tried;
     };
   }
 

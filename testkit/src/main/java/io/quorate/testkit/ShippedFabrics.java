@@ -27,6 +27,7 @@ final class ShippedFabrics {
           "wan-three-sampled",
           "wan-three-standby-kv",
           "wan-three-standby",
+          "wan-three-store",
           "wan-three-volatile",
           "wan-three");
 

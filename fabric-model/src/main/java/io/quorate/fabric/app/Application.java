@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The application under test: the clients' requests, the service that answers them and the model
- * that checks the history. It is a built-in {@link Protocol}, a user's service, or a user's state
- * machine in nodes.
+ * that checks the history. It is a built-in {@link Protocol}, the store, a user's service, or a
+ * user's state machine in nodes.
  */
-public sealed interface Application permits Protocol, OwnService, OwnMachine {
+public sealed interface Application permits Protocol, ProvidedStore, OwnService, OwnMachine {
 
   /** Creates an empty instance of the service for a service host. */
   UdpService service();

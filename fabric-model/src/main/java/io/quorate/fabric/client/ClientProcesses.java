@@ -5,6 +5,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.time.Agenda;
@@ -47,6 +48,7 @@ public final class ClientProcesses {
           switch (application) {
             case Protocol _ ->
                 new KeyValueRequests(name, workload, onlyReads, own.split("requests"));
+            case ProvidedStore store -> store.requests(workload, onlyReads, own.split("requests"));
             case OwnService service -> service.requests(own.split("requests"));
             case OwnMachine machine -> machine.asService().requests(own.split("requests"));
           };

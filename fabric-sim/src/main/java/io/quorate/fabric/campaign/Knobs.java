@@ -7,6 +7,7 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Reads;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.plan.RoundTrips;
@@ -78,7 +79,7 @@ public final class Knobs {
    * @param durationNs how long the longest run may be; most are much shorter
    */
   public static Scenario drawn(Fabric fabric, Workload workload, long seed, long durationNs) {
-    return drawn(fabric, workload, seed, durationNs, workload.protocol());
+    return drawn(fabric, workload, seed, durationNs, ProvidedStore.orProtocol(fabric, workload));
   }
 
   /** As above, with any application. */

@@ -4,6 +4,7 @@ import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.client.KeyValueRequests;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
@@ -82,6 +83,7 @@ final class RequestListText {
     String remedy =
         switch (scenario.application()) {
           case OwnService _ -> "";
+          case ProvidedStore store -> store.isRequest(text) ? "" : "docs/workload.md lists them";
           case Protocol _ ->
               KeyValueRequests.isCommand(text)
                   ? ""

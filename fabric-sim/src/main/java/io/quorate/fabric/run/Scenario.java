@@ -2,6 +2,7 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.random.SeededRandom;
@@ -27,10 +28,10 @@ public record Scenario(
     long durationNs,
     Application application) {
 
-  /** Uses the built-in service that the workload names. */
+  /** Uses the built-in service that the fabric or the workload names. */
   public Scenario(
       Fabric fabric, Workload workload, FaultSchedule faults, long seed, long durationNs) {
-    this(fabric, workload, faults, seed, durationNs, workload.protocol());
+    this(fabric, workload, faults, seed, durationNs, ProvidedStore.orProtocol(fabric, workload));
   }
 
   public Scenario with(Application other) {
@@ -59,7 +60,7 @@ public record Scenario(
 
   /** A scenario whose faults are drawn from its seed too, from boot until everything is healed. */
   public static Scenario drawn(Fabric fabric, Workload workload, long seed, long durationNs) {
-    return drawn(fabric, workload, seed, durationNs, workload.protocol());
+    return drawn(fabric, workload, seed, durationNs, ProvidedStore.orProtocol(fabric, workload));
   }
 
   /** As above, with any application. */

@@ -7,6 +7,7 @@ import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -78,7 +79,7 @@ final class ScenarioFile {
   /** What is needed to find a service that does not ship. */
   private static String serviceText(Application application) {
     return switch (application) {
-      case Protocol _ -> "";
+      case Protocol _, ProvidedStore _ -> "";
       case OwnService own -> sourceText(own.source());
       case OwnMachine _ -> SERVICE + ": " + GIVEN_FOR_NODES + "\n";
     };
@@ -105,7 +106,7 @@ final class ScenarioFile {
     long seed = seed(fields.need("seed", "seed: 1"));
     long durationNs = Units.timeNs(fields.need("duration", "duration: 8s"), 1, DURATION_NS_MAX);
     Application application =
-        given == null ? application(fields, workload) : fitting(fields, given);
+        given == null ? application(fields, fabric, workload) : fitting(fields, given);
     Scenario scenario = new Scenario(fabric, workload, faults, seed, durationNs, application);
     Entry listed = fields.get(RequestListText.KEY);
     if (listed != null) {
@@ -128,11 +129,11 @@ final class ScenarioFile {
     return given;
   }
 
-  private static Application application(Fields fields, Workload workload) {
+  private static Application application(Fields fields, Fabric fabric, Workload workload) {
     Entry service = fields.get(SERVICE);
     Entry model = fields.get(MODEL);
     if (service == null) {
-      return workload.protocol();
+      return ProvidedStore.orProtocol(fabric, workload);
     }
     String text = service.text("a service");
     if (text.equals(GIVEN) || text.equals(GIVEN_FOR_NODES)) {

@@ -9,6 +9,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
@@ -189,7 +190,8 @@ final class ServiceRun {
     Application application = context.scenario.application();
     return switch (application) {
       case Protocol shipped -> shipped.service();
-      case OwnService _, OwnMachine _ -> equalAnswers.compared(host, application.service());
+      case ProvidedStore _, OwnService _, OwnMachine _ ->
+          equalAnswers.compared(host, application.service());
     };
   }
 

@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.RoundTrips;
@@ -64,6 +65,12 @@ public final class LiveFabrics {
 
   /** Checks up front what would otherwise fail only after the fabric has been built. */
   public static void requireSupported(Fabric fabric, LaunchOptions launch) {
+    if (ProvidedStore.isIn(fabric)) {
+      throw BadFile.whole(
+          fabric.name(),
+          "\"machine: store\" is not supported on live fabrics",
+          "simulate it with `quorate run`, or start a real store with `quorate store`");
+    }
     DhcpClients.requireProgram(fabric);
     if (!fabric.hasPaxos() && (launch.key() != null || launch.server() != null)) {
       throw BadFile.whole(

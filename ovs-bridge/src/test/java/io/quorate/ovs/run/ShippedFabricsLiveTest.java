@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.topology.LinkMode;
@@ -37,6 +38,7 @@ final class ShippedFabricsLiveTest {
           .filter(each -> each.endsWith(".yaml"))
           .filter(each -> !ELSEWHERE.contains(each))
           .filter(each -> FabricFile.read(TestFabric.SHIPPED.resolve(each)).hasPaxos())
+          .filter(each -> !ProvidedStore.isIn(FabricFile.read(TestFabric.SHIPPED.resolve(each))))
           .sorted()
           .toList()
           .stream();

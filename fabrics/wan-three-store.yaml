@@ -1,0 +1,37 @@
+# The switches of wan-three-kv.yaml, with the state machine of `quorate store` inside their replicas.
+# Clients send transactions, ranges, compactions, leases and watches (docs/workload.md), and every
+# answer is checked against a specification. Reads take no slot. It runs in the simulator only.
+#
+#   client c1..c3 ── WAN0 ── S1 ── S2 ── S3        (S1─S3: backup link)
+#
+# docs/fabric-file.md explains every key.
+
+fabric: wan-three-store
+
+service:
+  ip: 10.0.0.100
+  port: 7000
+  delivery: state machine
+  machine: store
+
+paxos:
+  members: [S1, S2, S3]
+  leader: S1
+  durability: durable
+  disk: {sync: 50us..200us, capacity: 536870912 bytes}
+  tick: 1ms
+  heartbeat: 10 ticks
+  election: 60..120 ticks
+  retransmit: 15 ticks
+  reads: index
+
+switches: [WAN0, S1, S2, S3]
+
+hosts:
+  - {clients: [c1, c2, c3], on: WAN0, latency: 400us..900us, bandwidth: 100Mbit/s}
+
+links:
+  - {between: [WAN0, S1], latency: 300us..450us, bandwidth: 1Gbit/s}
+  - {between: [S1, S2], latency: 80us..120us}
+  - {between: [S2, S3], latency: 80us..120us}
+  - {between: [S1, S3], latency: 150us..210us, backup: yes}
