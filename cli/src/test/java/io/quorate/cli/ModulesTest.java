@@ -1,0 +1,124 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Which module may know which, and what the sources of every module must declare. */
+final class ModulesTest {
+
+  private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
+
+  /** A line of the diagram: a module, and those that it depends on. */
+  private static final Pattern ARROW =
+      Pattern.compile(
+          "^    ([a-z-]+)(?: +──► ([a-z-]+(?:, [a-z-]+)*))?(?:  |$)", Pattern.MULTILINE);
+
+  private static final Pattern OWN_DEPENDENCY =
+      Pattern.compile(
+          "<dependency>\\s*<groupId>io.quorate</groupId>\\s*<artifactId>(.*?)</artifactId>(.*?)</dependency>",
+          Pattern.DOTALL);
+
+  private static final Pattern PROPERTY = Pattern.compile("@Property\\b(\\([^)]*\\))?(?=\\s)");
+
+  @Test
+  void modulesDependOnEachOtherAsTheDiagramSays() throws IOException {
+    Map<String, List<String>> arrows = new TreeMap<>();
+    for (Matcher line = ARROW.matcher(Files.readString(ROOT.resolve("ARCHITECTURE.md")));
+        line.find(); ) {
+      String targets = line.group(2);
+      arrows.put(line.group(1), targets == null ? List.of() : List.of(targets.split(", ")));
+    }
+
+    assertThat(arrows).containsOnlyKeys(modules());
+    for (Map.Entry<String, List<String>> module : arrows.entrySet()) {
+      List<String> declared =
+          OWN_DEPENDENCY
+              .matcher(Files.readString(ROOT.resolve(module.getKey()).resolve("pom.xml")))
+              .results()
+              .filter(each -> !each.group(2).contains("<scope>test</scope>"))
+              .filter(each -> !each.group(2).contains("<optional>true</optional>"))
+              .map(each -> each.group(1))
+              .toList();
+      assertThat(module.getValue()).as(module.getKey()).isSubsetOf(declared);
+      assertThat(declared).as(module.getKey()).isSubsetOf(below(module.getKey(), arrows).toList());
+    }
+  }
+
+  private static Stream<String> below(String module, Map<String, List<String>> arrows) {
+    return arrows.getOrDefault(module, List.of()).stream()
+        .flatMap(next -> Stream.concat(Stream.of(next), below(next, arrows)));
+  }
+
+  private static List<String> modules() throws IOException {
+    try (Stream<Path> folders = Files.list(ROOT)) {
+      return folders
+          .filter(each -> Files.isDirectory(each.resolve("src/main/java")))
+          .map(each -> each.getFileName().toString())
+          .toList();
+    }
+  }
+
+  /** The module path refuses two jars that share a package. */
+  @Test
+  void noPackageIsSplitBetweenModules() throws IOException {
+    List<Path> packages = new ArrayList<>();
+    for (String module : modules()) {
+      Path sources = ROOT.resolve(module).resolve("src/main/java");
+      try (Stream<Path> files = Files.walk(sources)) {
+        files
+            .filter(Files::isRegularFile)
+            .map(each -> sources.relativize(each).getParent())
+            .distinct()
+            .forEach(packages::add);
+      }
+    }
+    assertThat(packages).doesNotHaveDuplicates();
+  }
+
+  /** What passed once passes always: new schedules are for campaigns, not for whoever builds. */
+  @Test
+  void everyPropertyIsSeeded() throws IOException {
+    List<String> unseeded = new ArrayList<>();
+    for (String module : modules()) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
+        for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+          Matcher properties = PROPERTY.matcher(Files.readString(file));
+          while (properties.find()) {
+            if (!properties.group().contains("seed = ")) {
+              unseeded.add(file.getFileName() + ": " + properties.group());
+            }
+          }
+        }
+      }
+    }
+    assertThat(unseeded).isEmpty();
+  }
+
+  @Test
+  void everyPackageSaysWhetherItIsOfferedToPrograms() throws IOException {
+    for (String module : modules()) {
+      if (module.equals("benchmarks")) {
+        continue;
+      }
+      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+        assertThat(files.filter(each -> each.endsWith("package-info.java")))
+            .isNotEmpty()
+            .allSatisfy(
+                each ->
+                    assertThat(Files.readString(each))
+                        .containsAnyOf("<p>Offered to programs", "<p>Internal:"));
+      }
+    }
+  }
+}
