@@ -39,7 +39,8 @@ final class LibraryAloneTest {
     "telemetry, CollectSample, 1 flow; \"nowhere\" is not an IP address and port",
     "openflow, GreetSwitch, OpenFlow type 0; OVSDB {",
     "trunk, SendMessage, 3 bytes",
-    "paxos-node, ReplicateValue, ok blue"
+    "paxos-node, ReplicateValue, ok blue",
+    "paxos-store, ServeKey, revision 2; quorate_store_keys 1.0"
   })
   void aSmallProgramRuns(String library, String program, String result, @TempDir Path folder)
       throws Exception {
@@ -97,9 +98,10 @@ final class LibraryAloneTest {
 
   /** The programs, and those entries of this JVM's class path that come with the library. */
   private static URL[] classPath(String library) throws IOException {
-    // Netty and Micrometer consist of several jars that bring each other along.
+    // Netty, Micrometer and Prometheus consist of several jars that bring each other along.
     String names =
-        String.join("|", artifacts(library)).replaceAll("(netty|micrometer)-[^|]*", "$1-[a-z-]+");
+        String.join("|", artifacts(library))
+            .replaceAll("(netty|micrometer|prometheus)-[^|]*", "$1-[a-z-]+");
     Pattern wanted =
         Pattern.compile(".*/(%s)(/target/classes/?|-\\d[^/]*(?<!-tests)\\.jar)".formatted(names));
     List<URL> urls = new ArrayList<>();

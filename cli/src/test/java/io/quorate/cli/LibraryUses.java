@@ -23,6 +23,8 @@ import io.quorate.ovs.openflow.OpenFlowListener;
 import io.quorate.ovs.openflow.SwitchSettings;
 import io.quorate.ovs.ovsdb.Ovsdb;
 import io.quorate.paxos.machine.KeyValueMachine;
+import io.quorate.store.Store;
+import io.quorate.store.StoreConfig;
 import io.quorate.trunk.Trunk;
 import io.quorate.trunk.config.ConfigValue;
 import io.quorate.trunk.config.TrunkConfig;
@@ -30,6 +32,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -195,6 +201,28 @@ public final class LibraryUses {
         Group map = node.join("map", new KeyValueMachine());
         map.propose("put colour blue".getBytes(UTF_8)).join();
         return new String(map.read("get colour".getBytes(UTF_8)).join(), UTF_8);
+      }
+    }
+  }
+
+  public record ServeKey(Path folder) implements Callable<String> {
+    @Override
+    public String call() throws IOException, InterruptedException {
+      try (Store store = Store.open(StoreConfig.of(folder));
+          HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        http.send(
+            HttpRequest.newBuilder(URI.create(store.endpoint() + "/v3/kv/put"))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"YQ==\"}"))
+                .build(),
+            HttpResponse.BodyHandlers.discarding());
+        HttpRequest scrape =
+            HttpRequest.newBuilder(URI.create(store.endpoint() + "/metrics")).build();
+        List<String> keys =
+            http.send(scrape, HttpResponse.BodyHandlers.ofLines())
+                .body()
+                .filter(line -> line.startsWith("quorate_store_keys"))
+                .toList();
+        return "revision " + store.list("").join().revision() + "; " + String.join("", keys);
       }
     }
   }

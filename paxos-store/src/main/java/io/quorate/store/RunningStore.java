@@ -8,9 +8,12 @@ import io.quorate.store.http.ServerTls;
 import io.quorate.store.proto.Member;
 import io.quorate.store.rpc.Routes;
 import io.quorate.store.service.Backend;
+import io.quorate.store.service.CallCounts;
 import io.quorate.store.service.LeaderGuard;
+import io.quorate.store.service.MetricsPage;
 import io.quorate.store.service.Services;
 import io.quorate.store.service.StoreLimits;
+import io.quorate.store.service.StoreMeters;
 import io.quorate.store.status.EtcdError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +37,7 @@ final class RunningStore {
   private static final int READERS = 2;
   private static final int WAITING_READS_MAX = 65_536;
   private static final int WAITING_PASSWORDS_MAX = 256;
+  private static final int WAITING_SCRAPES_MAX = 16;
 
   private final Deque<Runnable> closing = new ArrayDeque<>();
   private final HttpServer server;
@@ -65,7 +69,7 @@ final class RunningStore {
               .setName(config.name(node.id()))
               .addClientURLs(endpoint)
               .build();
-      serve(self, nodeConfig);
+      serve(self, node, nodeConfig);
       if (tls != null) {
         keepFresh(tls);
       }
@@ -75,11 +79,17 @@ final class RunningStore {
     }
   }
 
-  private void serve(Member self, NodeConfig node) {
+  private void serve(Member self, Node node, NodeConfig config) {
     Backend backend = services.backend();
-    Routes routes = new Routes(new LeaderGuard(backend, node.electionTimeout()));
+    CallCounts calls = new CallCounts();
+    Routes routes = new Routes(calls.andThen(new LeaderGuard(backend, config.electionTimeout())));
+    routes.page(
+        "/metrics",
+        new MetricsPage(
+            () -> new StoreMeters(node, backend, calls, server::connections),
+            pool("metrics", 1, WAITING_SCRAPES_MAX)));
     services.addTo(routes, self, pool("passwords", 1, WAITING_PASSWORDS_MAX));
-    if (node.trunk().peers().isEmpty() && backend.group().status().voters().size() <= 1) {
+    if (config.trunk().peers().isEmpty() && backend.group().status().voters().size() <= 1) {
       backend.awaitLeadership();
     }
     services.start(self, server.loops());

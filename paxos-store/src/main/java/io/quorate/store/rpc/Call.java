@@ -1,5 +1,6 @@
 package io.quorate.store.rpc;
 
+import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -59,6 +60,7 @@ public final class Call {
   private boolean takesRequests = true;
   private boolean isEnding;
   private boolean isClosed;
+  private boolean isCancelled;
   private @Nullable StatusException failure;
   private @Nullable Future<?> stall;
 
@@ -71,6 +73,18 @@ public final class Call {
   /** Such as {@code etcdserverpb.KV.Range}. */
   public String methodName() {
     return method.descriptor().getFullName();
+  }
+
+  public MethodDescriptor descriptor() {
+    return method.descriptor();
+  }
+
+  /** How it has ended; {@code CANCELLED} if the client left before that. */
+  public Code outcome() {
+    if (isCancelled) {
+      return Code.CANCELLED;
+    }
+    return failure == null ? Code.OK : failure.code();
   }
 
   public @Nullable String metadata(AsciiString name) {
@@ -109,8 +123,10 @@ public final class Call {
 
   /** Sends the last reply, and ends the call with success. */
   public void finish(Reply reply) {
-    send(reply);
-    finish();
+    if (!isEnding) {
+      replies.add(reply);
+      finish();
+    }
   }
 
   /** Ends the call with an error, after the replies so far. */
@@ -271,6 +287,7 @@ public final class Call {
 
     @Override
     public void onClose() {
+      isCancelled = !isEnding;
       isClosed = true;
       isEnding = true;
       takesRequests = false;
