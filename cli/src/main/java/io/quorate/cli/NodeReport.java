@@ -9,6 +9,7 @@ import io.quorate.node.GroupReport;
 import io.quorate.node.GroupStatus;
 import io.quorate.node.NewGroup;
 import io.quorate.node.RunningGroup;
+import io.quorate.store.transfer.Contents;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +24,6 @@ final class NodeReport {
   private final StringBuilder text = new StringBuilder();
   private final Map<String, @Nullable Object> json = new LinkedHashMap<>();
   private boolean hasProblem;
-
-  private NodeReport() {}
 
   static NodeReport running(int node, List<RunningGroup> groups) {
     NodeReport report = new NodeReport().line("node", node + ", running").put("node", node);
@@ -64,14 +63,24 @@ final class NodeReport {
   }
 
   static NodeReport restored(NewGroup group, List<Integer> nodes, boolean isFirst) {
-    NodeReport report =
-        founded(group).fact("restored", "restored", nodes).fact("token", "token", group.token());
+    return founded(group).next(group, group.token(), nodes, isFirst);
+  }
+
+  /** Adds a store that was restored or imported at some nodes. */
+  NodeReport founded(Contents.Founded store, List<Integer> nodes, boolean isFirst) {
+    return fact("revision", "revision", store.revision())
+        .fact("cluster", "clusterId", hex(store.group().clusterId()))
+        .fact("founders", "founders", store.group().founders())
+        .next(store.group(), store.token(), nodes, isFirst);
+  }
+
+  private NodeReport next(NewGroup group, String token, List<Integer> nodes, boolean isFirst) {
+    NodeReport report = fact("restored", "restored", nodes).fact("token", "token", token);
     List<Integer> others = group.founders().stream().filter(id -> !nodes.contains(id)).toList();
     return report.line(
         "next",
         isFirst && !others.isEmpty()
-            ? "restore the same backup at the nodes %s with --token %s"
-                .formatted(others, group.token())
+            ? "restore the same backup at the nodes %s with --token %s".formatted(others, token)
             : "start the founders");
   }
 
@@ -180,16 +189,16 @@ final class NodeReport {
     return put("groups", groups.stream().map(group -> group.json).toList());
   }
 
-  private NodeReport fact(String label, String key, Object value) {
+  NodeReport fact(String label, String key, Object value) {
     return line(label, value).put(key, value);
   }
 
-  private NodeReport line(String label, Object value) {
+  NodeReport line(String label, Object value) {
     text.append("%-9s %s\n".formatted(label, Printable.line(value.toString())));
     return this;
   }
 
-  private NodeReport put(String key, @Nullable Object value) {
+  NodeReport put(String key, @Nullable Object value) {
     json.put(key, value);
     return this;
   }

@@ -7,7 +7,10 @@ import io.quorate.node.DataDirectory;
 import io.quorate.node.GroupOnDisk;
 import io.quorate.node.NewGroup;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.StoreConfig;
+import io.quorate.store.transfer.SnapshotFile;
 import io.quorate.trunk.config.ConfigException;
+import io.quorate.trunk.config.ConfigValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -64,7 +68,13 @@ final class NodeVerb implements Runnable {
   }
 
   private static DataDirectory directory(Path path) {
-    return DataDirectory.of(isNodeFile(path) ? NodeConfig.read(path).data() : path);
+    return DataDirectory.of(isNodeFile(path) ? nodeOf(path).data() : path);
+  }
+
+  /** A store's file is a node's with more keys. */
+  private static NodeConfig nodeOf(Path file) {
+    List<String> keys = Stream.concat(NodeConfig.KEYS.stream(), StoreConfig.KEYS.stream()).toList();
+    return NodeConfig.from(ConfigValue.read(file).allowKeys(keys));
   }
 
   private static String group(Path path, @Nullable String named) {
@@ -81,8 +91,8 @@ final class NodeVerb implements Runnable {
     return groups.getFirst();
   }
 
-  private static <T> T fromBackup(Path file, Function<InputStream, T> reader) {
-    try (InputStream in = Files.newInputStream(file)) {
+  private static <T> T fromBackup(Path file, boolean mayBePadded, Function<InputStream, T> reader) {
+    try (InputStream in = mayBePadded ? SnapshotFile.open(file) : Files.newInputStream(file)) {
       return reader.apply(in);
     } catch (IOException e) {
       throw BadFile.whole(file.toString(), FileErrors.of(file, e), "check the path");
@@ -211,6 +221,7 @@ final class NodeVerb implements Runnable {
       NewGroup group =
           fromBackup(
               file,
+              false,
               in -> given == null ? Backup.restore(in, nodes) : Backup.restore(in, nodes, given));
       return NodeReport.restored(group, nodes.stream().map(NodeConfig::id).toList(), given == null);
     }
@@ -273,7 +284,7 @@ final class NodeVerb implements Runnable {
     @Override
     NodeReport report() {
       if (!Files.isDirectory(path) && !isNodeFile(path)) {
-        return NodeReport.verified(fromBackup(path, Backup::verify));
+        return NodeReport.verified(fromBackup(path, true, Backup::verify));
       }
       DataDirectory directory = directory(path);
       return NodeReport.stored(directory.node(), directory.inspect());

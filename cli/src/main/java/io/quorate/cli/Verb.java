@@ -65,7 +65,7 @@ enum Verb {
           case COLLECT -> new CommandLine(new CollectVerb(console));
           case TRUNK -> TrunkVerb.commandLine(console);
           case NODE -> NodeVerb.commandLine(console);
-          case STORE -> new CommandLine(new StoreVerb(console));
+          case STORE -> StoreVerb.commandLine(console);
           case SOAK -> new CommandLine(new SoakVerb(console));
           case LIVE -> LiveVerb.commandLine(console);
           case DOCTOR -> new CommandLine(new DoctorVerb(console));

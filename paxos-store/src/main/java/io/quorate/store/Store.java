@@ -85,6 +85,14 @@ public final class Store implements AutoCloseable {
     return services.backend().group().listen(listener);
   }
 
+  /**
+   * Completes with the reason if this member stops for good, as it does when its disk fails. It
+   * then answers no more writes: close it. The future of a member that works never completes.
+   */
+  public CompletableFuture<String> failure() {
+    return services.backend().failure().thenApplyAsync(reason -> reason, CALLBACKS);
+  }
+
   public CompletableFuture<Optional<StoreEntry>> get(String key) {
     return range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)))
         .thenApply(found -> found.entries().stream().findFirst());

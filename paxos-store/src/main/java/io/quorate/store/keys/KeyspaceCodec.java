@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyspaceCodec {
 
   /** The position of a version that is older than the history. */
-  private static final long NO_POSITION = -1;
+  static final long NO_POSITION = -1;
 
   private KeyspaceCodec() {}
 

@@ -43,8 +43,8 @@ import java.util.function.Function;
  */
 public final class StoreMachine implements StreamingStateMachine, StampedStateMachine {
 
-  private static final long TTL_SECONDS_MIN = 2;
-  private static final long TTL_SECONDS_MAX = 9_000_000_000L;
+  static final long TTL_SECONDS_MIN = 2;
+  static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
   /** The rest wait for the next command, so that many leases ending together stall nobody. */
   private static final int EXPIRIES_PER_COMMAND = 2_000;
@@ -332,7 +332,10 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
 
   @Override
   public void restore(InputStream in) throws IOException {
-    StoreImage image = StoreImage.read(in);
+    restore(StoreImage.read(in));
+  }
+
+  void restore(StoreImage image) {
     leases = new Leases();
     image.leases().forEach(leases::put);
     if (!image.leases().isEmpty()) {

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's member of the store's group, in the terms of the services. Thread-safe. Its futures
@@ -40,6 +41,7 @@ public final class Backend {
   private final StoreMachine machine;
   private final Group group;
   private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<String> failure = new CompletableFuture<>();
 
   /** The header without its revision. */
   private volatile ResponseHeader identity;
@@ -54,7 +56,20 @@ public final class Backend {
   }
 
   private void refreshIdentity() {
-    var _ = group.report().thenAccept(this::setIdentity);
+    var _ = group.report().thenAccept(this::setIdentity).exceptionally(this::noteFailure);
+  }
+
+  private @Nullable Void noteFailure(Throwable thrown) {
+    if (thrown.getCause() instanceof RefusedException refusal
+        && refusal.reason() == RefusedException.Reason.FAILED) {
+      failure.complete(refusal.getMessage());
+    }
+    return null;
+  }
+
+  /** Completes with the reason if the disk or the machine fails. */
+  public CompletableFuture<String> failure() {
+    return failure;
   }
 
   private void setIdentity(GroupReport report) {

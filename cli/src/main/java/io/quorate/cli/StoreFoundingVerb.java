@@ -1,0 +1,211 @@
+package io.quorate.cli;
+
+import io.quorate.base.disk.FileErrors;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.node.NodeConfig;
+import io.quorate.store.StoreConfig;
+import io.quorate.store.transfer.Contents;
+import io.quorate.store.transfer.EtcdCopy;
+import io.quorate.store.transfer.EtcdGateway;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate store restore} and {@code import}: they found a store that is not empty. */
+abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "FILE",
+      description = "The YAML files of founders. Default: a store of one member.")
+  List<Path> files = List.of();
+
+  @Option(names = "--data", paramLabel = "DIRECTORY", description = StoreVerb.DATA)
+  @Nullable Path data;
+
+  StoreFoundingVerb(Console console) {
+    super(console);
+  }
+
+  List<NodeConfig> founders() {
+    List<StoreConfig> members =
+        files.isEmpty()
+            ? List.of(StoreVerb.config(null, data))
+            : files.stream().map(file -> StoreVerb.config(file, data)).toList();
+    return members.stream().map(member -> member.node().orElseThrow()).toList();
+  }
+
+  static List<Integer> ids(List<NodeConfig> nodes) {
+    return nodes.stream().map(NodeConfig::id).sorted().toList();
+  }
+
+  @Command(
+      name = "restore",
+      header = "Found a new store from a backup, at a revision that no client has seen.",
+      description =
+          "The members must be stopped, and must have no data. Begin with the founder that has the lowest id; those on other machines need the token that this prints.",
+      footer = {
+        "  ./quorate store restore snapshot.db --data /srv/store",
+        "  ./quorate store restore snapshot.db a.yaml b.yaml c.yaml"
+      })
+  static final class Restore extends StoreFoundingVerb {
+    @Parameters(
+        index = "0",
+        paramLabel = "BACKUP",
+        description = "What `etcdctl snapshot save` or `quorate node backup` wrote.")
+    private Path backup = Path.of("");
+
+    @Option(
+        names = "--token",
+        paramLabel = "TOKEN",
+        description = "What the first founder's restore printed.")
+    private @Nullable String token;
+
+    Restore(Console console) {
+      super(console);
+    }
+
+    @Override
+    NodeReport report() {
+      List<NodeConfig> nodes = founders();
+      Contents contents = Contents.read(backup);
+      return new NodeReport()
+          .fact("keys", "keys", contents.keys())
+          .founded(contents.found(nodes, token), ids(nodes), token == null);
+    }
+  }
+
+  @Command(
+      name = "import",
+      header = "Found a new store from the keys and leases of a running etcd.",
+      description =
+          "Reads etcd at one revision, and changes nothing there. History, users and roles are not copied. For founders on several machines, write a backup with --out, and restore it.",
+      footer = {
+        "  ./quorate store import 127.0.0.1:2379 --data /srv/store",
+        "  ./quorate store import https://etcd-1:2379 --cacert ca.pem --out etcd.backup"
+      })
+  static final class Import extends StoreFoundingVerb {
+    @Parameters(index = "0", paramLabel = "ENDPOINT", description = "One member of the etcd.")
+    private String endpoint = "";
+
+    @Option(names = "--out", paramLabel = "BACKUP", description = "Only write a new backup file.")
+    private @Nullable Path out;
+
+    @Option(
+        names = "--cacert",
+        paramLabel = "PEM",
+        description = "The authority of etcd's certificate.")
+    private @Nullable Path trust;
+
+    @Option(names = "--cert", paramLabel = "PEM", description = "The client's certificate.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--key", paramLabel = "PEM", description = "The key of that certificate.")
+    private @Nullable Path key;
+
+    @Option(
+        names = "--user",
+        paramLabel = "NAME[:PASSWORD]",
+        description = "A user who may read all keys.")
+    private @Nullable String user;
+
+    @Option(
+        names = "--password-file",
+        paramLabel = "FILE",
+        description = "Has the user's password, which then does not show in the list of processes.")
+    private @Nullable Path passwordFile;
+
+    Import(Console console) {
+      super(console);
+    }
+
+    @Override
+    NodeReport report() {
+      return out == null ? found() : write(out);
+    }
+
+    private NodeReport found() {
+      List<NodeConfig> nodes = founders();
+      if (!ids(nodes).containsAll(nodes.getFirst().founders())) {
+        throw new IllegalArgumentException(
+            "an import needs the files of all founders %s; or write a backup with --out, and restore it on each machine"
+                .formatted(nodes.getFirst().founders()));
+      }
+      EtcdCopy copy = copy();
+      return describe(copy).founded(copy.contents().found(nodes, null), ids(nodes), true);
+    }
+
+    private NodeReport write(Path backup) {
+      if (data != null || !files.isEmpty()) {
+        throw new IllegalArgumentException("--out founds no store; leave out --data and FILE");
+      }
+      if (Files.exists(backup)) {
+        throw BadFile.whole(backup.toString(), "it exists", "name a new file");
+      }
+      EtcdCopy copy = copy();
+      copy.contents().write(backup);
+      return describe(copy).line("next", "found the store with `quorate store restore`");
+    }
+
+    private EtcdCopy copy() {
+      if (user == null && passwordFile != null) {
+        throw new IllegalArgumentException("--password-file needs --user");
+      }
+      try (EtcdGateway etcd =
+          new EtcdGateway(endpoint, new EtcdGateway.Tls(trust, certificate, key))) {
+        if (user != null) {
+          String[] parts = passwordFile == null ? user.split(":", 2) : new String[] {user};
+          etcd.authenticate(parts[0], parts.length > 1 ? parts[1] : password());
+        }
+        return EtcdCopy.of(etcd);
+      } catch (IOException e) {
+        String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+        throw new IllegalArgumentException(
+            "cannot import from " + endpoint + ": " + reason + advice(reason), e);
+      }
+    }
+
+    private static String advice(String reason) {
+      if (reason.contains("compacted")) {
+        return "; try again, or pause compaction during the import";
+      }
+      boolean needsUser = reason.contains("user name is empty") || reason.contains("permission");
+      return needsUser ? "; name a user who may read all keys with --user" : "";
+    }
+
+    private String password() {
+      if (passwordFile == null) {
+        throw new IllegalArgumentException("--user needs NAME:PASSWORD, or --password-file");
+      }
+      try {
+        return Files.readString(passwordFile).lines().findFirst().orElse("");
+      } catch (IOException e) {
+        throw BadFile.whole(
+            passwordFile.toString(), FileErrors.of(passwordFile, e), "check the path");
+      }
+    }
+
+    private static NodeReport describe(EtcdCopy copy) {
+      NodeReport report =
+          new NodeReport()
+              .line("copied", "etcd's revision " + copy.revision())
+              .put("etcdRevision", copy.revision())
+              .put("laterRevisions", copy.laterRevisions())
+              .fact("keys", "keys", copy.contents().keys())
+              .fact("leases", "leases", copy.leases())
+              .line("note", "history, users and roles are not copied; authentication is off");
+      return copy.laterRevisions() == 0
+          ? report
+          : report.line(
+              "WARNING",
+              "etcd was written during the import; the copy lacks its revisions from %d on"
+                  .formatted(copy.revision() + 1));
+    }
+  }
+}

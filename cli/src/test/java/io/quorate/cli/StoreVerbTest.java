@@ -1,0 +1,130 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.store.Store;
+import io.quorate.store.StoreConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class StoreVerbTest {
+
+  private static final String MEMBER =
+      "id: 1\nlisten: 127.0.0.1:0\ndata: data\nclients: 127.0.0.1:0\n";
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void writeFiles() throws IOException {
+    Files.writeString(folder.resolve("a.yaml"), MEMBER);
+    Files.writeString(
+        folder.resolve("half.yaml"), MEMBER + "peers: [{id: 2, address: '127.0.0.1:1'}]");
+    Files.writeString(folder.resolve("typo.yaml"), MEMBER + "memroy: 1GiB");
+    Files.writeString(folder.resolve("huge.yaml"), MEMBER + "memory: 1000000GiB");
+    Files.writeString(folder.resolve("zero.yaml"), MEMBER + "watches: 0");
+    Files.writeString(
+        folder.resolve("tls.yaml"), MEMBER + "client-tls: {certificate: c.pem, key: k.pem}");
+  }
+
+  /** A word that begins with @ is a path in the folder. */
+  private Invocation call(String line) {
+    return Invocation.of(
+        Stream.of(line.split(" ", -1))
+            .map(word -> word.startsWith("@") ? folder.resolve(word.substring(1)) : word)
+            .toArray());
+  }
+
+  private void assertRefused(String line, String message) {
+    Invocation refused = call(line);
+    assertThat(refused.err()).as(line).hasLineCount(1).contains(message);
+    assertThat(refused.exitCode()).as(line).isEqualTo(ExitCode.BAD_INPUT);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          store @none.yaml                                    | none.yaml
+          store @typo.yaml                                    | typo.yaml:5
+          store @zero.yaml                                    | zero.yaml:5
+          store @huge.yaml                                    | does not fit into two thirds of Java's heap
+          store @tls.yaml                                     | c.pem
+          store @a.yaml --data @data                          | leave out --data
+          store @a.yaml --listen nowhere                      | nowhere
+          store @a.yaml --listen 0.0.0.0:0 --duration 1ms     | without TLS
+          store --data @a.yaml --listen 127.0.0.1:0           | a.yaml
+          store restore                                       | BACKUP
+          store restore @none.db @a.yaml                      | no such file
+          store restore @a.yaml @a.yaml                       | it is not a Quorate backup
+          store restore @none.db @a.yaml --data @data         | leave out --data
+          store import nowhere @a.yaml                        | nowhere
+          store import 127.0.0.1:1 @half.yaml                 | the files of all founders [1, 2]
+          store import 127.0.0.1:1 @a.yaml --out @new.backup  | --out founds no store
+          store import 127.0.0.1:1 --out @a.yaml              | it exists
+          store import 127.0.0.1:1 @a.yaml --user root        | --user needs NAME:PASSWORD
+          store import 127.0.0.1:1 @a.yaml --cert @c.pem      | a client certificate and its key go together
+          store import http://127.0.0.1:1 @a.yaml --key @k    | begins with https://
+          """)
+  void badInputGetsOneLineAndLeavesNoData(String line, String message) {
+    assertRefused(line, message);
+    assertThat(folder.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void theToolsOfNodesTakeAMembersFileAndWhatIsInUseIsRefused() {
+    String address;
+    try (Store store = Store.open(StoreConfig.read(folder.resolve("a.yaml")))) {
+      address = store.endpoint().substring("http://".length());
+      store.put("a", new byte[1]).join();
+      assertThat(call("node status @a.yaml").field("group")).isEqualTo("store");
+      assertThat(call("node backup @a.yaml @a.backup").exitCode()).isZero();
+      assertRefused("store @a.yaml", "the log is open in");
+      assertRefused("store restore @a.backup @a.yaml", "the log is open in");
+      assertRefused("store --data @other --listen " + address, address);
+    }
+    assertThat(call("node inspect @a.yaml").field("problem")).isEqualTo("none");
+    assertRefused("store restore @a.backup @a.yaml", "it already has a group store");
+    assertRefused("store import " + address + " --data @other", "no connection");
+    assertThat(call("store restore @a.backup --data @other").field("keys")).isEqualTo("1");
+    assertThat(call("store --data @other --listen 127.0.0.1:0 --duration 1ms"))
+        .matches(done -> done.exitCode() == 0 && done.out().startsWith("serving clients on"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theProcessLogsAndExitsWhenItsDiskIsLost() throws Exception {
+    FutureTask<Invocation> process =
+        new FutureTask<>(
+            () ->
+                Invocation.inFreshJvm(
+                    folder,
+                    List.of("-XX:TieredStopAtLevel=1"),
+                    "store",
+                    "a.yaml",
+                    "--duration",
+                    "5min"));
+    Thread.startVirtualThread(process);
+    while (!process.isDone() && !call("node status @a.yaml").out().contains("leader    1")) {
+      Thread.sleep(50);
+    }
+    Files.move(folder.resolve("data"), folder.resolve("elsewhere"));
+
+    Invocation ended = process.get();
+    assertThat(ended.err())
+        .containsPattern("(?m)^\\d{4}-\\S+Z INFO  .*the leader is node 1$")
+        .contains("quorate: the member has stopped: ", "the log cannot be written")
+        .doesNotContain("SLF4J");
+    assertThat(ended.exitCode()).isEqualTo(ExitCode.VIOLATION);
+  }
+}

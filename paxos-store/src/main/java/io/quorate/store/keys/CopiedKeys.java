@@ -1,0 +1,49 @@
+package io.quorate.store.keys;
+
+import io.quorate.store.proto.KeyValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Collects the keys that another store had at one revision, without their history. */
+public final class CopiedKeys {
+
+  private final long revision;
+  private final List<Version> versions = new ArrayList<>();
+  private long bytes;
+  private long digest;
+
+  public CopiedKeys(long revision) {
+    this.revision = revision;
+  }
+
+  /** Throws IllegalArgumentException unless keys come ascending, and existed at the revision. */
+  public void add(KeyValue entry) {
+    byte[] key = entry.getKey().toByteArray();
+    if (entry.getVersion() < 1
+        || entry.getModRevision() > revision
+        || (!versions.isEmpty() && Arrays.compareUnsigned(versions.getLast().key(), key) >= 0)) {
+      throw new IllegalArgumentException("the keys are not in order, or not of one revision");
+    }
+    byte[] value = entry.getValue().toByteArray();
+    Version version =
+        new Version(
+            key,
+            value,
+            entry.getCreateRevision(),
+            entry.getModRevision(),
+            entry.getVersion(),
+            entry.getLease(),
+            KeyspaceCodec.NO_POSITION,
+            Version.checksum(key, value));
+    versions.add(version);
+    bytes += version.bytes();
+    digest += version.digest();
+  }
+
+  /** They are compacted at the next revision, because the deletes of their own are unknown. */
+  public Keyspace keyspace() {
+    long next = revision + 1;
+    return new Keyspace(KeyIndex.EMPTY.with(versions), History.EMPTY, next, next, bytes, digest);
+  }
+}
