@@ -111,12 +111,17 @@ public final class LiveFabrics {
   public static void start(
       LiveFabric live, LaunchOptions launch, FaultSchedule faults, Consumer<String> logger) {
     live.warnings().forEach(each -> logger.accept("warning: " + each));
+    if (live.fabric().hasPaxos()) {
+      startPaxos(live, launch, faults, logger);
+    }
+    // Frames reach the apps only once the switch processes have installed admission.
     if (live.fabric().hasNetwork()) {
       new LiveNetwork(live, logger).start();
     }
-    if (!live.fabric().hasPaxos()) {
-      return;
-    }
+  }
+
+  private static void startPaxos(
+      LiveFabric live, LaunchOptions launch, FaultSchedule faults, Consumer<String> logger) {
     new RoundTrips(live.fabric()).warnings().forEach(each -> logger.accept("warning: " + each));
     try {
       FabricProcesses.sharing(live, launch, faults).start();

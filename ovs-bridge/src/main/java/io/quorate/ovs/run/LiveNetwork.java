@@ -102,7 +102,12 @@ public final class LiveNetwork {
       }
       FaultPlayer player = new FaultPlayer(injector::inject, logger);
       long originNs = System.nanoTime();
-      Probed probed = probeAround(() -> player.play(faults, originNs, durationNs, _ -> false));
+      Probed probed =
+          probeAround(
+              begin -> {
+                begin.run();
+                player.play(faults, originNs, durationNs, _ -> false);
+              });
       List<History> marks = List.of(MergedHistory.of(List.of(), player.marks(), originNs));
       new LiveTimeline(directory.resolve(LiveTimeline.FILE), live.fabric(), null, marks, originNs)
           .close();
@@ -130,8 +135,12 @@ public final class LiveNetwork {
    */
   record Probed(Reachability reachability, List<String> violations) {}
 
-  /** Probes during some work, which must heal its faults, and again afterwards. */
-  Probed probeAround(Runnable work) throws IOException {
+  /**
+   * Probes during some work, which must heal its faults, and again afterwards.
+   *
+   * @param work is given what begins the probes, to call when its counters and samplers are ready
+   */
+  Probed probeAround(Consumer<Runnable> work) throws IOException {
     Reachability expected = Reachability.expected(live.fabric());
     try (Listeners _ = new Listeners(live)) {
       Set<ReachProbe> earlier = probeDuring(work);
@@ -150,7 +159,7 @@ public final class LiveNetwork {
   }
 
   /** Returns the probes that were answered at least once. */
-  private Set<ReachProbe> probeDuring(Runnable work) {
+  private Set<ReachProbe> probeDuring(Consumer<Runnable> work) {
     List<ReachProbe> probes = ReachProbe.all(live.fabric());
     Set<ReachProbe> answered = new HashSet<>();
     AtomicBoolean done = new AtomicBoolean();
@@ -162,9 +171,10 @@ public final class LiveNetwork {
           } while (!done.get());
         };
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      CompletableFuture<Void> probed = CompletableFuture.runAsync(probing, thread);
+      CompletableFuture<Boolean> begun = new CompletableFuture<>();
+      CompletableFuture<Void> probed = begun.thenRunAsync(probing, thread);
       try {
-        work.run();
+        work.accept(() -> begun.complete(true));
       } finally {
         done.set(true);
       }

@@ -175,10 +175,12 @@ public final class LiveRun {
   /** Ordinary hosts probe each other meanwhile; returns the report's lines about that. */
   private Map<String, String> runLoad(
       LiveLoad load, @Nullable LiveSampling sampling, List<String> problems) throws IOException {
-    Runnable work =
-        () -> load.run(LaunchOptions.of(live).service(), () -> begin(sampling), () -> false);
+    Consumer<Runnable> work =
+        beginProbes ->
+            load.run(
+                LaunchOptions.of(live).service(), () -> begin(sampling, beginProbes), () -> false);
     if (!live.fabric().hasNetwork()) {
-      work.run();
+      work.accept(() -> {});
       return Map.of();
     }
     LiveNetwork.Probed probed = new LiveNetwork(live, logger).probeAround(work);
@@ -189,11 +191,12 @@ public final class LiveRun {
     return lines;
   }
 
-  private long begin(@Nullable LiveSampling sampling) {
+  private long begin(@Nullable LiveSampling sampling, Runnable beginProbes) {
     counters = new RunCounters(live, faults.progress().nextSlots(), logger);
     if (sampling != null) {
       sampling.start();
     }
+    beginProbes.run();
     originNs = System.nanoTime();
     return originNs;
   }
