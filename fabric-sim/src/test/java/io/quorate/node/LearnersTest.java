@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that do not vote until they are promoted. */
 final class LearnersTest {
@@ -187,5 +189,25 @@ final class LearnersTest {
 
   private void assertRefused(CompletableFuture<Void> change, String why) {
     assertThat(cluster.refusal(Reason.INVALID_CHANGE, change)).hasMessageContaining(why);
+  }
+
+  /** The others are connected and silent, as they are when they lag too or have left the group. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aLaggingLearnerAsksEveryMemberInTurn(int answering) {
+    foundWithLearner();
+    cluster.loss =
+        (_, to, frame) ->
+            to == 4 && (holds(frame, Message.Accept.class) || holds(frame, Message.Chosen.class));
+    cluster.propose(1, "b");
+    cluster.run(Duration.ofSeconds(3));
+    cluster.loss = (_, to, frame) -> to != answering && holds(frame, Message.Repair.class);
+    cluster.run(Duration.ofSeconds(5));
+
+    assertThat(cluster.readLocal(4)).isEqualTo("a b");
+  }
+
+  private static boolean holds(NodeFrame frame, Class<? extends Message> kind) {
+    return frame instanceof NodeFrame.Paxos paxos && kind.isInstance(paxos.envelope().message());
   }
 }

@@ -1,7 +1,10 @@
 package io.quorate.node;
 
 import io.quorate.paxos.Replica;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,11 @@ final class CatchUpClient implements SnapshotDownload.Listener {
 
   private long askedSince;
   private long lastAskedAt;
+
+  /** The members that the replica has addressed for this slot, and that wait for their turn. */
+  private final Set<Integer> waiting = new LinkedHashSet<>();
+
+  private long missingSlot;
   private @Nullable SnapshotDownload download;
   private int source;
   private long sourceUntil;
@@ -67,11 +75,17 @@ final class CatchUpClient implements SnapshotDownload.Listener {
     }
     boolean isFirst = asked.isEmpty() || group.now() - lastAskedAt > PATIENCE_TICKS;
     lastAskedAt = group.now();
+    if (isFirst || replica.nextSlot() != missingSlot) {
+      missingSlot = replica.nextSlot();
+      waiting.clear();
+    }
+    waiting.addAll(to);
     if (isFirst || !mayBeAnswering(asked.getFirst())) {
       askedSince = group.now();
-      asked =
-          replica.audience().stream().filter(this::isSending).findFirst().map(List::of).orElse(to);
+      Stream<Integer> sending = replica.audience().stream().filter(this::isSending);
+      asked = Stream.concat(sending, waiting.stream()).limit(1).toList();
     }
+    asked.forEach(waiting::remove);
     return asked;
   }
 
