@@ -187,4 +187,25 @@ final class SlowLinksTest {
 
     assertThat(cluster.time(propose(2, LONG))).isLessThan(Duration.ofMillis(200));
   }
+
+  /** Behind long values, only a later command of the same node shows that one is lost. */
+  @ParameterizedTest
+  @CsvSource({"10, false", "20000, true"})
+  void aLostCommandIsSentAgainWhileOthersKeepSlowSlotsOpen(int otherBytes, boolean isFollowed) {
+    cluster.found();
+    cluster.jitterNs = Duration.ofMillis(100).toNanos();
+    cluster.loss = (_, _, frame) -> frame instanceof NodeFrame.Forward;
+    CompletableFuture<byte[]> lost = cluster.submit(3, "lost");
+    cluster.run(Duration.ofMillis(1));
+    cluster.loss = (_, _, _) -> false;
+    if (isFollowed) {
+      var _ = cluster.submit(3, "later");
+    }
+    while (!lost.isDone()) {
+      var _ = propose(1, otherBytes);
+      cluster.run(Duration.ofMillis(50));
+    }
+
+    assertThat(lost).isCompleted();
+  }
 }

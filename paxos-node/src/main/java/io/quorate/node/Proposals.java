@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.node.RefusedException.Reason;
 import io.quorate.paxos.Replica;
+import io.quorate.paxos.message.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,6 +45,10 @@ final class Proposals implements ReplicatedState.Observer {
   private long openSlot;
 
   private long openedAt;
+
+  /** One more than the last slot for which another member has proposed a long value. */
+  private long longBelow;
+
   private long resendAt;
   private boolean resendNow;
 
@@ -79,6 +84,12 @@ final class Proposals implements ReplicatedState.Observer {
     resendNow = true;
   }
 
+  void onAccept(Message.Accept accept) {
+    if (accept.value().length() >= RetransmissionFilter.LONG_BYTES) {
+      longBelow = Math.max(longBelow, accept.slot() + 1);
+    }
+  }
+
   void flush(int leader, Replica replica) {
     if (state.sessions().isExpired(next)) {
       while (!inFlight.isEmpty()) {
@@ -104,8 +115,8 @@ final class Proposals implements ReplicatedState.Observer {
   }
 
   /**
-   * True if the batches may be crossing a link, or waiting for values that do. The values of other
-   * callers may never end, so they are an excuse only for a while.
+   * True if the batches may be crossing a link, or waiting for long values that do. The values of
+   * other callers may never end, so they are an excuse only for a while.
    */
   private boolean isBehindBulkData(int leader, Replica replica) {
     if (transfers.isSending(leader, BulkLane.COMMANDS)) {
@@ -117,7 +128,9 @@ final class Proposals implements ReplicatedState.Observer {
       openedAt = group.now();
     }
     boolean awaitsQuorum =
-        group.now() - openedAt > 1 && replica.votedBallot(openSlot) == replica.promised().packed();
+        (leader == group.self() || openSlot < longBelow)
+            && group.now() - openedAt > 1
+            && replica.votedBallot(openSlot) == replica.promised().packed();
     return group.now() - startedAt < BULK_TICKS_MAX
         && (awaitsQuorum || transfers.isReceiving(leader, BulkLane.VALUES));
   }
@@ -190,6 +203,14 @@ final class Proposals implements ReplicatedState.Observer {
   public void executed(RequestId first, List<byte @Nullable []> results) {
     if (!inFlight.isEmpty() && inFlight.element().first().equals(first)) {
       finish(results);
+    }
+  }
+
+  /** A batch is lost if a later one has overtaken it, so bulk data is no excuse any more. */
+  @Override
+  public void skipped(RequestId first) {
+    if (first.session() == next.session()) {
+      startedAt = group.now() - BULK_TICKS_MAX;
     }
   }
 

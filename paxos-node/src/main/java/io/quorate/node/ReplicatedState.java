@@ -21,6 +21,9 @@ final class ReplicatedState {
   @FunctionalInterface
   interface Observer {
     void executed(RequestId first, List<byte @Nullable []> results);
+
+    /** Is told of a batch that has come before an earlier one of its session. */
+    default void skipped(RequestId first) {}
   }
 
   private static final byte[] ACCEPTED = new byte[0];
@@ -99,6 +102,9 @@ final class ReplicatedState {
     RequestId first = batch.first();
     ExecutedCommands.Session session = sessions.use(first, nextSlot);
     if (session == null || session.nextSequence != first.sequence()) {
+      if (session != null && session.nextSequence < first.sequence()) {
+        observer.skipped(first);
+      }
       return;
     }
     batch.answered().forEach(sequence -> results.remove(first.session(), sequence));

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 final class RetransmissionFilter {
 
-  private static final int LONG_BYTES = 16 << 10;
+  static final int LONG_BYTES = 16 << 10;
 
   /** The time that a member gets to store a value and to vote. */
   private static final int PATIENCE_TICKS = Ticks.ELECTION / 2;

@@ -179,6 +179,7 @@ final class RunningMember implements ReplicaDriver.Listener {
           when group.node().log().unsyncedBytes() > UNSYNCED_BYTES_MAX -> {
         return;
       }
+      case Message.Accept accept -> proposals.onAccept(accept);
       case Message.Chosen _ -> catchUpClient.heardFrom(peer);
       case Message.Ack ack -> reconfigurer.onAck(peer, ack.deliveredBelow());
       case Message.Trust trust -> onHeartbeat(peer, trust);
