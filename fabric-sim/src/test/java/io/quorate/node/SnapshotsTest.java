@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -270,5 +271,47 @@ final class SnapshotsTest {
       out.write(content);
       out.commit();
     }
+  }
+
+  @Test
+  void aStreamingMachineCanPeekAndReadItsWholeStateInOneCall() {
+    byte[] state = new byte[3 * SnapshotFile.BUFFER_BYTES];
+    Arrays.fill(state, (byte) 7);
+    List<byte[]> restored = new ArrayList<>();
+    cluster.founders = List.of(1);
+    cluster.machines =
+        () ->
+            new StreamingStateMachine() {
+              @Override
+              public byte[] apply(byte[] command) {
+                return command;
+              }
+
+              @Override
+              public byte[] query(byte[] question) {
+                return question;
+              }
+
+              @Override
+              public View freeze() {
+                return out -> out.write(state);
+              }
+
+              @Override
+              public void restore(InputStream in) throws IOException {
+                in.mark(1);
+                assertThat(in.read()).isEqualTo(7);
+                in.reset();
+                byte[] all = new byte[in.available()];
+                restored.add(Arrays.copyOf(all, in.read(all)));
+              }
+            };
+    cluster.found();
+    cluster.propose(1, "a");
+    cluster.get(cluster.group(1).snapshot());
+    cluster.crash(1);
+    cluster.start(1);
+
+    assertThat(restored).containsExactly(state);
   }
 }

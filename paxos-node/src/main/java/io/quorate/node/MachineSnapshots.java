@@ -6,6 +6,7 @@ import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.machine.SnapshotReader;
 import io.quorate.paxos.machine.SnapshotWriter;
 import io.quorate.paxos.machine.StateMachine;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -37,7 +38,8 @@ final class MachineSnapshots {
   /** Replaces the machine's state; the caller has exclusive use of the machine. */
   static void restore(StateMachine machine, InputStream in) throws IOException {
     switch (machine) {
-      case StreamingStateMachine streaming -> streaming.restore(in);
+      case StreamingStateMachine streaming ->
+          streaming.restore(new BufferedInputStream(in, PIECE_BYTES));
       case PiecewiseStateMachine piecewise -> load(piecewise.load(), in);
       default -> machine.restore(in.readAllBytes());
     }

@@ -108,12 +108,13 @@ final class SnapshotFile {
   }
 
   private Optional<Restored> verifyAndLoad(StateMachine machine) throws IOException {
+    long length;
     try (InputStream in = store.open(name, 0)) {
-      new Body(in).transferTo(OutputStream.nullOutputStream());
+      length = new Body(in, 0).transferTo(OutputStream.nullOutputStream());
     } catch (NoSuchFileException _) {
       return Optional.empty();
     }
-    return load(_ -> machine);
+    return load(_ -> machine, length);
   }
 
   /**
@@ -121,6 +122,10 @@ final class SnapshotFile {
    * machine gets bytes before their checksum is verified. Blocks.
    */
   Optional<Restored> load(Target target) throws IOException {
+    return load(target, 0);
+  }
+
+  private Optional<Restored> load(Target target, long knownLength) throws IOException {
     InputStream file;
     try {
       file = store.open(name, 0);
@@ -128,7 +133,7 @@ final class SnapshotFile {
       return Optional.empty();
     }
     try (file) {
-      Body body = new Body(file);
+      Body body = new Body(file, knownLength);
       DataInputStream in = new DataInputStream(body);
       if (in.readInt() != MAGIC) {
         throw new IOException("the file is not a snapshot");
@@ -173,34 +178,43 @@ final class SnapshotFile {
   /** A file without its checksum, which is verified at the end. Closing it does nothing. */
   private final class Body extends InputStream {
     private final InputStream in;
+    private final long knownLength;
     private final CRC32C checksum = new CRC32C();
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int start;
     private int end;
     private long size;
 
-    Body(InputStream in) {
+    /** The length, without the checksum, is 0 if it is not known. */
+    Body(InputStream in, long knownLength) {
       this.in = in;
+      this.knownLength = knownLength;
     }
 
     @Override
     public int read() throws IOException {
-      return available() > 0 ? Byte.toUnsignedInt(buffer[start++]) : -1;
+      return fill() > 0 ? Byte.toUnsignedInt(buffer[start++]) : -1;
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-      int count = Math.min(length, available());
+      int count = Math.min(length, fill());
       System.arraycopy(buffer, start, bytes, offset, count);
       start += count;
       return count == 0 && length > 0 ? -1 : count;
     }
 
-    /**
-     * Is 0 only at the end. The last bytes of the buffer are held back: they may be the checksum.
-     */
     @Override
     public int available() throws IOException {
+      int buffered = fill();
+      return Math.clamp(knownLength - (size - (end - start)), buffered, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns the buffered bytes, which are 0 only at the end. The last ones are held back: they
+     * may be the checksum.
+     */
+    private int fill() throws IOException {
       if (end - start <= Integer.BYTES) {
         System.arraycopy(buffer, start, buffer, 0, end - start);
         end -= start;
