@@ -246,4 +246,21 @@ final class BackupsTest {
     assertThat(slots).isSorted().doesNotHaveDuplicates();
     assertThat(times).isSorted().last().matches(time -> time >= 30_000);
   }
+
+  @Test
+  void aBackupThatWasRefusedBecauseItsMemberHasLeftWritesNothingMore() {
+    cluster.found();
+    cluster.propose(1, "a");
+    cluster.backgroundNs = Duration.ofSeconds(3).toNanos();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Group group = cluster.group(1);
+    CompletableFuture<Backup> backup = group.backup(out);
+    cluster.get(group.barrier().thenCompose(_ -> group.snapshot()));
+    cluster.run(Duration.ofMillis(100));
+    var _ = cluster.node(1).leave(VirtualCluster.GROUP);
+    cluster.refusal(Reason.CLOSED, backup);
+    cluster.run(Duration.ofSeconds(10));
+
+    assertThat(out.size()).isZero();
+  }
 }

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.RefusedException.Reason;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Objects;
@@ -31,7 +32,7 @@ final class BackupJob implements GroupOperation {
     Runnable copy =
         () -> {
           try {
-            result = copy(group.name(), identity, file);
+            result = copy(group.name(), identity, file, whileOpen(request));
             group.later(request::answer);
           } catch (Throwable e) {
             group.later(() -> request.refuse(Reason.FAILED, "cannot write a backup: " + e, e));
@@ -40,9 +41,23 @@ final class BackupJob implements GroupOperation {
     group.node().environment().backups().execute(copy);
   }
 
-  private Backup copy(GroupName name, GroupIdentity identity, SnapshotFile file)
+  /** The caller has its stream back once the request has ended, as when the group is left. */
+  private OutputStream whileOpen(Request request) {
+    return new FilterOutputStream(out) {
+      @Override
+      public void write(byte[] bytes, int offset, int length) throws IOException {
+        if (request.future().isDone()) {
+          throw new IOException("the request has ended");
+        }
+        out.write(bytes, offset, length);
+      }
+    };
+  }
+
+  private static Backup copy(
+      GroupName name, GroupIdentity identity, SnapshotFile file, OutputStream target)
       throws IOException {
-    BackupWriter writer = new BackupWriter(out);
+    BackupWriter writer = new BackupWriter(target);
     var _ =
         file.load(
                 stored -> {
