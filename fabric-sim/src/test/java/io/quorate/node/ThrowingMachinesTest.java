@@ -130,6 +130,29 @@ final class ThrowingMachinesTest {
     assertThat(text(cluster.get(group.propose(bytes("b"))))).isEqualTo("2");
   }
 
+  @Test
+  void aQueryFailsOnlyItselfEvenIfItsExceptionCannotBePrinted() {
+    Journal machine =
+        new Plain() {
+          @Override
+          public byte[] query(byte[] question) {
+            throw new IllegalStateException() {
+              @Override
+              public String getMessage() {
+                enter("getMessage");
+                return "";
+              }
+            };
+          }
+        };
+    Group group = failingIn("getMessage", machine);
+    CompletableFuture<byte[]> read = group.read(bytes(""));
+    cluster.runUntil(read::isDone);
+
+    assertThat(read).isCompletedExceptionally();
+    assertThat(text(cluster.get(group.propose(bytes("b"))))).isEqualTo("2");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"snapshot", "freeze", "writeTo", "release"})
   void aSnapshotIsReportedAndCanBeRepeated(String method) {

@@ -147,6 +147,6 @@ final class LocalQueries {
   }
 
   private static void refuse(Request request, Throwable thrown) {
-    request.refuse(Reason.FAILED, "the query threw " + thrown, thrown);
+    request.refuse(Reason.FAILED, "the query threw " + GroupHost.printable(thrown), thrown);
   }
 }
