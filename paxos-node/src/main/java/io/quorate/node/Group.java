@@ -122,9 +122,9 @@ public final class Group {
   }
 
   /**
-   * Adds a voter, or gives a voter a new address. Completes when that node has joined the group,
-   * has caught up and votes. After an unknown outcome the group keeps waiting for the node, until
-   * it is {@linkplain #remove removed}.
+   * Adds a voter, gives a voter a new address, or promotes a learner. Completes when that node has
+   * joined the group, has caught up and votes. After an unknown outcome the group keeps waiting for
+   * the node, until it is {@linkplain #remove removed}.
    *
    * <p>A group's sole founder refuses this if, after losing its disk, it would not find the group
    * again: it and its peers must be a majority of the voters, or it must have {@linkplain
