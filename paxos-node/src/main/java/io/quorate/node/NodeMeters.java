@@ -76,24 +76,10 @@ final class NodeMeters {
             tag(outcome));
       }
       counter("leader.changes", "New leaders that this node has seen", counters.leaderChanges::sum);
-      counter(
-          "snapshots",
-          "Snapshots written, installed or failed",
-          counters.snapshotsWritten::sum,
-          "result",
-          "written");
-      counter(
-          "snapshots",
-          "Snapshots written, installed or failed",
-          counters.snapshotsInstalled::sum,
-          "result",
-          "installed");
-      counter(
-          "snapshots",
-          "Snapshots written, installed or failed",
-          counters.snapshotsFailed::sum,
-          "result",
-          "failed");
+      String snapshots = "Snapshots written, installed or failed";
+      counter("snapshots", snapshots, counters.snapshotsWritten::sum, "result", "written");
+      counter("snapshots", snapshots, counters.snapshotsInstalled::sum, "result", "installed");
+      counter("snapshots", snapshots, counters.snapshotsFailed::sum, "result", "failed");
       counter("frames.refused", "Malformed frames from peers", counters.framesRefused::sum);
       if (node.environment().disk() instanceof FileDisk disk) {
         addLog(disk);

@@ -38,7 +38,7 @@ final class Transfers {
     return transport.isUnderWay(peer, BulkLane.chunk(groupKey, slot, offset));
   }
 
-  boolean isSendingToAny(List<Integer> peers, BulkLane lane) {
+  private boolean isSendingToAny(List<Integer> peers, BulkLane lane) {
     for (int peer : peers) {
       if (isSending(peer, lane)) {
         return true;
