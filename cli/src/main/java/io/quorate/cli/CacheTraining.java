@@ -1,14 +1,18 @@
 package io.quorate.cli;
 
+import io.quorate.store.Store;
+import io.quorate.store.StoreConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.IntStream;
 
 /**
- * The workload from which the launcher builds its ahead-of-time caches: one for short commands, and
- * one for runs, with every class that a live fabric's processes load.
+ * The workload from which the launcher builds its ahead-of-time caches: one for short commands, one
+ * for the store, and one for runs, with every class that a live fabric's processes load.
  */
 final class CacheTraining {
 
@@ -16,16 +20,26 @@ final class CacheTraining {
   private static final List<String> LIVE =
       List.of("io/quorate/ovs/", "io/netty/channel/", "io/netty/buffer/", "io/netty/util/");
 
+  /** Packages that a store's connections need, to clients and to other members. */
+  private static final List<String> STORE =
+      List.of(
+          "io/netty/handler/codec/http2/",
+          "io/quorate/store/",
+          "io/quorate/trunk/",
+          "io/quorate/node/");
+
+  private static final int STORE_PUTS = 10_000;
+
   private CacheTraining() {}
 
   public static void main(String[] args) throws IOException {
     Main.endOnFault(Thread.currentThread());
     Console console = Console.ofProcess();
     Path home = Path.of(args[1]);
-    if (args[0].equals("short")) {
-      forShortCalls(console, home);
-    } else {
-      forRuns(console, home, args[2]);
+    switch (args[0]) {
+      case "short" -> forShortCalls(console, home);
+      case "store" -> forStores(console, args[2]);
+      default -> forRuns(console, home, args[2]);
     }
     System.exit(0);
   }
@@ -43,10 +57,26 @@ final class CacheTraining {
   private static void forRuns(Console console, Path home, String program) throws IOException {
     String fabric = home.resolve("fabrics/wan-three.yaml").toString();
     var _ = Main.run(console, "run", fabric, "--no-out", "--duration", "2s");
+    loadAll(program, LIVE);
+  }
+
+  private static void forStores(Console console, String program) throws IOException {
+    var _ = Main.run(console, "store", "--help");
+    try (Store store = Store.open(StoreConfig.temporary())) {
+      IntStream.range(0, STORE_PUTS)
+          .mapToObj(i -> store.put("/key/" + i * 7_919 % STORE_PUTS, new byte[100]))
+          .toList()
+          .forEach(CompletableFuture::join);
+      var _ = store.list("/key/1").join();
+    }
+    loadAll(program, STORE);
+  }
+
+  private static void loadAll(String program, List<String> packages) throws IOException {
     try (JarFile jar = new JarFile(program)) {
       jar.stream()
           .map(JarEntry::getName)
-          .filter(each -> each.endsWith(".class") && LIVE.stream().anyMatch(each::startsWith))
+          .filter(each -> each.endsWith(".class") && packages.stream().anyMatch(each::startsWith))
           .forEach(CacheTraining::load);
     }
   }

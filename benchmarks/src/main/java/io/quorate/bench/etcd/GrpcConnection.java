@@ -53,8 +53,8 @@ final class GrpcConnection {
 
   private final SocketChannel socket;
   private final Http2HeadersEncoder hpack = new DefaultHttp2HeadersEncoder();
-  private final ByteBuf in = Unpooled.directBuffer(256 << 10);
-  private final ByteBuf out = Unpooled.directBuffer(64 << 10);
+  private final ByteBuf in;
+  private final ByteBuf out;
   private final IntObjectMap<Stream> streams = new IntObjectHashMap<>();
   private final Deque<Data> unsent = new ArrayDeque<>();
   private int nextStream = 1;
@@ -64,6 +64,8 @@ final class GrpcConnection {
   GrpcConnection(InetSocketAddress server) throws IOException {
     socket = SocketChannel.open(server).setOption(StandardSocketOptions.TCP_NODELAY, true);
     socket.configureBlocking(false);
+    in = Unpooled.directBuffer(256 << 10);
+    out = Unpooled.directBuffer(64 << 10);
     out.writeBytes(Http2CodecUtil.connectionPrefaceBuf());
     frame(6, Http2FrameTypes.SETTINGS, 0, 0)
         .writeShort(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE)

@@ -33,6 +33,7 @@ final class KeyIndex {
   /** The last revision at which a key here was created or deleted. */
   private final long lastTurnover;
 
+  /** No tombstone here is older. It may be too low, until the next sweep. */
   private final long oldestTombstone;
 
   private KeyIndex(Version[] versions, KeyIndex[] children) {
@@ -61,6 +62,20 @@ final class KeyIndex {
     int size = versions.length + children.length;
     this.firstKey = size == 0 ? new byte[0] : keyAt(0);
     this.lastKey = size == 0 ? firstKey : isLeaf() ? keyAt(size - 1) : children[size - 1].lastKey;
+  }
+
+  /**
+   * A node after a put, whose sums follow from the old ones without a look at its other entries.
+   */
+  private KeyIndex(KeyIndex old, Version[] versions, KeyIndex[] children, Version put) {
+    byte[] key = put.key();
+    this.versions = versions;
+    this.children = children;
+    this.liveKeys = old.liveKeys + (put.number() == 1 ? 1 : 0);
+    this.lastTurnover = Math.max(old.lastTurnover, put.createRevision());
+    this.oldestTombstone = old.oldestTombstone;
+    this.firstKey = Arrays.compareUnsigned(key, old.firstKey) < 0 ? key : old.firstKey;
+    this.lastKey = Arrays.compareUnsigned(key, old.lastKey) > 0 ? key : old.lastKey;
   }
 
   private boolean isLeaf() {
@@ -167,6 +182,39 @@ final class KeyIndex {
       }
       return leaf.versions[at++];
     }
+  }
+
+  /** Adds the version that a put has made. */
+  KeyIndex with(Version put) {
+    KeyIndex changed = withoutSplitting(put);
+    return changed != null ? changed : with(List.of(put));
+  }
+
+  /** Null if the key is new and its leaf is full or empty. */
+  private @Nullable KeyIndex withoutSplitting(Version put) {
+    int at = floor(put.key());
+    if (!isLeaf()) {
+      KeyIndex child = children[Math.max(0, at)].withoutSplitting(put);
+      return child == null
+          ? null
+          : new KeyIndex(this, versions, replace(children, Math.max(0, at), child), put);
+    }
+    if (at >= 0 && Arrays.equals(keyAt(at), put.key())) {
+      return new KeyIndex(this, replace(versions, at, put), children, put);
+    }
+    if (versions.length == 0 || versions.length == FAN_OUT) {
+      return null;
+    }
+    Version[] longer = Arrays.copyOf(versions, versions.length + 1);
+    System.arraycopy(versions, at + 1, longer, at + 2, versions.length - at - 1);
+    longer[at + 1] = put;
+    return new KeyIndex(this, longer, children, put);
+  }
+
+  private static <T> T[] replace(T[] entries, int at, T entry) {
+    T[] copy = entries.clone();
+    copy[at] = entry;
+    return copy;
   }
 
   /** Adds or replaces versions, which must be of different keys and sorted by them. */

@@ -179,7 +179,7 @@ public final class Keyspace {
             Version.checksum(key, value));
     History longer = history.extended(1);
     longer.set(version, replaced);
-    return changed(List.of(version), longer, at);
+    return changed(List.of(version), index.with(version), longer, at);
   }
 
   /**
@@ -201,17 +201,17 @@ public final class Keyspace {
       longer.set(tombstone, replaced);
       tombstones.add(tombstone);
     }
-    return changed(tombstones, longer, at);
+    return changed(tombstones, index.with(tombstones), longer, at);
   }
 
-  private Keyspace changed(List<Version> versions, History longer, long at) {
+  private Keyspace changed(List<Version> versions, KeyIndex newIndex, History longer, long at) {
     long newBytes = bytes;
     long newDigest = digest;
     for (Version version : versions) {
       newBytes += version.bytes();
       newDigest += version.digest();
     }
-    return new Keyspace(index.with(versions), longer, at, compacted, newBytes, newDigest);
+    return new Keyspace(newIndex, longer, at, compacted, newBytes, newDigest);
   }
 
   /**
