@@ -1,30 +1,46 @@
 package io.quorate.store.service;
 
 import io.netty.util.AsciiString;
-import io.netty.util.concurrent.Future;
+import io.quorate.node.GroupStatus;
 import io.quorate.store.rpc.Call;
 import io.quorate.store.status.EtcdError;
 import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Honours the metadata {@code hasleader}: a member without a leader refuses such a call, and soon
- * ends those that are open, so that a watch on a member that is cut off does not just stay silent.
+ * Honours the metadata {@code hasleader}: a member that has been without a leader for a while
+ * refuses such a call and ends those that are open, so that a watch there does not just stay
+ * silent.
+ *
+ * <p>An ordinary election must not count. The watches of a leader that dies arrive at the others
+ * just then, and etcd's clients give up a watch that is refused.
  */
 public final class LeaderGuard implements Consumer<Call> {
-
   private static final AsciiString HAS_LEADER = AsciiString.cached("hasleader");
-
-  /** An ordinary election is over sooner, and ends no call. */
   private static final int ELECTION_TIMEOUTS = 3;
 
-  private final Backend backend;
-  private final long electionMs;
+  private final long electionNs;
+  private volatile OptionalLong leaderlessSinceNs = OptionalLong.empty();
 
   public LeaderGuard(Backend backend, Duration electionTimeout) {
-    this.backend = backend;
-    this.electionMs = electionTimeout.toMillis();
+    this.electionNs = electionTimeout.toNanos();
+    backend.group().onChange(this::onStatus);
+  }
+
+  private void onStatus(GroupStatus status) {
+    leaderlessSinceNs =
+        status.leader() != 0
+            ? OptionalLong.empty()
+            : OptionalLong.of(leaderlessSinceNs.orElse(System.nanoTime()));
+  }
+
+  private boolean isCutOff() {
+    OptionalLong since = leaderlessSinceNs;
+    return since.isPresent()
+        && System.nanoTime() - since.getAsLong() >= ELECTION_TIMEOUTS * electionNs;
   }
 
   @Override
@@ -32,29 +48,19 @@ public final class LeaderGuard implements Consumer<Call> {
     if (!"true".equals(call.metadata(HAS_LEADER))) {
       return;
     }
-    if (!backend.hasLeader()) {
+    if (isCutOff()) {
       throw EtcdError.NO_LEADER.exception();
     }
     Future<?> timer =
         call.executor()
-            .scheduleWithFixedDelay(new Check(call), electionMs, electionMs, TimeUnit.MILLISECONDS);
+            .scheduleWithFixedDelay(
+                () -> check(call), electionNs, electionNs, TimeUnit.NANOSECONDS);
     call.whenClosed(() -> timer.cancel(false));
   }
 
-  private final class Check implements Runnable {
-    private final Call call;
-    private int timesWithout;
-
-    Check(Call call) {
-      this.call = call;
-    }
-
-    @Override
-    public void run() {
-      timesWithout = backend.hasLeader() ? 0 : timesWithout + 1;
-      if (timesWithout >= ELECTION_TIMEOUTS) {
-        call.fail(EtcdError.NO_LEADER.exception());
-      }
+  private void check(Call call) {
+    if (isCutOff()) {
+      call.fail(EtcdError.NO_LEADER.exception());
     }
   }
 }
