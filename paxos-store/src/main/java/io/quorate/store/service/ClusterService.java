@@ -2,6 +2,7 @@ package io.quorate.store.service;
 
 import io.quorate.node.Group;
 import io.quorate.node.GroupReport;
+import io.quorate.node.RefusedException;
 import io.quorate.store.proto.ClusterProto;
 import io.quorate.store.proto.Member;
 import io.quorate.store.proto.MemberAddRequest;
@@ -101,7 +102,7 @@ final class ClusterService {
             .build();
     return backend
         .await(from, group.addLearner(id, address.toString()))
-        .thenCompose(_ -> request.getIsLearner() ? members(from) : begun(from, group.promote(id)))
+        .thenCompose(_ -> request.getIsLearner() ? members(from) : makeVoter(from, id))
         .thenApply(
             all ->
                 MemberAddResponse.newBuilder()
@@ -109,6 +110,25 @@ final class ClusterService {
                     .setMember(added)
                     .addAllMembers(all.getMembersList())
                     .build());
+  }
+
+  /** If the group refuses another voter, no learner is left behind. */
+  private CompletableFuture<MembersResponse> makeVoter(Origin from, int id) {
+    CompletableFuture<Void> promotion = group.promote(id);
+    return begun(from, promotion)
+        .exceptionallyCompose(
+            failure ->
+                isInvalid(promotion)
+                    ? backend
+                        .await(from, group.remove(id))
+                        .thenCompose(_ -> CompletableFuture.failedFuture(failure))
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private static boolean isInvalid(CompletableFuture<?> change) {
+    return change.isCompletedExceptionally()
+        && change.exceptionNow() instanceof RefusedException refusal
+        && refusal.reason() == RefusedException.Reason.INVALID_CHANGE;
   }
 
   /** For a change that completes only when a node runs: answers once it is in the log. */
@@ -158,12 +178,21 @@ final class ClusterService {
             report -> {
               GroupReport.Member member = find(request.getID(), report);
               requireUnused(address, member.id(), report);
-              return begun(
-                  from,
-                  member.role() == GroupReport.Role.LEARNER
-                      ? group.addLearner(member.id(), address.toString())
-                      : group.add(member.id(), address.toString()));
+              return member.role() == GroupReport.Role.LEARNER
+                  ? moveLearner(from, member.id(), address.toString())
+                  : begun(from, group.add(member.id(), address.toString()));
             });
+  }
+
+  /** A new voter looks like a learner until it has caught up, but the group knows what it is. */
+  private CompletableFuture<MembersResponse> moveLearner(Origin from, int id, String address) {
+    CompletableFuture<Void> change = group.addLearner(id, address);
+    return begun(from, change)
+        .exceptionallyCompose(
+            failure ->
+                isInvalid(change)
+                    ? begun(from, group.add(id, address))
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<GroupReport> reportForRoot(Origin from) {
