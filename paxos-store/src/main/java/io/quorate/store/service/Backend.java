@@ -40,6 +40,7 @@ public final class Backend {
   private final StoreLimits limits;
   private final StoreMachine machine;
   private final Group group;
+  private final StopGuard stopGuard;
   private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
 
@@ -53,6 +54,7 @@ public final class Backend {
     this.machine = new StoreMachine(keys -> compactionListeners.forEach(each -> each.accept(keys)));
     this.group = node.join(GROUP, machine);
     group.onChange(_ -> refreshIdentity());
+    this.stopGuard = new StopGuard(group, failure);
   }
 
   private void refreshIdentity() {
@@ -95,6 +97,10 @@ public final class Backend {
   /** Those that are told, on the node's loop, of each keyspace that is about to be compacted. */
   List<Consumer<Keyspace>> compactionListeners() {
     return compactionListeners;
+  }
+
+  StopGuard stopGuard() {
+    return stopGuard;
   }
 
   public boolean hasLeader() {
@@ -185,9 +191,11 @@ public final class Backend {
    * will do, at once. The caller's rights are not checked.
    */
   CompletableFuture<Keyspace> keys(Origin from, boolean mayBeOld) {
-    return mayBeOld
-        ? CompletableFuture.completedFuture(machine.keys())
-        : await(from, group.barrier()).thenApply(_ -> machine.keys());
+    if (mayBeOld) {
+      stopGuard.requireRunning();
+      return CompletableFuture.completedFuture(machine.keys());
+    }
+    return await(from, group.barrier()).thenApply(_ -> machine.keys());
   }
 
   /** Moves a request of the group to the caller's executor, and gives it etcd's errors. */

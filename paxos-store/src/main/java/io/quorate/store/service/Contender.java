@@ -110,6 +110,7 @@ final class Contender {
 
   private void entered(LeaderKey place) {
     call.whenClosed(() -> leave(place));
+    services.backend().stopGuard().add(call);
     look(place);
   }
 

@@ -146,6 +146,7 @@ final class ElectionService {
     private @Nullable Version announced;
 
     Observation(Call call) {
+      services.backend().stopGuard().add(call);
       this.call = call;
       this.session = services.watches().open(call.executor(), call::isWritable, this::onResponse);
       call.whenClosed(session::close);

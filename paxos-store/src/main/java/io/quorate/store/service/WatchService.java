@@ -63,6 +63,7 @@ public final class WatchService {
     private int counted;
 
     WatchCall(Call call) {
+      backend.stopGuard().add(call);
       this.call = call;
       this.from = Origin.of(call);
       this.session = open(call.executor(), call::isWritable, this::send);
