@@ -60,6 +60,7 @@
                            build. JNA is forced to a version that JDK 25 loads without complaint.
       openflowj            tests only: a second opinion on our OpenFlow codec, without what it drags along.
                            Its Netty is replaced by ours; Guava is what its classes touch.
+      jetcd                tests only: a real client of the store.
       JMH, HdrHistogram    benchmarks and latency percentiles.
       MicroRaft            benchmarks only: the peer beside the core's figure.
       Aeron, Apache Ratis, SOFAJRaft   benchmarks only: the peers beside three durable nodes.
@@ -95,6 +96,7 @@
     <jna.version>5.19.1</jna.version>
     <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <jetcd.version>0.8.7</jetcd.version>
     <gson.version>2.15.0</gson.version>
     <lz4.version>1.14.1</lz4.version>
     <openflowj.version>3.6.605</openflowj.version>
