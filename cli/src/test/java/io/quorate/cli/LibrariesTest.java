@@ -41,10 +41,11 @@ final class LibrariesTest {
    * against already: {@code HistoryEvent} is another name for the checkers' {@code Event}; {@code
    * Verdict} is also what a switch's program says of a frame, and {@code Step} one of a cycle of
    * transactions. {@code Group} is the term of both OpenFlow and replication. The simulator's
-   * {@code Workload} and {@code Change} were released under these names.
+   * {@code Workload} and {@code Change} were released under these names. {@code Store} is both the
+   * key-value store and what a switch app remembers.
    */
   private static final Set<String> SHARED_NAMES =
-      Set.of("Event", "Verdict", "Step", "Group", "Workload", "Change");
+      Set.of("Event", "Verdict", "Step", "Group", "Workload", "Change", "Store");
 
   static Stream<String> libraries() throws IOException {
     return found(MODULE, "pom.xml").filter(each -> !NO_LIBRARIES.contains(each));

@@ -26,7 +26,7 @@ final class StoreVerbTest {
 
   @BeforeEach
   void writeFiles() throws IOException {
-    Files.writeString(folder.resolve("a.yaml"), MEMBER);
+    Files.writeString(folder.resolve("a.yaml"), MEMBER + "name: zürich-1");
     Files.writeString(
         folder.resolve("half.yaml"), MEMBER + "peers: [{id: 2, address: '127.0.0.1:1'}]");
     Files.writeString(folder.resolve("typo.yaml"), MEMBER + "memroy: 1GiB");

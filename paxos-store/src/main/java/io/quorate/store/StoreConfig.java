@@ -147,7 +147,7 @@ public final class StoreConfig {
 
   /** The member's name in the list of members; by default {@code member-ID}. */
   public StoreConfig withName(String name) {
-    if (!name.matches("[\\w.-]{1,100}")) {
+    if (!name.matches("[\\p{L}\\p{M}\\w.-]{1,100}")) {
       throw new IllegalArgumentException(
           "a member's name must be 1 to 100 letters, digits, dots, hyphens and underscores");
     }
