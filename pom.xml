@@ -56,6 +56,8 @@
       Protocol Buffers     the messages of etcd's API, and their JSON form, for which it needs Gson.
       lz4-java             compression on trunks: the maintained successor of org.lz4. Only its pure Java codec is used.
       SLF4J, Micrometer    a node's log lines and meters, for whichever back ends its program uses.
+      Prometheus client    the store's /metrics, through Micrometer's registry and in the version that it asks for.
+                           Only the text format: the binary one brings 2 MB of its own.
       Pcap4J, JNA          the portable raw port of the bridge; in tests an independent reader of the packets that we
                            build. JNA is forced to a version that JDK 25 loads without complaint.
       openflowj            tests only: a second opinion on our OpenFlow codec, without what it drags along.
@@ -102,6 +104,7 @@
     <openflowj.version>3.6.605</openflowj.version>
     <guava.version>33.8.0-jre</guava.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jmh.version>1.37</jmh.version>
     <microraft.version>0.7</microraft.version>
@@ -252,6 +255,22 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-formats</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
