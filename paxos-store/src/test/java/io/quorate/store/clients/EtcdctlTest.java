@@ -26,7 +26,8 @@ class EtcdctlTest {
   @BeforeAll
   static void start() throws Exception {
     Program.assumeInstalled("etcdctl");
-    store = new StoreProcesses(folder, 3, "request-timeout: 60s\nmemory: 4MiB");
+    store =
+        new StoreProcesses(folder, 3, "request-timeout: 60s\nelection-timeout: 7s\nmemory: 4MiB");
     follower = Etcdctl.of(folder, store.endpoint(store.leader() % 3 + 1));
     all = Etcdctl.of(folder, store.endpoints());
   }

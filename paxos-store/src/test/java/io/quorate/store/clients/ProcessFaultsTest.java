@@ -73,7 +73,7 @@ class ProcessFaultsTest {
           () -> {
             fill(disk.resolve("ballast"));
             growLog(store.endpoint(2));
-            assertThat(store.status(1)).contains("leader=0", "No space left on device");
+            assertThat(store.status(1)).contains("leader=0", "the disk has no room for the log");
           });
       load.awaitCommits(allBut(1));
       load.awaitWatchers(2);
