@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,7 @@ public final class KeyspaceCodec {
     long revision = in.readInt64();
     long compacted = in.readInt64();
     int changes = in.readInt32();
+    require(compacted <= revision);
     List<Version> latest = new ArrayList<>();
     List<Change> history = new ArrayList<>();
     long bytes = 0;
@@ -70,6 +72,7 @@ public final class KeyspaceCodec {
       Version replaced = null;
       for (int i = 0; i < versions; i++) {
         Version version = readVersion(key, compacted, in);
+        require(version.revision() <= revision && (replaced == null || isNext(version, replaced)));
         if (version.revision() >= compacted) {
           require(version.position() >= 0 && version.position() < changes);
           history.add(new Change(version, replaced));
@@ -87,7 +90,14 @@ public final class KeyspaceCodec {
 
   private record Change(Version version, @Nullable Version replaced) {}
 
-  private static History historyOf(List<Change> changes) {
+  private static boolean isNext(Version version, Version replaced) {
+    return version.position() > replaced.position() && version.revision() >= replaced.revision();
+  }
+
+  private static History historyOf(List<Change> changes) throws IOException {
+    BitSet positions = new BitSet(changes.size());
+    changes.forEach(change -> positions.set((int) change.version().position()));
+    require(positions.cardinality() == changes.size());
     History history = changes.isEmpty() ? History.EMPTY : History.EMPTY.extended(changes.size());
     changes.forEach(change -> history.set(change.version(), change.replaced()));
     return history;

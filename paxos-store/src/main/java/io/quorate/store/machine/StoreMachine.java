@@ -32,6 +32,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -46,10 +47,13 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   static final long TTL_SECONDS_MIN = 2;
   static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
+  /** So that the end of a lease cannot overflow, whatever time a command brings. */
+  private static final long TIME_MS_MAX = Long.MAX_VALUE / 2;
+
   /** The rest wait for the next command, so that many leases ending together stall nobody. */
   private static final int EXPIRIES_PER_COMMAND = 2_000;
 
-  private final Consumer<Keyspace> beforeCompaction;
+  private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
   private Leases leases = new Leases();
   private long timeMs;
   private volatile Keyspace keys = Keyspace.EMPTY;
@@ -57,18 +61,12 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   private volatile Cluster cluster = Cluster.NEW;
   private volatile long untilNextExpiryMs = Long.MAX_VALUE;
 
-  public StoreMachine() {
-    this(_ -> {});
-  }
-
   /**
-   * A machine for a member with watches.
-   *
-   * @param beforeCompaction is given what is about to be compacted, so that watches which are only
-   *     a moment behind can still read it; it must not block
+   * Those that are given each keyspace which is about to be compacted, so that watches which are
+   * only a moment behind can still read it. They must not block. Any thread may change the list.
    */
-  public StoreMachine(Consumer<Keyspace> beforeCompaction) {
-    this.beforeCompaction = beforeCompaction;
+  public List<Consumer<Keyspace>> compactionListeners() {
+    return compactionListeners;
   }
 
   /** The keys after the last command. Any thread may call this. */
@@ -122,7 +120,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   }
 
   private Message execute(StoreCommand command, long nowMs) {
-    timeMs = Math.max(timeMs, nowMs);
+    timeMs = Math.clamp(nowMs, Math.min(timeMs, TIME_MS_MAX), TIME_MS_MAX);
     expireLeases();
     try {
       return write(authorized(command));
@@ -232,7 +230,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     if (revision > keys.revision()) {
       throw EtcdError.FUTURE_REVISION.exception();
     }
-    beforeCompaction.accept(keys);
+    compactionListeners.forEach(each -> each.accept(keys));
     keys = keys.compact(revision);
     return change(cluster.withFull(false));
   }

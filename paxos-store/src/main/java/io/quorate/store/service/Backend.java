@@ -18,12 +18,9 @@ import io.quorate.store.proto.StoreCommand;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import io.quorate.store.status.StatusException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +38,6 @@ public final class Backend {
   private final StoreMachine machine;
   private final Group group;
   private final StopGuard stopGuard;
-  private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
 
   /** The header without its revision. */
@@ -49,10 +45,19 @@ public final class Backend {
 
   /** Joins the group, and returns when the machine has what is on this node's disk. */
   public Backend(Node node, StoreLimits limits) {
+    this(node, new StoreMachine(), limits);
+  }
+
+  private Backend(Node node, StoreMachine machine, StoreLimits limits) {
+    this(node.id(), machine, node.join(GROUP, machine), limits);
+  }
+
+  /** For a member that has joined already. */
+  public Backend(int id, StoreMachine machine, Group group, StoreLimits limits) {
     this.limits = limits;
-    this.identity = ResponseHeader.newBuilder().setMemberId(node.id()).build();
-    this.machine = new StoreMachine(keys -> compactionListeners.forEach(each -> each.accept(keys)));
-    this.group = node.join(GROUP, machine);
+    this.identity = ResponseHeader.newBuilder().setMemberId(id).build();
+    this.machine = machine;
+    this.group = group;
     group.onChange(_ -> refreshIdentity());
     this.stopGuard = new StopGuard(group, failure);
   }
@@ -92,11 +97,6 @@ public final class Backend {
 
   public StoreMachine machine() {
     return machine;
-  }
-
-  /** Those that are told, on the node's loop, of each keyspace that is about to be compacted. */
-  List<Consumer<Keyspace>> compactionListeners() {
-    return compactionListeners;
   }
 
   StopGuard stopGuard() {

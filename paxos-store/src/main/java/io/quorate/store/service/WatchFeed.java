@@ -26,7 +26,7 @@ final class WatchFeed {
   WatchFeed(Backend backend, EventExecutor loop) {
     this.backend = backend;
     this.loop = loop;
-    backend.compactionListeners().add(compactionListener);
+    backend.machine().compactionListeners().add(compactionListener);
     this.watchers = new Watchers(backend.machine().keys(), backend::header);
     this.registration = backend.group().onApplied(_ -> refreshSoon());
   }
@@ -63,7 +63,7 @@ final class WatchFeed {
       return false;
     }
     registration.close();
-    backend.compactionListeners().remove(compactionListener);
+    backend.machine().compactionListeners().remove(compactionListener);
     return true;
   }
 }
