@@ -187,6 +187,12 @@ public final class PaxosGroupBuilder extends Draft {
     return this;
   }
 
+  /** The state machine in the switches; only with {@link Service.Delivery#STATE_MACHINE}. */
+  public PaxosGroupBuilder machine(Service.Machine machine) {
+    service.put("machine", machine == Service.Machine.STORE ? "store" : "kv");
+    return this;
+  }
+
   /** The number of hosts that must give the same reply before the client gets it. */
   public PaxosGroupBuilder agree(int replies) {
     service.put("agree", replies);

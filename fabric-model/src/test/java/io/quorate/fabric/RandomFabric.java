@@ -47,8 +47,15 @@ public final class RandomFabric {
         delivery == Service.Delivery.STATE_MACHINE
             ? 1
             : (int) hosts.stream().filter(h -> h.role() == Host.Role.SERVICE).count();
+    boolean isStore = delivery == Service.Delivery.STATE_MACHINE && groupId % 2 == 0;
     Service service =
-        new Service(0x0b000001, 0x0600000000ffL, port(), delivery, 1 + random.nextInt(answering));
+        new Service(
+            0x0b000001,
+            0x0600000000ffL,
+            port(),
+            delivery,
+            1 + random.nextInt(answering),
+            isStore ? Service.Machine.STORE : Service.Machine.KEY_VALUE);
     List<Switch> switches = nodes.stream().map(node -> numbered(node, links)).toList();
     return new Fabric(
         name(),

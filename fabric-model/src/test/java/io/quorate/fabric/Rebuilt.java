@@ -34,6 +34,7 @@ final class Rebuilt {
       case SERVICE ->
           builder.serviceHost(
               host.attachedTo(), host.name(), one -> addresses(one, host).group(host.group()));
+      case PLAIN -> throw new IllegalArgumentException("a random fabric has no plain hosts");
     }
   }
 
@@ -97,6 +98,8 @@ final class Rebuilt {
         .delivery(service.delivery());
     if (service.delivery() == Service.Delivery.PACKETS) {
       builder.agree(service.agree());
+    } else {
+      builder.machine(service.machine());
     }
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.campaign.NodeScenarios;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Scenario;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.campaign.NodeScenarios;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.run.Outputs;

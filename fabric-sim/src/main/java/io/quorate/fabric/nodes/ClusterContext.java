@@ -10,11 +10,13 @@ import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.trace.TraceEvent;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the parts of a {@link NodeCluster} share.
  *
  * @param description the fabric with its group, whose members and timing the nodes take
+ * @param program null if clients call the group themselves
  * @param random the run's generator; every component splits its own from it
  */
 public record ClusterContext(
@@ -22,6 +24,7 @@ public record ClusterContext(
     Fabric description,
     Workload workload,
     OwnMachine machine,
+    @Nullable NodeProgram program,
     SeededRandom random,
     HistoryRecorder history,
     ClusterWatcher watcher) {
@@ -32,7 +35,7 @@ public record ClusterContext(
     return scale + random.nextLong(scale);
   }
 
-  Simulator simulator() {
+  public Simulator simulator() {
     return network.simulator();
   }
 

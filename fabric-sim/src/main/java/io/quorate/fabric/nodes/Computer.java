@@ -132,6 +132,10 @@ final class Computer implements SwitchFaults {
     process.request(request, then);
   }
 
+  NodeProgram.Server server() {
+    return process.server();
+  }
+
   /** What its node reports, in one line. */
   String describe() {
     return name + (isUp() ? ": " + NodeProcess.describe(status()) : " is not up");

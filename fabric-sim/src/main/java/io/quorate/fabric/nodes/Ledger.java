@@ -20,6 +20,9 @@ final class Ledger {
   @SuppressWarnings("ArrayRecordComponent") // Entries are never compared or printed.
   private record Entry(int operation, byte[] command, Stamp stamp, byte[] result, long digest) {}
 
+  /** In place of an operation's number, for the requests of a {@link NodeProgram}. */
+  static final int NO_OPERATION = -1;
+
   private static final int SHOWN_MAX = 200;
 
   private final ClusterContext context;
@@ -36,6 +39,11 @@ final class Ledger {
     this.context = context;
     this.single = context.machine().copies().get();
     this.initialDigest = single.digest();
+  }
+
+  /** True if the group's requests are the clients' operations, and carry their numbers. */
+  boolean hasOperations() {
+    return context.program() == null;
   }
 
   int size() {
@@ -79,7 +87,7 @@ final class Ledger {
       append(operation, command, stamp);
     }
     Entry entry = entries.get(index);
-    if (entry.operation() != operation) {
+    if (entry.operation() != operation || !Arrays.equals(command, entry.command())) {
       context.violated(
           NodeInvariant.SAME_COMMANDS,
           "%s applied %s in place of %s".formatted(member, show(command), show(entry.command())));
@@ -97,7 +105,7 @@ final class Ledger {
     }
   }
 
-  private void append(int operation, byte[] command, Stamp stamp) {
+  private void noteExecuted(int operation, byte[] command) {
     if (executed.get(operation) || refused.get(operation)) {
       context.violated(
           NodeInvariant.SAME_COMMANDS,
@@ -105,6 +113,12 @@ final class Ledger {
     }
     executed.set(operation);
     context.history().position(operation, position(2L * entries.size() + 1, operation));
+  }
+
+  private void append(int operation, byte[] command, Stamp stamp) {
+    if (hasOperations()) {
+      noteExecuted(operation, command);
+    }
     entries.add(
         call(
             () -> "apply(" + show(command) + ") of a single copy",
@@ -116,6 +130,9 @@ final class Ledger {
                     WatchedMachine.applyTo(single, command.clone(), stamp).clone(),
                     single.digest())));
     context.watcher().applied(entries.size() - 1, command);
+    if (context.program() != null) {
+      context.program().applied(command, stamp, entries.getLast().result());
+    }
   }
 
   /** Questions come between two commands, and among themselves in the order of their calls. */
@@ -128,7 +145,9 @@ final class Ledger {
    * come later from a frozen view. The answer of a member that lags is left to the history's check.
    */
   Consumer<byte[]> asked(WatchedMachine member, int operation, byte[] question) {
-    context.history().position(operation, position(2L * member.commands(), operation));
+    if (hasOperations()) {
+      context.history().position(operation, position(2L * member.commands(), operation));
+    }
     requireUnchanged(member, () -> "query(" + show(question) + ")");
     if (member.commands() < entries.size()) {
       return _ -> {};

@@ -6,6 +6,7 @@ import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.client.RequestPlan;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.node.Group;
 import io.quorate.node.RefusedException;
 import io.quorate.node.RequestId;
 import io.quorate.node.UnknownOutcomeException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -187,11 +189,17 @@ final class NodeClient {
       made.add(
           new ListedRequest(Integer.toString(process), startNs, text, at.toString(), deadlineNs));
       log(at, TraceEvent.Kind.REQUEST, () -> text);
-      byte[] request = WatchedMachine.numbered(number, bytes);
-      Duration deadline = Duration.ofNanos(deadlineNs);
       at.<byte[]>request(
-          group -> isQuestion ? group.read(request, deadline) : group.propose(request, deadline),
+          group ->
+              context.program() == null
+                  ? call(group, Duration.ofNanos(deadlineNs))
+                  : at.server().serve(bytes, deadlineNs),
           (reply, failure) -> onOutcome(at, reply, failure));
+    }
+
+    private CompletableFuture<byte[]> call(Group group, Duration deadline) {
+      byte[] request = WatchedMachine.numbered(number, bytes);
+      return isQuestion ? group.read(request, deadline) : group.propose(request, deadline);
     }
 
     private void retry(Computer at, RequestId original) {

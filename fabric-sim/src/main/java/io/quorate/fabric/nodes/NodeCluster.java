@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A user's state machine in a node for each member of the fabric's group, with clients and an
@@ -27,7 +28,11 @@ public final class NodeCluster {
   public interface Waiting {
 
     /** Runs until the condition holds. Returns false if the run has ended first, or fails now. */
-    boolean until(BooleanSupplier condition, String otherwise);
+    boolean until(BooleanSupplier condition, Supplier<String> otherwise);
+
+    default boolean until(BooleanSupplier condition, String otherwise) {
+      return until(condition, () -> otherwise);
+    }
   }
 
   /** How long a step of the recovery waits for listed requests that are not yet due. */
@@ -85,6 +90,9 @@ public final class NodeCluster {
    * start.
    */
   public void start() {
+    if (context.program() != null) {
+      context.program().begin(context);
+    }
     computers.forEach(Computer::powerOn);
     operator.pollLater();
     int leader = context.group().node(context.group().leader());
@@ -112,8 +120,16 @@ public final class NodeCluster {
                   () -> clients.stream().allMatch(NodeClient::isIdle), "a request did not end")
               && waiting.until(
                   () -> operator.wanted().stream().allMatch(Computer::isCaughtUp),
-                  "a member did not catch up");
+                  "a member did not catch up")
+              && finishesProgram(waiting);
     }
+  }
+
+  private boolean finishesProgram(Waiting waiting) {
+    NodeProgram program = context.program();
+    return program == null
+        || waiting.until(
+            () -> program.unfinished().isEmpty(), () -> program.unfinished().orElse(""));
   }
 
   private boolean serves(Waiting waiting, String after) {
@@ -193,6 +209,9 @@ public final class NodeCluster {
 
   /** The model for the history so far. */
   public Model<?> model() {
+    if (context.program() != null) {
+      return context.program().model();
+    }
     List<Stamp> stamps = ledger.stamps();
     OwnMachine machine = context.machine();
     return machine.withCopies(() -> new ReplayedStamps(machine.machine(), stamps)).model();

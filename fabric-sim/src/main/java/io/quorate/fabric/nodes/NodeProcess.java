@@ -37,6 +37,7 @@ final class NodeProcess {
   private final ClusterContext context;
   private final List<CompletableFuture<?>> open = new ArrayList<>();
   private @Nullable Group group;
+  private NodeProgram.@Nullable Server server;
   private boolean leads;
 
   NodeProcess(ClusterContext context, WatchedMachine machine) {
@@ -61,6 +62,9 @@ final class NodeProcess {
           if (failure == null) {
             group = joined;
             joined.onChange(status -> onChange(status, onStopped));
+            if (context.program() != null) {
+              server = context.program().start(config.id(), machine.watched(), joined, loop);
+            }
           } else {
             onStopped.accept(String.valueOf(failure.getMessage()));
           }
@@ -96,6 +100,11 @@ final class NodeProcess {
   /** Only once it {@link #hasJoined}. */
   GroupStatus status() {
     return Objects.requireNonNull(group).status();
+  }
+
+  /** Only once it {@link #hasJoined}, in a run with a program. */
+  NodeProgram.Server server() {
+    return Objects.requireNonNull(server);
   }
 
   /** Makes a request once it {@link #hasJoined}, and reports the result or the failure later. */

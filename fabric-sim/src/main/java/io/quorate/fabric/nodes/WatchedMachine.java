@@ -55,6 +55,18 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
     return Arrays.copyOfRange(numbered, Integer.BYTES, numbered.length);
   }
 
+  private int operation(byte[] request) {
+    return ledger.hasOperations() ? number(request) : Ledger.NO_OPERATION;
+  }
+
+  private byte[] payload(byte[] request) {
+    return ledger.hasOperations() ? rest(request) : request.clone();
+  }
+
+  final StateMachine watched() {
+    return machine;
+  }
+
   /** The commands that have led to this state. */
   final int commands() {
     return commands;
@@ -82,9 +94,9 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
 
   @Override
   public final byte[] apply(byte[] request, Stamp stamp) {
-    byte[] result = reply("apply", request, () -> applyTo(machine, rest(request), stamp));
+    byte[] result = reply("apply", request, () -> applyTo(machine, payload(request), stamp));
     commands++;
-    ledger.applied(this, number(request), rest(request), stamp, result);
+    ledger.applied(this, operation(request), payload(request), stamp, result);
     return result;
   }
 
@@ -93,10 +105,10 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
     if (!(machine instanceof FrozenQueryMachine freezing)) {
       return Optional.empty();
     }
-    return call("freezeQuery", () -> freezing.freezeQuery(rest(request)))
+    return call("freezeQuery", () -> freezing.freezeQuery(payload(request)))
         .map(
             view -> {
-              Consumer<byte[]> check = ledger.asked(this, number(request), rest(request));
+              Consumer<byte[]> check = ledger.asked(this, operation(request), payload(request));
               return () -> {
                 byte[] answer = reply("the view for query", request, view);
                 check.accept(answer);
@@ -107,14 +119,14 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
 
   @Override
   public final byte[] query(byte[] request) {
-    byte[] answer = reply("query", request, () -> machine.query(rest(request)));
-    ledger.asked(this, number(request), rest(request)).accept(answer);
+    byte[] answer = reply("query", request, () -> machine.query(payload(request)));
+    ledger.asked(this, operation(request), payload(request)).accept(answer);
     return answer;
   }
 
   private byte[] reply(String method, byte[] request, Supplier<byte[]> code) {
     return ledger.call(
-        () -> "%s(%s) at %s".formatted(method, ledger.show(rest(request)), name),
+        () -> "%s(%s) at %s".formatted(method, ledger.show(payload(request)), name),
         () -> Objects.requireNonNull(code.get(), "it returned null"));
   }
 

@@ -14,6 +14,7 @@ import io.quorate.fabric.nodes.ClusterContext;
 import io.quorate.fabric.nodes.ClusterWatcher;
 import io.quorate.fabric.nodes.NodeCluster;
 import io.quorate.fabric.nodes.NodeNetwork;
+import io.quorate.fabric.nodes.NodeProgram;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.FaultInjection;
@@ -26,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a state machine in nodes on the fabric's hosts: load and faults until the scenario's
@@ -50,7 +53,13 @@ final class NodeRun implements ClusterWatcher, FaultWatcher {
   private final FaultInjection faults;
   private long elections;
 
-  NodeRun(Scenario scenario, OwnMachine machine, Outputs outputs, Progress progress, long endNs) {
+  NodeRun(
+      Scenario scenario,
+      OwnMachine machine,
+      @Nullable NodeProgram program,
+      Outputs outputs,
+      Progress progress,
+      long endNs) {
     this.scenario = scenario;
     this.outputs = outputs;
     this.progress = progress;
@@ -61,7 +70,14 @@ final class NodeRun implements ClusterWatcher, FaultWatcher {
     this.cluster =
         new NodeCluster(
             new ClusterContext(
-                network, scenario.fabric(), scenario.workload(), machine, random, history, this));
+                network,
+                scenario.fabric(),
+                scenario.workload(),
+                machine,
+                program,
+                random,
+                history,
+                this));
     this.faults =
         new FaultInjection(
             simulator,
@@ -108,13 +124,14 @@ final class NodeRun implements ClusterWatcher, FaultWatcher {
     }
   }
 
-  private boolean await(BooleanSupplier condition, String otherwise) {
+  private boolean await(BooleanSupplier condition, Supplier<String> otherwise) {
     long patienceNs = scenario.patienceNs();
     runUntil(condition, nowNs() + patienceNs);
     if (goesOn() && !condition.getAsBoolean()) {
       violated(
           "liveness",
-          "%s, within %s:%s".formatted(otherwise, Units.time(patienceNs), cluster.describe()));
+          "%s, within %s:%s"
+              .formatted(otherwise.get(), Units.time(patienceNs), cluster.describe()));
     }
     return goesOn();
   }

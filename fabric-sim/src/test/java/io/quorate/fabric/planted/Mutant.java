@@ -1,19 +1,11 @@
 package io.quorate.fabric.planted;
 
-import io.quorate.check.Checker;
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.flow.Pipeline;
-import io.quorate.fabric.run.Run;
-import io.quorate.paxos.Replica;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
@@ -30,7 +23,6 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
-import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +30,15 @@ import org.jspecify.annotations.Nullable;
  * The core and the simulator with a bug in them: a class loader that defines both anew, with the
  * patched classes among them. All else, the checkers above all, is shared with who made it.
  */
-final class Mutant extends ClassLoader {
-
-  private static final List<String> DEFINED_ANEW =
-      List.of("io.quorate.paxos.", "io.quorate.fabric.");
+public final class Mutant extends ClassLoader {
 
   private final Map<String, byte[]> patched;
 
-  private Mutant(Map<String, byte[]> patched) {
+  private final Predicate<String> isDefinedAnew;
+
+  private Mutant(Map<String, byte[]> patched, Predicate<String> isDefinedAnew) {
     super(Mutant.class.getClassLoader());
+    this.isDefinedAnew = isDefinedAnew;
     this.patched = patched;
     setDefaultAssertionStatus(true);
   }
@@ -57,7 +49,12 @@ final class Mutant extends ClassLoader {
    * @throws IllegalStateException if its patch does not fit the source, or does not compile
    */
   static Mutant of(PlantedBug bug) {
-    return new Mutant(compile(bug, sources(bug)));
+    return of(bug, Mutant::isCoreOrSimulator);
+  }
+
+  /** As above, in other classes, which must include all that use the patched ones. */
+  public static Mutant of(PlantedBug bug, Predicate<String> isDefinedAnew) {
+    return new Mutant(compile(bug, sources(bug)), isDefinedAnew);
   }
 
   /**
@@ -65,7 +62,7 @@ final class Mutant extends ClassLoader {
    *
    * @throws IllegalStateException if its patch does not fit them
    */
-  static Map<String, String> sources(PlantedBug bug) {
+  public static Map<String, String> sources(PlantedBug bug) {
     Map<String, String> sources = new TreeMap<>();
     for (PlantedBug.Edit edit : bug.edits()) {
       sources.merge(
@@ -76,12 +73,16 @@ final class Mutant extends ClassLoader {
 
   /** The core and the simulator as they are. */
   static Mutant sound() {
-    return new Mutant(Map.of());
+    return new Mutant(Map.of(), Mutant::isCoreOrSimulator);
+  }
+
+  private static boolean isCoreOrSimulator(String name) {
+    return name.startsWith("io.quorate.paxos.") || name.startsWith("io.quorate.fabric.");
   }
 
   private static String source(String file) {
     Path source =
-        Stream.of("base", "paxos-core", "fabric-model", "fabric-sim")
+        Stream.of("base", "paxos-core", "paxos-node", "paxos-store", "fabric-model", "fabric-sim")
             .map(TestFabrics.root()::resolve)
             .map(module -> module.resolve("src/main/java/io/quorate").resolve(file + ".java"))
             .filter(Files::exists)
@@ -99,7 +100,8 @@ final class Mutant extends ClassLoader {
   private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
 
   /** Stays open: what it has read of the class path and the JDK serves all patches. */
-  private static final StandardJavaFileManager CLASS_PATH = classPath();
+  private static final StandardJavaFileManager CLASS_PATH =
+      JAVAC.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 
   private static Map<String, byte[]> compile(PlantedBug bug, Map<String, String> sources) {
     DiagnosticCollector<JavaFileObject> complaints = new DiagnosticCollector<>();
@@ -124,36 +126,6 @@ final class Mutant extends ClassLoader {
     Map<String, byte[]> compiled = new TreeMap<>();
     classes.forEach((name, bytes) -> compiled.put(name, bytes.toByteArray()));
     return compiled;
-  }
-
-  private static StandardJavaFileManager classPath() {
-    StandardJavaFileManager files =
-        JAVAC.getStandardFileManager(null, null, StandardCharsets.UTF_8);
-    try {
-      files.setLocationFromPaths(
-          StandardLocation.CLASS_PATH,
-          Stream.of(
-                  Replica.class,
-                  BadFile.class,
-                  Pipeline.class,
-                  Fabric.class,
-                  Run.class,
-                  Checker.class,
-                  Nullable.class)
-              .map(Mutant::place)
-              .toList());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return files;
-  }
-
-  private static Path place(Class<?> type) {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   private static final class Source extends SimpleJavaFileObject {
@@ -194,7 +166,7 @@ final class Mutant extends ClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (DEFINED_ANEW.stream().noneMatch(name::startsWith)) {
+    if (!isDefinedAnew.test(name)) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {
@@ -236,7 +208,7 @@ final class Mutant extends ClassLoader {
    * @param type its types, and all that goes in and out, must be the JDK's
    */
   @SuppressWarnings("unchecked") // It is of the same source as the type, and both worlds share its.
-  <T> BiFunction<T, Long, List<String>> make(
+  public <T> BiFunction<T, Long, List<String>> make(
       Class<? extends BiFunction<T, Long, List<String>>> type) {
     try {
       return (BiFunction<T, Long, List<String>>)

@@ -11,15 +11,15 @@ import java.util.stream.IntStream;
  * @param wrong what is wrong, one sentence for people
  * @param edits in one source file or several
  */
-record PlantedBug(String name, String wrong, List<Edit> edits) {
+public record PlantedBug(String name, String wrong, List<Edit> edits) {
 
   /**
    * A piece of a source file and what stands there instead. White space does not matter, all else
    * does.
    *
-   * @param file a class of the core or the simulator, like {@code paxos/consensus/Acceptor}
+   * @param file a class, like {@code paxos/consensus/Acceptor}
    */
-  record Edit(String file, String sound, String unsound) {
+  public record Edit(String file, String sound, String unsound) {
 
     /**
      * The source with the bug in it.
@@ -49,17 +49,17 @@ record PlantedBug(String name, String wrong, List<Edit> edits) {
     }
   }
 
-  PlantedBug {
+  public PlantedBug {
     edits = List.copyOf(edits);
   }
 
   /** A bug without a patch yet. */
-  static PlantedBug named(String name, String wrong) {
+  public static PlantedBug named(String name, String wrong) {
     return new PlantedBug(name, wrong, List.of());
   }
 
   /** The bug with one more edit. */
-  PlantedBug in(String file, String sound, String unsound) {
+  public PlantedBug in(String file, String sound, String unsound) {
     List<Edit> more = new ArrayList<>(edits);
     more.add(new Edit(file, sound, unsound));
     return new PlantedBug(name, wrong, more);

@@ -1,4 +1,4 @@
-package io.quorate.testkit;
+package io.quorate.fabric.campaign;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricBuilder;
@@ -26,10 +26,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Makes the scenarios of a {@link NodeTrial}. Each node has a switch of its own, and a link joins
+ * Makes scenarios for a state machine in nodes. Each node has a switch of its own, and a link joins
  * any two switches.
  */
-final class NodeScenarios {
+public final class NodeScenarios {
 
   private static final int SPARES = 2;
   private static final int CLIENTS_MAX = 6;
@@ -42,7 +42,7 @@ final class NodeScenarios {
   private static final int ELECTION_TICKS = 50;
 
   /** Faults begin this late, when the group exists and the first node leads it. */
-  static final long START_NS = 50 * TICK_NS;
+  public static final long START_NS = 50 * TICK_NS;
 
   private static final long LATENCY_NS_LEAST = 10_000;
   private static final int LATENCY_SCALES = 6;
@@ -66,7 +66,7 @@ final class NodeScenarios {
   private final Fabric fixed;
   private final Fabric changing;
 
-  NodeScenarios(OwnMachine machine, int founders, long longestNs) {
+  public NodeScenarios(OwnMachine machine, int founders, long longestNs) {
     this.machine = machine;
     this.founders = founders;
     this.longestNs = longestNs;
@@ -108,7 +108,7 @@ final class NodeScenarios {
     return IntStream.rangeClosed(first, last).mapToObj(id -> "S" + id).toArray(String[]::new);
   }
 
-  Scenario withoutFaults(long seed) {
+  public Scenario withoutFaults(long seed) {
     return scenario(seed, fixed, FaultSchedule.NONE, endNs(seed));
   }
 
@@ -118,7 +118,7 @@ final class NodeScenarios {
   }
 
   /** Some runs have spare nodes and changes of members; the others may lose a disk. */
-  Scenario drawn(long seed) {
+  public Scenario drawn(long seed) {
     Fabric fabric = random(seed, "changes").nextInt(CHANGES_ONE_IN) == 0 ? changing : fixed;
     boolean disksHang = random(seed, "hangs").nextBoolean();
     List<TimedFault> faults =
@@ -136,7 +136,7 @@ final class NodeScenarios {
    *
    * @throws BadFile if the file is invalid, or has a fault that nodes cannot have
    */
-  LongFunction<Scenario> following(Path file) {
+  public LongFunction<Scenario> following(Path file) {
     FaultSchedule schedule =
         new FaultSchedule(
             read(file).faults().stream()
