@@ -8,8 +8,6 @@ import io.quorate.store.proto.WatchResponse;
 import io.quorate.store.service.WatchService;
 import io.quorate.store.service.WatchSession;
 import io.quorate.store.status.EtcdError;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,7 +21,11 @@ public final class StoreWatch implements AutoCloseable {
 
   private final EventExecutor loop;
   private final FutureListener<Object> onStoreClosed = _ -> end(EtcdError.STOPPED);
-  private final Deque<CompletableFuture<List<StoreEntry>>> waiting = new ArrayDeque<>();
+  private CompletableFuture<List<StoreEntry>> asked = CompletableFuture.completedFuture(List.of());
+
+  /** What {@link #asked} has been given; empty while it waits. */
+  private List<Event> given = List.of();
+
   private @Nullable EtcdError ending;
 
   /** Belongs to the loop. */
@@ -40,19 +42,26 @@ public final class StoreWatch implements AutoCloseable {
   }
 
   /**
-   * The next changes: one or more whole revisions, in order, each once. The future has no deadline;
-   * after a wait that has timed out, wait for the same future again. It fails with a {@link
-   * StoreException} if they are {@linkplain StoreException#isCompacted compacted}, or if the watch
-   * or the store is closed.
+   * The next changes: one or more whole revisions, in order, each once. Until the future completes,
+   * further calls return the same one; one that is cancelled or times out loses no change. It fails
+   * with a {@link StoreException} if the changes are {@linkplain StoreException#isCompacted
+   * compacted}, or if the watch or the store is closed.
    */
   public synchronized CompletableFuture<List<StoreEntry>> next() {
-    if (ending != null) {
-      return CompletableFuture.failedFuture(StoreException.of(ending.exception()));
+    if (!asked.isDone()) {
+      return asked;
     }
-    CompletableFuture<List<StoreEntry>> changes = new CompletableFuture<>();
-    waiting.add(changes);
-    onLoop(this::resume);
-    return changes;
+    List<Event> missed = asked.isCompletedExceptionally() ? given : List.of();
+    asked = new CompletableFuture<>();
+    given = List.of();
+    if (!missed.isEmpty()) {
+      give(missed);
+    } else if (ending != null) {
+      asked.completeExceptionally(StoreException.of(ending.exception()));
+    } else {
+      onLoop(this::resume);
+    }
+    return asked;
   }
 
   private void resume() {
@@ -62,20 +71,21 @@ public final class StoreWatch implements AutoCloseable {
   }
 
   private synchronized boolean isAsked() {
-
-    return !waiting.isEmpty();
+    return !asked.isDone() && given.isEmpty();
   }
 
   private synchronized void receive(WatchResponse head, List<Event> events) {
     if (head.getCanceled()) {
       end(EtcdError.COMPACTED);
-    } else if (!events.isEmpty() && !waiting.isEmpty()) {
-      waiting
-          .remove()
-          .completeAsync(
-              () -> events.stream().map(each -> new StoreEntry(each.getKv())).toList(),
-              Store.CALLBACKS);
+    } else if (!events.isEmpty()) {
+      give(events);
     }
+  }
+
+  private void give(List<Event> events) {
+    given = events;
+    asked.completeAsync(
+        () -> events.stream().map(each -> new StoreEntry(each.getKv())).toList(), Store.CALLBACKS);
   }
 
   private synchronized void end(EtcdError reason) {
@@ -83,11 +93,11 @@ public final class StoreWatch implements AutoCloseable {
       return;
     }
     ending = reason;
-    waiting.forEach(
-        each ->
-            Store.CALLBACKS.execute(
-                () -> each.completeExceptionally(StoreException.of(reason.exception()))));
-    waiting.clear();
+    CompletableFuture<?> waiting = asked;
+    if (given.isEmpty()) {
+      Store.CALLBACKS.execute(
+          () -> waiting.completeExceptionally(StoreException.of(reason.exception())));
+    }
     loop.terminationFuture().removeListener(onStoreClosed);
     onLoop(
         () -> {

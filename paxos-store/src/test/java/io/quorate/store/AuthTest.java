@@ -137,6 +137,8 @@ final class AuthTest {
     app = new Gateway(store.endpoint(), app.headers());
     succeed(app, "kv/put", "{'key':<b>}");
 
+    assertThat(root.post("auth/user/changepw", "{'name':'app','hashedPassword':'x'}"))
+        .startsWith("400");
     succeed(root, "auth/user/changepw", "{'name':'app','password':'a'}");
     assertThat(app.post("kv/put", "{'key':<b>}")).contains(INVALID_TOKEN);
     app = logIn("app", "a");

@@ -117,6 +117,41 @@ final class StoreTest {
   }
 
   @Test
+  void aWaitThatIsGivenUpLosesNoChange() {
+    try (Store store = Store.open(StoreConfig.temporary());
+        StoreWatch watch = store.watch("k", 2)) {
+      for (int i = 0; i < 200; i++) {
+        CompletableFuture<List<StoreEntry>> first = watch.next();
+        long revision = store.put("k", bytes("")).join();
+
+        List<StoreEntry> changes = (first.cancel(false) ? watch.next() : first).join();
+
+        assertThat(changes).map(StoreEntry::revision).containsExactly(revision);
+      }
+    }
+  }
+
+  @Test
+  void aTransactionMayNotHoldUpTheMembersWithSorts() {
+    StoreTransaction keys = new StoreTransaction();
+    IntStream.range(0, 2_000).forEach(i -> keys.put("k" + i, bytes("")));
+    String sorts =
+        "{'request_range':{'key':<k>,'range_end':<l>,'sort_target':'VALUE','limit':1}},"
+            .repeat(126);
+    try (Store store = Store.open(StoreConfig.temporary().withTxnOperations(2_000))) {
+      store.commit(keys).join();
+      Gateway gateway = Gateway.of(store);
+
+      assertThat(gateway.post("kv/txn", "{'success':[" + sorts + "{'request_put':{'key':<a>}}]}"))
+          .startsWith("429")
+          .contains("too many keys");
+      assertThat(gateway.post("kv/txn", "{'success':[" + sorts + "{'request_range':{'key':<a>}}]}"))
+          .startsWith("200")
+          .doesNotContain("<a>");
+    }
+  }
+
+  @Test
   void closingEndsWatchesAndLaterCalls() {
     Store store = Store.open(StoreConfig.temporary());
     CompletableFuture<?> waiting = store.watch("", 2).next();

@@ -80,11 +80,12 @@ final class AccessEditor {
     put(user.toBuilder().clearRoles().setPasswordRevision(revision));
   }
 
+  /** As in etcd, a user who was created without a password never gets one. */
   private void setPassword(User change) {
-    put(
-        user(change.getName()).toBuilder()
-            .setPasswordHash(change.getPasswordHash())
-            .setPasswordRevision(revision));
+    User user = user(change.getName());
+    if (!user.getPasswordHash().isEmpty()) {
+      put(user.toBuilder().setPasswordHash(change.getPasswordHash()).setPasswordRevision(revision));
+    }
   }
 
   private void deleteUser(String name) {

@@ -33,6 +33,7 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
   }
 
   private static final int UNSENT_BYTES_MAX = 64 << 10;
+  private static final int FEW_BYTES = 2 << 10;
 
   final HttpConnection connection;
   private Listener listener = Listener.NONE;
@@ -147,6 +148,11 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     boolean hasRoom = unsentBytes < UNSENT_BYTES_MAX && connection.hasRoomFor(this);
     isAwaitingRoom |= !hasRoom;
     return hasRoom;
+  }
+
+  /** As {@link #isWritable}; but a few bytes never wait for the connection's other responses. */
+  public boolean hasRoomFor(long bytes) {
+    return (!isClosed && unsentBytes + bytes <= FEW_BYTES) || isWritable();
   }
 
   private void sent(int bytes) {

@@ -122,9 +122,10 @@ final class Http2Exchange extends Exchange {
     }
   }
 
+  /** gRPC's clients take CANCEL for their own decision, and would not try again. */
   @Override
   void reset() {
-    resetIfOpen(Http2Error.CANCEL);
+    resetIfOpen(Http2Error.INTERNAL_ERROR);
   }
 
   private void resetIfOpen(Http2Error error) {

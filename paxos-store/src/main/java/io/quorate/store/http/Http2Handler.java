@@ -12,6 +12,7 @@ import io.netty.handler.codec.http2.Http2ConnectionDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -48,6 +49,20 @@ final class Http2Handler extends Http2EventAdapter {
   static void install(ChannelPipeline pipeline, HttpServer.Handler handler, int streamsMax) {
     Http2Handler listener = new Http2Handler(new HttpConnection(pipeline.channel()), handler);
     pipeline.addLast(new Codec().of(listener, streamsMax), new CloseOnError());
+    listener.widenWindow();
+  }
+
+  /** The settings widen only the streams' windows. */
+  private void widenWindow() {
+    try {
+      streams
+          .local()
+          .flowController()
+          .incrementWindowSize(streams.connectionStream(), WINDOW_BYTES);
+    } catch (Http2Exception e) {
+      throw new IllegalStateException(e);
+    }
+    connection.flushSoon();
   }
 
   /** Netty lets only a builder's subclass change its limit on resets. */

@@ -72,10 +72,21 @@ public final class Keyspace {
     return asOf(index.get(key), revision);
   }
 
-  /** Whether a key was put or deleted at or after a revision that can be read. */
-  public boolean hasChanged(byte[] key, long since) {
-    Version latest = index.get(key);
-    return latest != null && latest.revision() >= since;
+  /**
+   * One key's changes from a revision on that can be read, in order. Null if there are more than
+   * the limit, since they are found from the last one back.
+   */
+  public @Nullable List<Version> changesOf(byte[] key, long from, int limit) {
+    List<Version> newestFirst = new ArrayList<>();
+    for (Version each = index.get(key);
+        each != null && each.revision() >= from;
+        each = replacedBy(each)) {
+      if (newestFirst.size() == limit) {
+        return null;
+      }
+      newestFirst.add(each);
+    }
+    return newestFirst.reversed();
   }
 
   /** What the key of a version was at a revision that is no later; null if it did not exist. */

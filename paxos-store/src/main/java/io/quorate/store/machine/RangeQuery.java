@@ -23,6 +23,8 @@ public final class RangeQuery {
   /** Up to this many keys are looked up at once. */
   private static final int FEW_KEYS = 1_000;
 
+  private static final int SORT_COST = 4;
+
   /**
    * The answer.
    *
@@ -61,8 +63,18 @@ public final class RangeQuery {
 
   /** True if the answer takes so long that other work should not wait for it. */
   public boolean isLarge() {
-    long visited = isFiltered() || isSorted() ? count : Math.min(count, limit);
-    return !request.getCountOnly() && visited > FEW_KEYS;
+    return cost() > FEW_KEYS;
+  }
+
+  /** How many keys the answer goes through, where a key that is sorted counts several times. */
+  long cost() {
+    if (request.getCountOnly()) {
+      return 0;
+    }
+    if (isSorted()) {
+      return SORT_COST * count;
+    }
+    return isFiltered() ? count : Math.min(count, limit);
   }
 
   public Answer answer() {

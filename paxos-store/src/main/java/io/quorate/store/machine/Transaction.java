@@ -3,6 +3,7 @@ package io.quorate.store.machine;
 import io.quorate.store.keys.KeyRange;
 import io.quorate.store.keys.Keyspace;
 import io.quorate.store.keys.Version;
+import io.quorate.store.proto.Compare;
 import io.quorate.store.proto.DeleteRangeRequest;
 import io.quorate.store.proto.DeleteRangeResponse;
 import io.quorate.store.proto.KeyValue;
@@ -30,9 +31,16 @@ public final class Transaction {
   /** The answer is built in memory, and by every member if the transaction writes. */
   private static final long ANSWER_BYTES_MAX = 64 << 20;
 
+  /** Every member waits while a transaction that writes goes through keys. */
+  private static final long VISITS_MAX = 1_000_000;
+
+  /** One that only reads has a thread of its own. */
+  private static final long READ_ONLY_VISITS_MAX = 16 * VISITS_MAX;
+
   private final Keyspace before;
   private final LongPredicate leaseExists;
   private Keyspace keys;
+  private long visitsLeft = VISITS_MAX;
   private long answerBytes;
   private boolean hasPut;
 
@@ -47,7 +55,9 @@ public final class Transaction {
     if (!Requests.isReadOnly(request)) {
       throw Code.INVALID_ARGUMENT.with("a transaction that writes must go through the log");
     }
-    return new Transaction(keys, _ -> false).txn(request);
+    Transaction reading = new Transaction(keys, _ -> false);
+    reading.visitsLeft = READ_ONLY_VISITS_MAX;
+    return reading.txn(request);
   }
 
   /** The keyspace with the changes so far. */
@@ -65,12 +75,27 @@ public final class Transaction {
 
   /** All compares, nested ones too, see the state before the transaction. */
   private TxnResponse.Builder branch(TxnRequest request) {
-    boolean holds = request.getCompareList().stream().allMatch(c -> Compares.holds(c, before));
+    boolean holds = request.getCompareList().stream().allMatch(this::holds);
     TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(holds);
     for (RequestOp operation : holds ? request.getSuccessList() : request.getFailureList()) {
       response.addResponses(execute(operation));
     }
     return response;
+  }
+
+  private boolean holds(Compare compare) {
+    if (!compare.getRangeEnd().isEmpty()) {
+      visit(before.count(KeyRange.of(compare.getKey(), compare.getRangeEnd()), before.revision()));
+    }
+    return Compares.holds(compare, before);
+  }
+
+  private void visit(long count) {
+    visitsLeft -= count;
+    if (visitsLeft < 0) {
+      throw Code.RESOURCE_EXHAUSTED.with(
+          "the transaction compares, filters or sorts too many keys; narrow its ranges");
+    }
   }
 
   private ResponseOp.Builder execute(RequestOp operation) {
@@ -90,7 +115,9 @@ public final class Transaction {
   /** It sees the earlier writes, but cannot name their revision. */
   RangeResponse range(RangeRequest request) {
     RangeQuery.readable(before, request.getRevision());
-    RangeQuery.Answer answer = new RangeQuery(keys, request).answer();
+    RangeQuery query = new RangeQuery(keys, request);
+    visit(query.cost());
+    RangeQuery.Answer answer = query.answer();
     RangeResponse.Builder response = answer.head().toBuilder();
     answer.kvs().forEach(each -> response.addKvs(counted(each)));
     return response.build();

@@ -47,6 +47,8 @@ public final class Call {
   /** A long reply keeps an old state of the store in memory, so its client must read on. */
   private static final int STALLED_SECONDS_MAX = 60;
 
+  private static final int LONG_BYTES = 256 << 10;
+
   private final Exchange exchange;
   private final Framing framing;
   private final Routes.Method<?> method;
@@ -58,7 +60,7 @@ public final class Call {
   private boolean isPaused;
   private boolean isBodyComplete;
   private boolean takesRequests = true;
-  private boolean isEnding;
+  private volatile boolean isEnding;
   private boolean isClosed;
   private boolean isCancelled;
   private @Nullable StatusException failure;
@@ -105,6 +107,12 @@ public final class Call {
     return !isEnding && replies.isEmpty() && exchange.isWritable();
   }
 
+  /** True while a reply waits for the client. A short one waits only for its own call's. */
+  public boolean hasBacklog() {
+    return !replies.isEmpty();
+  }
+
+  /** Any thread may ask. */
   public boolean isEnded() {
     return isEnding;
   }
@@ -241,7 +249,7 @@ public final class Call {
   private void writeReplies() {
     cancelStall();
     try {
-      while (!replies.isEmpty() && exchange.isWritable()) {
+      while (!replies.isEmpty() && exchange.hasRoomFor(replies.element().bytes())) {
         if (framing.writePiece(replies.element())) {
           replies.poll();
         }
@@ -253,7 +261,7 @@ public final class Call {
     }
     if (replies.isEmpty() && isEnding) {
       framing.end(failure);
-    } else if (!replies.isEmpty() && isEnding) {
+    } else if (!replies.isEmpty() && (isEnding || replies.element().bytes() > LONG_BYTES)) {
       stall = executor().schedule(exchange::abort, STALLED_SECONDS_MAX, TimeUnit.SECONDS);
     }
   }
@@ -280,7 +288,7 @@ public final class Call {
     @Override
     public void onWritable() {
       writeReplies();
-      if (isWritable()) {
+      if (!isEnding && replies.isEmpty()) {
         guarded(listener::onWritable);
       }
     }

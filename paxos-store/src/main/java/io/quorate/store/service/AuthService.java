@@ -23,6 +23,7 @@ import io.quorate.store.proto.User;
 import io.quorate.store.proto.UserRequest;
 import io.quorate.store.proto.UsersResponse;
 import io.quorate.store.rpc.Routes;
+import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -77,11 +78,7 @@ final class AuthService {
             USER,
             changing(user -> change().setDeleteUser(user.getName())),
             "auth/user/delete")
-        .unary(
-            "UserChangePassword",
-            USER,
-            withPassword(user -> change().setSetPassword(user)),
-            "auth/user/changepw")
+        .unary("UserChangePassword", USER, this::changePassword, "auth/user/changepw")
         .unary(
             "UserGrantRole",
             GrantRoleRequest.getDefaultInstance(),
@@ -145,6 +142,16 @@ final class AuthService {
             .thenCompose(user -> propose(from, change.apply(user)));
   }
 
+  /** etcd would take a hash in place of the password, which must not pass for an empty one. */
+  private CompletableFuture<EmptyResponse> changePassword(Origin from, UserRequest request) {
+    if (request.getPassword().isEmpty()) {
+      throw Code.INVALID_ARGUMENT.with(
+          "the new password is empty; hashed passwords are not accepted");
+    }
+    return withPassword(user -> change().setSetPassword(user))
+        .apply(from, request.toBuilder().clearOptions().build());
+  }
+
   private static User hashed(UserRequest request) {
     User.Builder user = User.newBuilder().setName(request.getName());
     if (!request.getOptions().getNoPassword()) {
@@ -168,7 +175,7 @@ final class AuthService {
   /** If the password changes meanwhile, the token is of the old one and so is never valid. */
   private CompletableFuture<TokenResponse> authenticate(Origin from, UserRequest request) {
     return read(from, AuthService::enabled)
-        .thenApplyAsync(access -> token(access, request), hashing);
+        .thenApplyAsync(access -> from.ifWaiting(() -> token(access, request)), hashing);
   }
 
   private static Access enabled(Access access) {

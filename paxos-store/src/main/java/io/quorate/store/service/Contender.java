@@ -20,6 +20,7 @@ import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
 import io.quorate.store.status.EtcdError;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +33,17 @@ final class Contender {
   /** For a request that brings no lease, as in etcd. */
   private static final long DEFAULT_TTL_SECONDS = 60;
 
+  private static final int WITHDRAWALS_MAX = 100;
+
   private final Services services;
   private final Call call;
   private final Origin from;
   private final ByteString name;
   private final BiFunction<ResponseHeader, LeaderKey, Reply> victory;
   private @Nullable WatchSession waiting;
-  private boolean hasWon;
+
+  /** False for a key that an earlier call has put, unless it waits: that call may hold the lock. */
+  private boolean mayWithdraw;
 
   /**
    * Prepares to contend.
@@ -99,7 +104,10 @@ final class Contender {
     LeaderKey.Builder place = LeaderKey.newBuilder().setName(name).setKey(key).setLease(lease);
     call.await(
         services.kv().txn(from, txn),
-        response -> entered(place.setRev(createRevision(response)).build()));
+        response -> {
+          mayWithdraw = response.getSucceeded();
+          entered(place.setRev(createRevision(response)).build());
+        });
   }
 
   private static long createRevision(TxnResponse response) {
@@ -117,9 +125,24 @@ final class Contender {
   /** A call that has been cancelled or has failed must not hold up those behind it. */
   private void leave(LeaderKey place) {
     stopWaiting();
-    if (!hasWon) {
-      var _ = services.kv().txn(Origin.local(Runnable::run), deleting(place));
+    if (mayWithdraw) {
+      withdraw(place, WITHDRAWALS_MAX);
     }
+  }
+
+  /** The call may have failed for want of a leader, while its lease is renewed elsewhere. */
+  private void withdraw(LeaderKey place, int attempts) {
+    var _ =
+        services
+            .kv()
+            .txn(Origin.local(Runnable::run), deleting(place))
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure != null && attempts > 1) {
+                    Runnable again = () -> withdraw(place, attempts - 1);
+                    var _ = call.executor().schedule(again, 1, TimeUnit.SECONDS);
+                  }
+                });
   }
 
   /** Deletes the key, unless it has been created anew. */
@@ -154,10 +177,11 @@ final class Contender {
       }
     }
     if (ahead != null) {
+      mayWithdraw = true;
       awaitDelete(place, List.of(own, ahead), keys.revision());
       return;
     }
-    hasWon = true;
+    mayWithdraw = false;
     call.finish(victory.apply(services.backend().header(keys.revision()), place));
   }
 

@@ -61,7 +61,7 @@ public final class KvService {
               backend.rightsOf(from).check(request);
               RangeQuery query = new RangeQuery(keys, request);
               return query.isLarge()
-                  ? CompletableFuture.supplyAsync(() -> reply(query), readers)
+                  ? CompletableFuture.supplyAsync(() -> from.ifWaiting(() -> reply(query)), readers)
                   : CompletableFuture.completedFuture(reply(query));
             });
   }
@@ -92,7 +92,7 @@ public final class KvService {
     if (Requests.isReadOnly(request)) {
       return backend
           .keys(from, Requests.isSerializable(request))
-          .thenApplyAsync(keys -> read(from, request, keys), readers);
+          .thenApplyAsync(keys -> from.ifWaiting(() -> read(from, request, keys)), readers);
     }
     return backend.propose(
         from, StoreCommand.newBuilder().setTxn(request), TxnResponse.getDefaultInstance());

@@ -124,7 +124,7 @@ public final class LeaseService {
       if (isLast && open == 0) {
         call.finish();
       } else {
-        call.setPaused(open >= OPEN_RENEWALS_MAX || !call.isWritable());
+        call.setPaused(open >= OPEN_RENEWALS_MAX || call.hasBacklog());
       }
     }
   }

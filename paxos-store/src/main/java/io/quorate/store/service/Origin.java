@@ -7,21 +7,30 @@ import io.quorate.store.access.Token;
 import io.quorate.store.http.ServerTls;
 import io.quorate.store.proto.Caller;
 import io.quorate.store.rpc.Call;
+import io.quorate.store.status.Code;
 import java.time.Instant;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Where a request comes from.
  *
  * @param executor completes its future
+ * @param hasGone whether nobody waits for the answer any more
  */
-public record Origin(Caller caller, Executor executor) {
+public record Origin(Caller caller, Executor executor, BooleanSupplier hasGone) {
 
   private static final AsciiString TOKEN = AsciiString.cached("token");
   private static final String BEARER = "Bearer ";
 
   /** No member accepts it, so that the caller gets the usual error and authenticates again. */
   private static final String UNUSABLE_TOKEN = "-";
+
+  /** A caller that waits for as long as it takes. */
+  public Origin(Caller caller, Executor executor) {
+    this(caller, executor, () -> false);
+  }
 
   /** The member's own process. */
   public static Origin local(Executor executor) {
@@ -38,7 +47,15 @@ public record Origin(Caller caller, Executor executor) {
       caller.setToken(
           unexpired(token.startsWith(BEARER) ? token.substring(BEARER.length()) : token));
     }
-    return new Origin(caller.build(), call.executor());
+    return new Origin(caller.build(), call.executor(), call::isEnded);
+  }
+
+  /** Skips slow work that has waited in a queue for longer than its caller has. */
+  <T> T ifWaiting(Supplier<T> work) {
+    if (hasGone.getAsBoolean()) {
+      throw Code.CANCELLED.with("the call was cancelled");
+    }
+    return work.get();
   }
 
   private static String unexpired(String text) {

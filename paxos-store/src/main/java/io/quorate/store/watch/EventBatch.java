@@ -1,5 +1,6 @@
 package io.quorate.store.watch;
 
+import io.quorate.store.keys.KeyRange;
 import io.quorate.store.keys.Keyspace;
 import io.quorate.store.keys.Version;
 import io.quorate.store.proto.Event;
@@ -13,6 +14,9 @@ final class EventBatch {
 
   private static final int BYTES_MAX = 256 << 10;
   private static final int SCANNED_MAX = 10_000;
+
+  /** A key with more is busy enough to be found in the history of all. */
+  private static final int CHANGES_OF_KEY_MAX = 256;
 
   /** With this much or more, a watch that asks for it gets its events in several messages. */
   private static final int FRAGMENT_BYTES = 2 << 20;
@@ -29,9 +33,13 @@ final class EventBatch {
     this.keys = keys;
     this.selection = selection;
     this.next = to + 1;
-    if (!selection.range().isOneKey() || keys.hasChanged(selection.range().start(), from)) {
-      collect(keys.changes(from, to));
-    }
+    KeyRange range = selection.range();
+    List<Version> ofKey =
+        range.isOneKey() ? keys.changesOf(range.start(), from, CHANGES_OF_KEY_MAX) : null;
+    collect(
+        ofKey == null
+            ? keys.changes(from, to)
+            : ofKey.stream().filter(each -> each.revision() <= to).toList());
     this.events = bytes <= BYTES_MAX ? List.copyOf(lazyEvents()) : lazyEvents();
   }
 

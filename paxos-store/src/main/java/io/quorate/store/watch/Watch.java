@@ -17,6 +17,9 @@ final class Watch {
   /** As the client named it; 0 for "from now on". */
   final long startRevision;
 
+  /** How many watches it counts as: long keys take the memory of several. */
+  final int weight;
+
   final boolean wantsProgress;
   final boolean wantsFragments;
 
@@ -39,6 +42,7 @@ final class Watch {
             !request.getFiltersList().contains(FilterType.NODELETE),
             request.getPrevKv());
     this.startRevision = request.getStartRevision();
+    this.weight = 1 + (request.getKey().size() + request.getRangeEnd().size()) / 1024;
     this.wantsProgress = request.getProgressNotify();
     this.wantsFragments = request.getFragment();
     this.next = startRevision == 0 ? revision + 1 : startRevision;

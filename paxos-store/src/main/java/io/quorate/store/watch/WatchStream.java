@@ -41,6 +41,7 @@ public final class WatchStream {
   private final Map<Long, Watch> watches = new LinkedHashMap<>();
   private final Deque<Watch> behind = new ArrayDeque<>();
   private long nextId;
+  private int size;
   private boolean isProgressAsked;
 
   WatchStream(Watchers watchers, Client client) {
@@ -54,8 +55,9 @@ public final class WatchStream {
     return KeyRange.of(key, request.getRangeEnd());
   }
 
+  /** How many watches it has, where each KiB of keys counts as one more. */
   public int size() {
-    return watches.size();
+    return size;
   }
 
   public void create(WatchCreateRequest request) {
@@ -81,6 +83,7 @@ public final class WatchStream {
 
   private void start(Watch watch) {
     watches.put(watch.id, watch);
+    size += watch.weight;
     watchers.add(watch);
     send(response(watch.id).setCreated(true));
     if (watch.next <= watchers.revision() && enqueue(watch)) {
@@ -187,6 +190,7 @@ public final class WatchStream {
   private void end(Watch watch) {
     watch.isEnded = true;
     watches.remove(watch.id);
+    size -= watch.weight;
     watchers.remove(watch);
   }
 
