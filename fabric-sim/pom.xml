@@ -91,6 +91,14 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- For the planted bugs of store-sim. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
