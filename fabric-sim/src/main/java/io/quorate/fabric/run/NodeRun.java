@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * One run of a state machine in nodes on the fabric's hosts: load and faults until the scenario's
  * duration, then healing and the cluster's recovery.
  */
-final class NodeRun implements ClusterWatcher, FaultWatcher {
+public final class NodeRun implements ClusterWatcher, FaultWatcher {
 
   private final Scenario scenario;
   private final Outputs outputs;
@@ -85,6 +85,13 @@ final class NodeRun implements ClusterWatcher, FaultWatcher {
             cluster.faultTargets(),
             cluster::reconfigure,
             this);
+  }
+
+  /** Runs a scenario of nodes whose clients call a program beside the state machine. */
+  public static RunResult execute(Scenario scenario, NodeProgram program, Budget budget) {
+    OwnMachine machine = (OwnMachine) scenario.application();
+    return new NodeRun(scenario, machine, program, Outputs.NONE, Progress.NONE, Long.MAX_VALUE)
+        .execute(budget);
   }
 
   RunResult execute(Budget budget) {

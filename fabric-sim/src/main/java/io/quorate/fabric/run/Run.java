@@ -3,7 +3,6 @@ package io.quorate.fabric.run;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.client.ClientProcesses;
-import io.quorate.fabric.nodes.NodeProgram;
 import java.io.UncheckedIOException;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -65,14 +64,6 @@ public final class Run {
     Run run = new Run(new RunContext(scenario, outputs), progress, endNs);
     reportingExceptions(run::simulate, run.context::violated);
     return new RunEvaluator(run.context, run.drainedNs, run.caughtUpNs).judge(budget);
-  }
-
-  /** Runs a scenario of nodes whose clients call a program beside the state machine. */
-  public static RunResult execute(
-      Scenario scenario, NodeProgram program, Outputs outputs, Budget budget) {
-    OwnMachine machine = (OwnMachine) scenario.application();
-    return new NodeRun(scenario, machine, program, outputs, Progress.NONE, Long.MAX_VALUE)
-        .execute(budget);
   }
 
   /** Reports what a simulation throws as a violation: the invariant, and what happened. */

@@ -6,6 +6,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.Knobs;
+import io.quorate.fabric.run.NodeRun;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -37,7 +38,7 @@ public final class StoreTrial implements BiFunction<String, Long, List<String>> 
   }
 
   static RunResult run(StoreInNodes store) {
-    return Run.execute(store.scenario(), store, Outputs.NONE, BUDGET);
+    return NodeRun.execute(store.scenario(), store, BUDGET);
   }
 
   /** Each line begins with an invariant and a colon. */
