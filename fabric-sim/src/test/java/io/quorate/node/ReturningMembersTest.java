@@ -19,6 +19,17 @@ final class ReturningMembersTest {
   private final VirtualCluster cluster = new VirtualCluster();
 
   @Test
+  void aSoleVoterDoesNotWaitForAnElectionTimeout() {
+    cluster.founders = List.of(1);
+    cluster.found();
+    cluster.propose(1, "a");
+    cluster.crash(1);
+    cluster.start(1);
+
+    assertThat(cluster.time(cluster.submit(1, "b"))).isLessThan(Duration.ofMillis(200));
+  }
+
+  @Test
   void anIdIsUsedAgainWhileTheOnlyMemberThatRemembersItIsDown() {
     cluster.found();
     cluster.propose(1, "a");

@@ -131,6 +131,15 @@ final class ReplicaDriver {
     takeEffects();
   }
 
+  /** A sole voter has nobody to wait for, so it skips the ticks before its first election. */
+  void hurryIfAlone() {
+    if (!replica.isLeader() && replica.configuration().acceptors().equals(List.of(group.self()))) {
+      for (int left = Math.min(replica.quietTicks(), 2 * Ticks.ELECTION); left > 0; left--) {
+        step(new Event.Ticked());
+      }
+    }
+  }
+
   void step(Event event) {
     tick();
     replica.step(event, effects);

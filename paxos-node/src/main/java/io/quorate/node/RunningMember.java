@@ -85,6 +85,7 @@ final class RunningMember implements ReplicaDriver.Listener {
     driver.step(new Event.Booted());
     // A crash may have come between a snapshot's download and the replica's record of it.
     loaded.snapshot().ifPresent(snapshot -> driver.install(snapshot.header()));
+    driver.hurryIfAlone();
     nextMaintenance = group.now() + Ticks.ELECTION;
     publishStatus();
   }
