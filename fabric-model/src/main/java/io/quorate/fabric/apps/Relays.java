@@ -134,6 +134,7 @@ record Relays(SortedSet<String> ends, Map<String, Hop> hops) {
             ends,
             trunk ->
                 vlans.stream()
+                    .filter(_ -> trunk.near().up()) // A tree holds all of the parallel links.
                     .filter(
                         vlan ->
                             trees

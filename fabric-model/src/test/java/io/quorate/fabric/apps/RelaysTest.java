@@ -8,8 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.controller.TestNetwork;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.switchapp.Port;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Routing across trunks that do not carry every VLAN. */
@@ -60,6 +64,23 @@ final class RelaysTest {
     assertThat(net.send("a1", net.udp("a1", ROUTER, "b2", 9))).contains("b2");
     net.link("A", "C", false);
     assertThat(net.send("a1", net.udp("a1", ROUTER, "b2", 9))).isEmpty();
+  }
+
+  @Test
+  void aRelayTakesAParallelLinkThatIsUp() {
+    TestNetwork net =
+        new TestNetwork(CHAIN.replace("{between: [A, B]}", "{between: [A, B]}, {between: [A, B]}"));
+    List<Integer> ports =
+        net.controller.view().allPorts().stream()
+            .filter(port -> port.switchName().equals("A") && !port.edge())
+            .map(Port::number)
+            .toList();
+    var _ = net.controller.portStatus("A", ports.getFirst(), false, 0);
+    assertThat(net.controller.desired("A").flows())
+        .filteredOn(flow -> flow.table() == net.fabric.apps().apps().getLast().table())
+        .flatMap(Flow::actions)
+        .contains(new Action.Output(ports.getLast()))
+        .doesNotContain(new Action.Output(ports.getFirst()));
   }
 
   @Test
