@@ -1,7 +1,9 @@
 package io.quorate.fabric.switchapp;
 
 import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An app's store, read-only. Who asks for a key depends on that key; who does anything else depends
- * on the whole store.
+ * on the whole store. That holds for its views too, which a fact or a shared value may pass on.
  */
 @SuppressWarnings("JdkObsolete") // Apps are given a SortedMap.
 final class StoreView extends AbstractMap<String, String> implements SortedMap<String, String> {
@@ -67,7 +69,17 @@ final class StoreView extends AbstractMap<String, String> implements SortedMap<S
 
   @Override
   public Set<Entry<String, String>> entrySet() {
-    return whole().entrySet();
+    return new AbstractSet<>() {
+      @Override
+      public Iterator<Entry<String, String>> iterator() {
+        return whole().entrySet().iterator();
+      }
+
+      @Override
+      public int size() {
+        return whole().size();
+      }
+    };
   }
 
   @Override
@@ -77,17 +89,17 @@ final class StoreView extends AbstractMap<String, String> implements SortedMap<S
 
   @Override
   public SortedMap<String, String> subMap(String fromKey, String toKey) {
-    return whole().subMap(fromKey, toKey);
+    return new StoreView(dependencies, app, values.subMap(fromKey, toKey));
   }
 
   @Override
   public SortedMap<String, String> headMap(String toKey) {
-    return whole().headMap(toKey);
+    return new StoreView(dependencies, app, values.headMap(toKey));
   }
 
   @Override
   public SortedMap<String, String> tailMap(String fromKey) {
-    return whole().tailMap(fromKey);
+    return new StoreView(dependencies, app, values.tailMap(fromKey));
   }
 
   @Override

@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
@@ -169,6 +170,26 @@ final class IncrementalTest {
 
   private static int keysBelow(FabricView now, String key) {
     return now.store().headMap(key).size() / 2;
+  }
+
+  @Test
+  void aViewOfTheStoreIsAnInputOfWhoeverReadsIt() {
+    List<BiFunction<FabricView, String, Collection<?>>> views =
+        List.of(
+            (now, key) -> now.store().tailMap(key).keySet(),
+            (now, key) -> now.store().headMap(key + "z").values(),
+            (now, key) -> now.store().subMap(key, key + "z").entrySet(),
+            (now, _) -> now.store().entrySet());
+    for (BiFunction<FabricView, String, Collection<?>> view : views) {
+      Controller controller =
+          start(
+                  (own, now) -> own.add(200 + now.shared(view, "k").size(), "udp", "drop"),
+                  Store.inMemory())
+              .controller;
+      write(controller, "k 1");
+      assertThat(controller.desired("A").flows())
+          .anyMatch(flow -> flow.table() == TABLE && flow.priority() == 201);
+    }
   }
 
   @Test
