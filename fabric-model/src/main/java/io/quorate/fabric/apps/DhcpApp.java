@@ -139,7 +139,7 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
     }
   }
 
-  private static final PacketIns REQUESTS = new PacketIns(0);
+  private static final PacketIns REQUESTS = new PacketIns(0, PacketIns.Mark.METADATA);
 
   @Override
   public List<String> names() {

@@ -1,7 +1,6 @@
 package io.quorate.fabric.apps;
 
 import io.quorate.fabric.switchapp.Port;
-import io.quorate.fabric.switchapp.Register;
 import io.quorate.fabric.switchapp.Table;
 import java.util.function.Predicate;
 
@@ -11,7 +10,29 @@ import java.util.function.Predicate;
  *
  * @param kind 0 to 2
  */
-record PacketIns(int kind) {
+record PacketIns(int kind, Mark mark) {
+
+  /** Where a packet notes which of its two meters comes next. */
+  enum Mark {
+    /** The values from 1 to 6 of the app's register {@code stage}. */
+    STAGE,
+    /** Bits 61 and 62, for kind 0 of an app that needs no register otherwise. */
+    METADATA;
+
+    String is(Table own, int step) {
+      return this == STAGE ? own.register("stage").is(step) : "metadata=" + bits(step);
+    }
+
+    String set(Table own, int step) {
+      return this == STAGE
+          ? own.register("stage").set(step)
+          : "set_field:" + bits(step) + "->metadata";
+    }
+
+    private static String bits(long step) {
+      return "0x%x/0x6000000000000000".formatted(step << 61);
+    }
+  }
 
   /** The first meter that is left for the app's other entries. */
   static final int FREE_METER = 96;
@@ -22,28 +43,27 @@ record PacketIns(int kind) {
   /** One for the switch; the ports share the others in turn. */
   private static final int METERS = 32;
 
-  /** The action. It uses the values from 1 to 6 of the app's register {@code stage}. */
+  /** The action. */
   String send(Table own) {
-    return own.register("stage").set(atPort()) + "," + own.resubmit();
+    return mark.set(own, atPort()) + "," + own.resubmit();
   }
 
   /** Adds the entries that {@link #send} needs; packets from other ports are ignored. */
   void addEntries(Table own, Predicate<Port> from) {
-    Register stage = own.register("stage");
     int atSwitch = atPort() + 1;
     own.forEachPort(
         port -> {
           if (from.test(port)) {
             own.add(
                 610,
-                stage.is(atPort()) + ",in_port=" + port.number(),
+                mark.is(own, atPort()) + ",in_port=" + port.number(),
                 own.limit(kind * METERS + 1 + port.number() % (METERS - 1), PER_SECOND / 2),
-                stage.set(atSwitch),
+                mark.set(own, atSwitch),
                 own.resubmit());
           }
         });
-    own.add(600, stage.is(atPort()), stage.set(atSwitch));
-    own.add(600, stage.is(atSwitch), own.limit(kind * METERS, PER_SECOND), TO_CONTROLLER);
+    own.add(600, mark.is(own, atPort()), mark.set(own, atSwitch));
+    own.add(600, mark.is(own, atSwitch), own.limit(kind * METERS, PER_SECOND), TO_CONTROLLER);
   }
 
   private int atPort() {

@@ -30,9 +30,9 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
   static final String ROUTED = "ip,dl_dst=" + FabricView.MAC;
   static final String ARP_REPLY = "arp,arp_op=2,dl_dst=" + FabricView.MAC;
 
-  private static final PacketIns UNRESOLVED = new PacketIns(0);
-  private static final PacketIns ARP = new PacketIns(1);
-  private static final PacketIns FLOODED = new PacketIns(2);
+  private static final PacketIns UNRESOLVED = new PacketIns(0, PacketIns.Mark.STAGE);
+  private static final PacketIns ARP = new PacketIns(1, PacketIns.Mark.STAGE);
+  private static final PacketIns FLOODED = new PacketIns(2, PacketIns.Mark.STAGE);
 
   /** Source NAT uses the upper half of the conntrack zones. */
   private static final int SNAT_ZONES = 0x7fff;

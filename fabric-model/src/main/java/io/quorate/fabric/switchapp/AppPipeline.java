@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The apps of a pipeline, loaded and configured, and the registers given to them. */
 public final class AppPipeline {
 
-  /** Registers are given from reg15 down; reg0 belongs to Paxos ordering. */
+  /** Registers are given from reg15 down; reg0 belongs to Paxos ordering, if that runs. */
   private static final int REGISTER_MAX = 15;
 
   private record RegisterName(String app, String name) {}
@@ -87,13 +87,14 @@ public final class AppPipeline {
   }
 
   private Register freeRegister(String name) {
-    for (int number = REGISTER_MAX; number > 0; number--) {
+    int lowest = apps().stream().anyMatch(app -> app.isCalled("ordering")) ? 1 : 0;
+    for (int number = REGISTER_MAX; number >= lowest; number--) {
       if (!registers.containsValue(new Register(number))) {
         return new Register(number);
       }
     }
     throw AppErrors.refusal(
         "no register is left for " + Entry.quoted(name),
-        "all apps together can have " + REGISTER_MAX);
+        "all apps together can have " + (REGISTER_MAX + 1 - lowest));
   }
 }

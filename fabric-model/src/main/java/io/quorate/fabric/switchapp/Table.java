@@ -230,7 +230,7 @@ public final class Table {
     }
   }
 
-  /** The app's register of this name. All apps together can have 15. */
+  /** The app's register of this name. All apps together can have 16, or 15 beside Paxos. */
   public Register register(String name) {
     return snapshot.register(app.name(), name);
   }

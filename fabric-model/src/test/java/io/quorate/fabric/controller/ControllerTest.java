@@ -37,6 +37,7 @@ import io.quorate.fabric.switchapp.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
@@ -167,6 +168,23 @@ final class ControllerTest {
         .containsExactly(14, 15, 15);
     net.apply(output);
     assertThat(net.unicast("a1", "c1")).containsExactly("c1");
+  }
+
+  @Test
+  void theAppsOfTheCampusLeaveTenRegisters() {
+    assertThat(withRegisters(10).broadcast("a1")).containsExactly("b1", "c1", "laptop");
+    assertThatThrownBy(() -> withRegisters(11)).hasMessageContaining("no register is left");
+  }
+
+  private static TestNetwork withRegisters(int count) {
+    return start(
+        campusWithApp("Custom", ""),
+        new Custom(
+            (own, _) -> {
+              String[] marks = new String[count];
+              Arrays.setAll(marks, n -> own.register("mark " + n).set(1));
+              own.add(100, "ip", Table.join(marks), own.next());
+            }));
   }
 
   @Test
