@@ -106,8 +106,13 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
     own.add(200, requests, reply(own, host.ip(), host.mac()));
   }
 
+  /** Before VLAN, a request does not tell its VLAN, so the hosts answer. */
   private static List<StaticHost> hosts(FabricView now, Config config) {
-    return config.hosts() ? StaticHost.all(now) : List.of();
+    boolean untagged =
+        !now.vlans().contains(0)
+            && Gotos.appsCalled(now, "ARP").stream()
+                .anyMatch(app -> Vlans.bypasses(now, app.table()));
+    return config.hosts() && !untagged ? StaticHost.all(now) : List.of();
   }
 
   private static String requestsFor(LocalAddress local) {

@@ -191,8 +191,10 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
   }
 
   private static void requireRoute(Table own, FabricView now, Forward rule) {
-    List<App> l3 = Gotos.appsCalled(now, "L3");
-    if (!l3.isEmpty() && Collections.disjoint(l3, Gotos.after(now, own.number()))) {
+    List<String> l3 = Gotos.appsCalled(now, "L3").stream().map(App::name).toList();
+    if (!l3.isEmpty()
+        && Gotos.after(now, own.number()).stream()
+            .allMatch(app -> !l3.contains(app.name()) && Collections.disjoint(l3, app.lookups()))) {
       throw new IllegalArgumentException(
           "translated packets must be routed; let the gotos lead from DNAT to L3");
     }

@@ -45,7 +45,7 @@ record FixedAddresses(Set<Ip> taken, Map<Mac, Ip> reservations) {
     return new FixedAddresses(taken, reservations);
   }
 
-  /** Routers, aliases, name servers and the servers behind DNAT. A reservation may name them. */
+  /** Routers, aliases and name servers. A reservation may name them. */
   private static void addServers(FabricView now, DhcpApp.Pool pool, Set<Ip> taken) {
     pool.gateway().ifPresent(taken::add);
     pool.routes().forEach(route -> taken.add(route.via()));
@@ -61,7 +61,6 @@ record FixedAddresses(Set<Ip> taken, Map<Mac, Ip> reservations) {
     for (Router router : Router.configured(now)) {
       if (router.gateways().stream().anyMatch(gateway -> gateway.vlan() == pool.vlan())) {
         router.routes().forEach(route -> taken.add(route.via()));
-        DnatApp.rulesOf(now, router).forEach(rule -> taken.add(rule.to().ip()));
       }
     }
   }

@@ -99,6 +99,11 @@ public class L2App implements SwitchApp<L2App.Config> {
     String learn = learn(own, now, aggregate, config);
     own.add(210, from + ",arp", learn, "clone(" + SPREAD_ARP.run(own) + ")", DISPATCH.run(own));
     own.add(200, from, learn, DISPATCH.run(own));
+    if (!port.edge()
+        && Gotos.after(now, own.number()).stream().anyMatch(app -> app.isCalled("DNAT"))) {
+      // The client's switch must restore a reply that another switch has routed.
+      own.add(310, from + ",ip,dl_src=" + FabricView.MAC, DISPATCH.run(own));
+    }
     if (aggregate.getFirst().number() == port.number()) {
       output(own, aggregate);
     }

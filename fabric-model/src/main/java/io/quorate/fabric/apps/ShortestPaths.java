@@ -1,5 +1,6 @@
 package io.quorate.fabric.apps;
 
+import static io.quorate.fabric.apps.L2Stage.DISPATCH;
 import static io.quorate.fabric.apps.L2Stage.FORWARD;
 import static io.quorate.fabric.apps.L2Stage.HASH;
 import static io.quorate.fabric.apps.L2Stage.LEARN;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Spreads IPv4 between the file's hosts over equal-cost paths. The first switch replaces the
  * Ethernet destination with a <em>locator</em>, which names the last switch and its port, and the
- * last switch restores it.
+ * last switch restores it, and shows the frame to the apps that follow L2.
  *
  * <p>Ethernet has no hop count, so no loop may form while switches disagree on which links are up.
  * A frame with a locator therefore moves only to a switch that is nearer when <em>all</em> links
@@ -33,6 +34,12 @@ final class ShortestPaths {
   private static final long LOCATORS = 0x027b_8000_0000L;
   private static final String ANY_LOCATOR = "dl_dst=" + new Mac(LOCATORS) + "/ff:ff:80:00:00:00";
 
+  /** The frame came from one of the file's hosts on this switch. */
+  private static final int FROM_HOST = 1;
+
+  /** The frame came with a locator that names this switch. */
+  private static final int FROM_PATH = 2;
+
   private record Destination(int vlan, String switchName) {}
 
   private record Hop(Port out, boolean up) {}
@@ -41,13 +48,13 @@ final class ShortestPaths {
   private final SwitchView now;
   private final Map<String, Integer> switchNumbers = new LinkedHashMap<>();
 
-  /** 1 if the frame came from one of the file's hosts on this switch. */
-  private final Register fromHost;
+  /** {@link #FROM_HOST}, {@link #FROM_PATH} or 0. */
+  private final Register origin;
 
   private ShortestPaths(Table own, SwitchView now) {
     this.own = own;
     this.now = now;
-    this.fromHost = own.register("from host");
+    this.origin = own.register("origin");
     now.fabric().switches().forEach(each -> switchNumbers.put(each.name(), switchNumbers.size()));
   }
 
@@ -113,12 +120,18 @@ final class ShortestPaths {
             210,
             Table.join(HASH.in(own), inVlan(vlan), "dl_dst=" + locator),
             "set_field:" + mac + "->eth_dst",
+            origin.set(FROM_PATH),
+            DISPATCH.run(own));
+        own.add(
+            150,
+            Table.join(FORWARD.in(own), origin.is(FROM_PATH), inVlan(vlan), "dl_dst=" + mac),
             L2Stage.port(own).set(port.number()),
-            OUTPUT.run(own));
+            OUTPUT.run(own),
+            FORWARD.set(own));
       } else if (!nextHops(new Destination(vlan, port.switchName())).isEmpty()) {
         own.add(
             150,
-            Table.join(FORWARD.in(own), fromHost.is(1), inVlan(vlan), "dl_dst=" + mac),
+            Table.join(FORWARD.in(own), origin.is(FROM_HOST), inVlan(vlan), "dl_dst=" + mac),
             "clone(set_field:" + locator + "->eth_dst," + HASH.run(own) + ")");
       }
     }
@@ -126,8 +139,8 @@ final class ShortestPaths {
     for (Port each : local ? aggregate : List.<Port>of()) {
       own.add(
           220,
-          Table.join(LEARN.in(own), fromHost.is(0), "ip,in_port=" + each.number(), "dl_src=" + mac),
-          fromHost.set(1),
+          Table.join(LEARN.in(own), origin.is(0), "ip,in_port=" + each.number(), "dl_src=" + mac),
+          origin.set(FROM_HOST),
           own.resubmit());
     }
   }

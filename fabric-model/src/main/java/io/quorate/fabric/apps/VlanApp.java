@@ -5,6 +5,7 @@ import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
+import io.quorate.fabric.switchapp.LocalAddress;
 import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Range;
 import io.quorate.fabric.switchapp.Register;
@@ -130,17 +131,24 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
 
   private static void requireFirst(FabricView now) {
     for (App app : Gotos.after(now, 0)) {
-      boolean needsTags =
-          app.isCalled("L2")
-              || app.isCalled("ARP")
+      boolean serves =
+          app.isCalled("ARP")
               || ((app.isCalled("DHCP") || app.isCalled("L3"))
                   && !app.settings().table("settings").isEmpty());
-      if (needsTags && Vlans.bypasses(now, app.table())) {
+      if (Vlans.bypasses(now, app.table())
+          && (app.isCalled("L2") || (serves && hasAddressForUntaggedPort(now)))) {
         throw new IllegalArgumentException(
             "%s gets frames before VLAN has tagged them; let the gotos lead from VLAN to it"
                 .formatted(Entry.quoted(app.name())));
       }
     }
+  }
+
+  private static boolean hasAddressForUntaggedPort(FabricView now) {
+    List<Integer> untagged = now.allPorts().stream().map(Port::untagged).distinct().toList();
+    return now.facts(LocalAddress.class).stream()
+        .flatMapToInt(local -> local.vlan().stream())
+        .anyMatch(untagged::contains);
   }
 
   /** Hosts may have the same address only in different VLANs. */

@@ -117,7 +117,6 @@ final class DhcpAppTest {
         List.of(
             campusWith("via: 10.0.2.12", "via: 10.0.1.101"),
             campusWith("dns: 10.0.2.12", "dns: 10.0.1.101"),
-            campusWith("10.0.2.13:5353", "10.0.1.101:5353"),
             campusWith("10.0.1.11/24", "10.0.1.11/24, gateway: 10.0.1.101"),
             poolWith("routes: {to: 10.7.0.0/16, via: 10.0.1.101}"),
             poolWith("reservations: {laptop: 10.0.1.101}"))) {
@@ -125,6 +124,13 @@ final class DhcpAppTest {
       assertThat(lease(7).yourIp()).isEqualTo(SECOND);
       assertThat(offer(8)).isEmpty();
     }
+  }
+
+  @Test
+  void aServerBehindDnatMayGetItsAddressFromThePool() {
+    net = new TestNetwork(campusWith("10.0.2.13:5353", "10.0.1.101:5353"));
+    assertThat(lease(net.mac("laptop")).yourIp()).isEqualTo(FIRST);
+    assertThat(net.send("b2", net.udp("b2", ROUTER, "10.0.2.100", 53))).contains("laptop");
   }
 
   @Test
