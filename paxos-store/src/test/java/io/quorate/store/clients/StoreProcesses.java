@@ -93,7 +93,8 @@ final class StoreProcesses implements AutoCloseable {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-ea",
             "-Xmx384m",
-            "-XX:TieredStopAtLevel=1",
+            // Only a single member leaves a core for the compiler that makes password hashes fast.
+            "-XX:TieredStopAtLevel=" + (founders == 1 ? 4 : 1),
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData",
             "-cp",
