@@ -85,11 +85,6 @@
         <artifactId>paxos-store</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>store-sim</artifactId>
-        <version>${project.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 

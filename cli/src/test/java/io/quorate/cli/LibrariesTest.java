@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class LibrariesTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
-  private static final List<String> NO_LIBRARIES = List.of("cli", "examples", "benchmarks", "bom");
+  private static final List<String> NO_LIBRARIES =
+      List.of("cli", "store-sim", "examples", "benchmarks", "bom");
 
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
   private static final Pattern DEPENDENCY =

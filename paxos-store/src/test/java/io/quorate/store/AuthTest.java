@@ -126,6 +126,13 @@ final class AuthTest {
         .contains("authentication failed");
     assertThat(root.post("auth/user/delete", "{'name':'root'}"))
         .contains("invalid auth management");
+    String slot = Gateway.field("raftIndex", nobody.post("maintenance/status", ""));
+    for (int i = 0; i < 20; i++) {
+      assertThat(nobody.post("kv/put", "{'key':<a>}")).contains("user name is empty");
+    }
+    assertThat(Long.parseLong(Gateway.field("raftIndex", nobody.post("maintenance/status", ""))))
+        .as("the slots, which strangers do not fill")
+        .isLessThan(Long.parseLong(slot) + 10);
     String[] parts = app.headers().getLast().split("\\.", 2);
     assertThat(nobody.with("Authorization", "cm9vdA." + parts[1]).post("kv/put", "{'key':<a>}"))
         .contains(INVALID_TOKEN);

@@ -161,7 +161,22 @@ public final class Backend {
     if (bytes.length > COMMAND_BYTES_MAX) {
       throw EtcdError.REQUEST_TOO_LARGE.exception();
     }
-    return response(from, group.propose(bytes), prototype);
+    if (isIdentified(from)) {
+      return response(from, group.propose(bytes), prototype);
+    }
+    // A stranger's command is kept off the disks, unless this member has only been behind.
+    return keys(from, false)
+        .thenApply(_ -> rightsOf(from))
+        .thenCompose(_ -> response(from, group.propose(bytes), prototype));
+  }
+
+  private boolean isIdentified(Origin from) {
+    try {
+      var _ = rightsOf(from);
+      return true;
+    } catch (StatusException _) {
+      return false;
+    }
   }
 
   /** Logs the time, after all that this thread has proposed. */
