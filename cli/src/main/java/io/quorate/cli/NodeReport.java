@@ -9,7 +9,7 @@ import io.quorate.node.GroupReport;
 import io.quorate.node.GroupStatus;
 import io.quorate.node.NewGroup;
 import io.quorate.node.RunningGroup;
-import io.quorate.store.transfer.Contents;
+import io.quorate.store.transfer.StoreContents;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +67,7 @@ final class NodeReport {
   }
 
   /** Adds a store that was restored or imported at some nodes. */
-  NodeReport founded(Contents.Founded store, List<Integer> nodes, boolean isFirst) {
+  NodeReport founded(StoreContents.Founded store, List<Integer> nodes, boolean isFirst) {
     return fact("revision", "revision", store.revision())
         .fact("cluster", "clusterId", hex(store.group().clusterId()))
         .fact("founders", "founders", store.group().founders())

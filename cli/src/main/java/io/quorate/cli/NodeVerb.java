@@ -8,7 +8,7 @@ import io.quorate.node.GroupOnDisk;
 import io.quorate.node.NewGroup;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.StoreConfig;
-import io.quorate.store.transfer.SnapshotFile;
+import io.quorate.store.transfer.SavedSnapshot;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import java.io.IOException;
@@ -92,7 +92,7 @@ final class NodeVerb implements Runnable {
   }
 
   private static <T> T fromBackup(Path file, boolean mayBePadded, Function<InputStream, T> reader) {
-    try (InputStream in = mayBePadded ? SnapshotFile.open(file) : Files.newInputStream(file)) {
+    try (InputStream in = mayBePadded ? SavedSnapshot.open(file) : Files.newInputStream(file)) {
       return reader.apply(in);
     } catch (IOException e) {
       throw BadFile.whole(file.toString(), FileErrors.of(file, e), "check the path");

@@ -4,9 +4,9 @@ import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.StoreConfig;
-import io.quorate.store.transfer.Contents;
 import io.quorate.store.transfer.EtcdCopy;
 import io.quorate.store.transfer.EtcdGateway;
+import io.quorate.store.transfer.StoreContents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
     @Override
     NodeReport report() {
       List<NodeConfig> nodes = founders();
-      Contents contents = Contents.read(backup);
+      StoreContents contents = StoreContents.read(backup);
       return new NodeReport()
           .fact("keys", "keys", contents.keys())
           .founded(contents.found(nodes, token), ids(nodes), token == null);

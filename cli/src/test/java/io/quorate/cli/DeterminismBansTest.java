@@ -128,7 +128,7 @@ final class DeterminismBansTest {
         .and()
         .haveNameNotMatching(".*[.](Node|SystemEnvironment|TrunkTransport|WorkerPool)")
         .and() // An operator's tools run beside the engine.
-        .haveNameNotMatching(".*[.](ControlSocket|DataDirectory|LockedDirectory|Restoration)")
+        .haveNameNotMatching(".*[.](OwnerSocket|DataDirectory|LockedDirectory|Restoration)")
         .should()
         .dependOnClassesThat(
             named(

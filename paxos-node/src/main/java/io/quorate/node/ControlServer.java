@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers on a node's {@link ControlSocket}, with threads of its own and the public calls. */
+/** Answers on a node's {@link OwnerSocket}, with threads of its own and the public calls. */
 final class ControlServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(ControlServer.class);
@@ -39,14 +39,14 @@ final class ControlServer {
 
   private final NodeConfig config;
   private final NodeEngine engine;
-  private final ControlSocket socket;
+  private final OwnerSocket socket;
   private final WorkerPool threads;
   private final Queue<Channel> channels = new ConcurrentLinkedQueue<>();
 
   ControlServer(NodeConfig config, NodeEngine engine) {
     this.config = config;
     this.engine = engine;
-    this.socket = new ControlSocket(config.data());
+    this.socket = new OwnerSocket(config.data());
     this.threads = new WorkerPool("quorate-node-" + config.id() + "-control", THREADS);
   }
 
@@ -67,9 +67,9 @@ final class ControlServer {
 
   /** Frees threads and connections. It does not touch the disk, which may hang. */
   void stop() {
-    channels.forEach(ControlSocket::close);
+    channels.forEach(OwnerSocket::close);
     threads.abort();
-    channels.forEach(ControlSocket::close);
+    channels.forEach(OwnerSocket::close);
   }
 
   void deleteSocket() {
@@ -103,10 +103,10 @@ final class ControlServer {
 
   private void answer(String request, Answer answer) throws IOException, InterruptedException {
     try {
-      if (request.equals(ControlSocket.STATUS)) {
+      if (request.equals(OwnerSocket.STATUS)) {
         answer.write(StatusCodec.encode(status()));
-      } else if (request.startsWith(ControlSocket.BACKUP)) {
-        backup(request.substring(ControlSocket.BACKUP.length()), answer);
+      } else if (request.startsWith(OwnerSocket.BACKUP)) {
+        backup(request.substring(OwnerSocket.BACKUP.length()), answer);
       } else {
         answer.fail("its node does not know this request; it may run another version");
       }
@@ -165,14 +165,14 @@ final class ControlServer {
     public void write(byte[] bytes, int offset, int length) throws IOException {
       if (!hasBegun) {
         hasBegun = true;
-        out.write(ControlSocket.DONE);
+        out.write(OwnerSocket.DONE);
       }
       out.write(bytes, offset, length);
     }
 
     void fail(String message) throws IOException {
       if (!hasBegun) {
-        out.write(ControlSocket.FAILED);
+        out.write(OwnerSocket.FAILED);
         out.write(message.getBytes(UTF_8));
       }
     }

@@ -53,9 +53,9 @@ public final class DataDirectory {
   public Optional<List<RunningGroup>> status() {
     return explained(
         () ->
-            new ControlSocket(path)
+            new OwnerSocket(path)
                 .call(
-                    ControlSocket.STATUS,
+                    OwnerSocket.STATUS,
                     STATUS_SECONDS,
                     in -> StatusCodec.decode(in.readAllBytes())));
   }
@@ -89,9 +89,9 @@ public final class DataDirectory {
    * more.
    */
   public Backup backup(String group, OutputStream out) {
-    ControlSocket.Reader<Backup> copy = in -> BackupWriter.copy(new BackupFormat(in), out);
+    OwnerSocket.Reader<Backup> copy = in -> BackupWriter.copy(new BackupFormat(in), out);
     return explained(
-            () -> new ControlSocket(path).call(ControlSocket.BACKUP + group, Long.MAX_VALUE, copy))
+            () -> new OwnerSocket(path).call(OwnerSocket.BACKUP + group, Long.MAX_VALUE, copy))
         .orElseGet(() -> read((log, snapshots) -> member(log, snapshots, group).backup(out)));
   }
 

@@ -33,11 +33,11 @@ final class PeerChecks {
 
   private final int self;
   private final Transport transport;
-  private final Routes routes;
+  private final DialPlan routes;
   private final Map<Integer, Doubt> doubts = new TreeMap<>();
   private final Set<Integer> confirmed = new TreeSet<>();
 
-  PeerChecks(int self, Transport transport, Routes routes) {
+  PeerChecks(int self, Transport transport, DialPlan routes) {
     this.self = self;
     this.transport = transport;
     this.routes = routes;

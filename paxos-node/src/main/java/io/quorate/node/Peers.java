@@ -17,7 +17,7 @@ final class Peers {
 
   private final int self;
   private final Transport transport;
-  private final Routes routes;
+  private final DialPlan routes;
   private final PeerChecks checks;
   private final Set<Integer> configured = new TreeSet<>();
   private final Map<Integer, PeerAddress> addresses = new TreeMap<>();
@@ -31,7 +31,7 @@ final class Peers {
   Peers(NodeConfig config, Transport transport) {
     this.self = config.id();
     this.transport = transport;
-    this.routes = new Routes(config, transport);
+    this.routes = new DialPlan(config, transport);
     this.checks = new PeerChecks(self, transport, routes);
     for (PeerConfig peer : config.trunk().peers()) {
       configured.add(peer.id());
@@ -42,7 +42,7 @@ final class Peers {
     }
   }
 
-  Routes routes() {
+  DialPlan routes() {
     return routes;
   }
 

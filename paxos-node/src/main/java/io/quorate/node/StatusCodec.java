@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The status of a node's groups on its {@link ControlSocket}. An optional is a list of 0 or 1. */
+/** The status of a node's groups on its {@link OwnerSocket}. An optional is a list of 0 or 1. */
 final class StatusCodec {
 
   private StatusCodec() {}

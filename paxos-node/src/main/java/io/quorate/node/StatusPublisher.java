@@ -13,16 +13,16 @@ final class StatusPublisher {
   private static final Logger LOG = LoggerFactory.getLogger(Group.class);
 
   private final GroupContext group;
-  private final Listeners<GroupStatus> listeners;
-  private final Listeners<Long> appliedListeners;
+  private final StatusListeners<GroupStatus> listeners;
+  private final StatusListeners<Long> appliedListeners;
   private long appliedSlot;
   private volatile GroupStatus current;
   private volatile boolean ended;
 
   StatusPublisher(GroupContext group) {
     this.group = group;
-    this.listeners = new Listeners<>(group, false);
-    this.appliedListeners = new Listeners<>(group, true);
+    this.listeners = new StatusListeners<>(group, false);
+    this.appliedListeners = new StatusListeners<>(group, true);
     this.current = GroupStatus.inactive(group.self(), null);
   }
 

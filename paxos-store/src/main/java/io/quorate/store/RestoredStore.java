@@ -1,7 +1,7 @@
 package io.quorate.store;
 
 import io.quorate.node.NodeConfig;
-import io.quorate.store.transfer.Contents;
+import io.quorate.store.transfer.StoreContents;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -36,8 +36,8 @@ public record RestoredStore(long revision, long keys, String token) {
   private static RestoredStore restore(
       Path backup, List<StoreConfig> members, @Nullable String token) {
     List<NodeConfig> nodes = members.stream().map(RestoredStore::node).toList();
-    Contents contents = Contents.read(backup);
-    Contents.Founded founded = contents.found(nodes, token);
+    StoreContents contents = StoreContents.read(backup);
+    StoreContents.Founded founded = contents.found(nodes, token);
     return new RestoredStore(founded.revision(), contents.keys(), founded.token());
   }
 

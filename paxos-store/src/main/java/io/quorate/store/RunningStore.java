@@ -6,7 +6,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.store.http.HttpServer;
 import io.quorate.store.http.ServerTls;
 import io.quorate.store.proto.Member;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.service.Backend;
 import io.quorate.store.service.CallCounts;
 import io.quorate.store.service.LeaderGuard;
@@ -82,7 +82,8 @@ final class RunningStore {
   private void serve(Member self, Node node, NodeConfig config) {
     Backend backend = services.backend();
     CallCounts calls = new CallCounts();
-    Routes routes = new Routes(calls.andThen(new LeaderGuard(backend, config.electionTimeout())));
+    RpcRoutes routes =
+        new RpcRoutes(calls.andThen(new LeaderGuard(backend, config.electionTimeout())));
     routes.page(
         "/metrics",
         new MetricsPage(

@@ -15,7 +15,7 @@ import io.quorate.store.proto.KvProto;
 import io.quorate.store.proto.RangeRequest;
 import io.quorate.store.proto.RangeResponse;
 import io.quorate.store.rpc.Reply;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,7 +60,7 @@ public final class FramingTable {
   }
 
   private static HttpServer own() {
-    Routes routes = new Routes(_ -> {});
+    RpcRoutes routes = new RpcRoutes(_ -> {});
     routes.add(
         KvProto.getDescriptor().findServiceByName("KV").findMethodByName("Range"),
         RangeRequest.getDefaultInstance(),

@@ -36,7 +36,7 @@ final class Computer implements SwitchFaults {
   private final ClusterContext context;
   private final Ledger ledger;
   private final SwitchNode attachedTo;
-  private final Addresses addresses;
+  private final NodeAddresses addresses;
   private final BooleanSupplier mayMove;
   private final SeededRandom random;
   private final SimulatedDisk disk;
@@ -50,7 +50,7 @@ final class Computer implements SwitchFaults {
       String name,
       ClusterContext context,
       Ledger ledger,
-      Addresses addresses,
+      NodeAddresses addresses,
       BooleanSupplier mayMove) {
     this.name = name;
     this.context = context;

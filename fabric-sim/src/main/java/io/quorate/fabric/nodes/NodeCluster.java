@@ -41,7 +41,7 @@ public final class NodeCluster {
   private final ClusterContext context;
   private final Ledger ledger;
   private final List<Computer> computers;
-  private final Addresses addresses;
+  private final NodeAddresses addresses;
   private final NodeOperator operator;
   private final List<NodeClient> clients = new ArrayList<>();
 
@@ -56,7 +56,7 @@ public final class NodeCluster {
   public NodeCluster(ClusterContext context) {
     this.context = context;
     this.ledger = new Ledger(context);
-    this.addresses = new Addresses(context);
+    this.addresses = new NodeAddresses(context);
     this.computers =
         context.group().members().stream()
             .map(name -> new Computer(name, context, ledger, addresses, () -> mayMove(name)))

@@ -24,11 +24,11 @@ final class NodeOperator {
 
   private final ClusterContext context;
   private final List<Computer> computers;
-  private final Addresses addresses;
+  private final NodeAddresses addresses;
   private Set<Integer> wanted;
 
   /** The computers include the spare ones. */
-  NodeOperator(ClusterContext context, List<Computer> computers, Addresses addresses) {
+  NodeOperator(ClusterContext context, List<Computer> computers, NodeAddresses addresses) {
     this.context = context;
     this.addresses = addresses;
     this.computers = computers;

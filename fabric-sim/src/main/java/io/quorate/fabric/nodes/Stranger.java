@@ -28,7 +28,7 @@ final class Stranger {
   }
 
   /** Starts it in some runs, on a client's host. */
-  void perhapsStart(List<Computer> computers, Addresses addresses) {
+  void perhapsStart(List<Computer> computers, NodeAddresses addresses) {
     if (random.nextInt(RUNS_ONE_IN) == 0) {
       Computer twin = computers.get(random.nextInt(computers.size()));
       context.network().fabric().hosts().values().stream()
@@ -38,7 +38,7 @@ final class Stranger {
     }
   }
 
-  private void start(HostNode host, Computer twin, Addresses addresses) {
+  private void start(HostNode host, Computer twin, NodeAddresses addresses) {
     int id = twin.id();
     NodeConfig config =
         Computer.config(context, id, node -> node == id ? ADDRESS : addresses.of(node));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An exchange over HTTP/1.1 or 1.0, which has its connection to itself. */
 @SuppressWarnings("FutureReturnValueIgnored") // A write that fails closes the channel.
-final class Http1Exchange extends Exchange {
+final class Http1Exchange extends HttpExchange {
 
   private final HttpRequest request;
   private final Runnable onChange;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An exchange on one stream of an HTTP/2 connection. */
 @SuppressWarnings("FutureReturnValueIgnored") // A write that fails closes the stream.
-final class Http2Exchange extends Exchange {
+final class Http2Exchange extends HttpExchange {
 
   private final Http2ConnectionHandler http;
   private final ChannelHandlerContext context;

@@ -11,7 +11,7 @@ final class HttpConnection {
   private static final int HELD_BYTES_MAX = 64 << 20;
 
   private final Channel channel;
-  private final Set<Exchange> awaitingRoom = new LinkedHashSet<>();
+  private final Set<HttpExchange> awaitingRoom = new LinkedHashSet<>();
   private long unsentBytes;
   private long heldBytes;
   private boolean isFlushDue;
@@ -48,7 +48,7 @@ final class HttpConnection {
     return heldBytes <= HELD_BYTES_MAX;
   }
 
-  boolean hasRoomFor(Exchange exchange) {
+  boolean hasRoomFor(HttpExchange exchange) {
     if (unsentBytes >= UNSENT_BYTES_MAX) {
       awaitingRoom.add(exchange);
       return false;
@@ -59,12 +59,12 @@ final class HttpConnection {
   void addUnsent(int bytes) {
     unsentBytes += bytes;
     if (unsentBytes < UNSENT_BYTES_MAX && !awaitingRoom.isEmpty()) {
-      awaitingRoom.forEach(Exchange::offerRoom);
+      awaitingRoom.forEach(HttpExchange::offerRoom);
       awaitingRoom.clear();
     }
   }
 
-  void forget(Exchange exchange) {
+  void forget(HttpExchange exchange) {
     awaitingRoom.remove(exchange);
   }
 }

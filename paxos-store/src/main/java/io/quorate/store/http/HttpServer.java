@@ -27,7 +27,7 @@ public final class HttpServer implements AutoCloseable {
   /** Serves requests. It is called on an event loop, and must not block. */
   @FunctionalInterface
   public interface Handler {
-    Exchange.Listener open(Exchange exchange);
+    HttpExchange.Listener open(HttpExchange exchange);
   }
 
   /**
@@ -51,7 +51,7 @@ public final class HttpServer implements AutoCloseable {
   private final @Nullable ServerTls tls;
   private final AtomicInteger connections = new AtomicInteger();
   private final Channel listener;
-  private volatile Handler handler = _ -> Exchange.Listener.NONE;
+  private volatile Handler handler = _ -> HttpExchange.Listener.NONE;
 
   /**
    * Takes the port. Connections wait until {@link #serve}.

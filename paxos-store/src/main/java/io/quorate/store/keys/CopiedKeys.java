@@ -9,7 +9,7 @@ import java.util.List;
 public final class CopiedKeys {
 
   private final long revision;
-  private final List<Version> versions = new ArrayList<>();
+  private final List<KeyVersion> versions = new ArrayList<>();
   private long bytes;
   private long digest;
 
@@ -26,8 +26,8 @@ public final class CopiedKeys {
       throw new IllegalArgumentException("the keys are not in order, or not of one revision");
     }
     byte[] value = entry.getValue().toByteArray();
-    Version version =
-        new Version(
+    KeyVersion version =
+        new KeyVersion(
             key,
             value,
             entry.getCreateRevision(),
@@ -35,7 +35,7 @@ public final class CopiedKeys {
             entry.getVersion(),
             entry.getLease(),
             KeyspaceCodec.NO_POSITION,
-            Version.checksum(key, value));
+            KeyVersion.checksum(key, value));
     versions.add(version);
     bytes += version.bytes();
     digest += version.digest();
@@ -44,6 +44,6 @@ public final class CopiedKeys {
   /** They are compacted at the next revision, because the deletes of their own are unknown. */
   public Keyspace keyspace() {
     long next = revision + 1;
-    return new Keyspace(KeyIndex.EMPTY.with(versions), History.EMPTY, next, next, bytes, digest);
+    return new Keyspace(KeyTree.EMPTY.with(versions), ChangeLog.EMPTY, next, next, bytes, digest);
   }
 }

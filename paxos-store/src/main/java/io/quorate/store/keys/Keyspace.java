@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 public final class Keyspace {
 
   /** As etcd's, an empty store is at revision 1. */
-  public static final Keyspace EMPTY = new Keyspace(KeyIndex.EMPTY, History.EMPTY, 1, -1, 0, 0);
+  public static final Keyspace EMPTY = new Keyspace(KeyTree.EMPTY, ChangeLog.EMPTY, 1, -1, 0, 0);
 
   private static final byte[] NO_VALUE = new byte[0];
 
-  private final KeyIndex index;
-  private final History history;
+  private final KeyTree index;
+  private final ChangeLog history;
   private final long revision;
   private final long compacted;
   private final long bytes;
   private final long digest;
 
   Keyspace(
-      KeyIndex index, History history, long revision, long compacted, long bytes, long digest) {
+      KeyTree index, ChangeLog history, long revision, long compacted, long bytes, long digest) {
     this.index = index;
     this.history = history;
     this.revision = revision;
@@ -36,11 +36,11 @@ public final class Keyspace {
     this.digest = digest;
   }
 
-  KeyIndex index() {
+  KeyTree index() {
     return index;
   }
 
-  History history() {
+  ChangeLog history() {
     return history;
   }
 
@@ -61,14 +61,14 @@ public final class Keyspace {
   /** A digest of all versions up to a revision that can be read. */
   public long digest(long upTo) {
     long sum = digest;
-    for (Version later : changes(upTo + 1, revision)) {
+    for (KeyVersion later : changes(upTo + 1, revision)) {
       sum -= later.digest();
     }
     return sum;
   }
 
   /** The key's latest version; null if it does not exist. */
-  public @Nullable Version get(byte[] key) {
+  public @Nullable KeyVersion get(byte[] key) {
     return asOf(index.get(key), revision);
   }
 
@@ -76,9 +76,9 @@ public final class Keyspace {
    * One key's changes from a revision on that can be read, in order. Null if there are more than
    * the limit, since they are found from the last one back.
    */
-  public @Nullable List<Version> changesOf(byte[] key, long from, int limit) {
-    List<Version> newestFirst = new ArrayList<>();
-    for (Version each = index.get(key);
+  public @Nullable List<KeyVersion> changesOf(byte[] key, long from, int limit) {
+    List<KeyVersion> newestFirst = new ArrayList<>();
+    for (KeyVersion each = index.get(key);
         each != null && each.revision() >= from;
         each = replacedBy(each)) {
       if (newestFirst.size() == limit) {
@@ -90,9 +90,9 @@ public final class Keyspace {
   }
 
   /** What the key of a version was at a revision that is no later; null if it did not exist. */
-  public @Nullable Version asOf(@Nullable Version version, long at) {
+  public @Nullable KeyVersion asOf(@Nullable KeyVersion version, long at) {
     assert at >= compacted;
-    Version found = version;
+    KeyVersion found = version;
     while (found != null && found.revision() > at) {
       found = history.replaced(found.position());
     }
@@ -100,7 +100,7 @@ public final class Keyspace {
   }
 
   /** The version, or tombstone, that one of the {@link #changes} has replaced. */
-  public @Nullable Version replacedBy(Version change) {
+  public @Nullable KeyVersion replacedBy(KeyVersion change) {
     return history.replaced(change.position());
   }
 
@@ -113,20 +113,20 @@ public final class Keyspace {
   }
 
   /** The keys that existed at a revision, ascending. They are looked up as they are asked for. */
-  public Iterable<Version> range(KeyRange range, long at) {
+  public Iterable<KeyVersion> range(KeyRange range, long at) {
     if (range.isOneKey()) {
-      Version only = asOf(index.get(range.start()), at);
+      KeyVersion only = asOf(index.get(range.start()), at);
       return only == null ? List.of() : List.of(only);
     }
     return () -> new Existing(index.iterator(range), at);
   }
 
-  private final class Existing implements Iterator<Version> {
-    private final Iterator<Version> latest;
+  private final class Existing implements Iterator<KeyVersion> {
+    private final Iterator<KeyVersion> latest;
     private final long at;
-    private @Nullable Version next;
+    private @Nullable KeyVersion next;
 
-    Existing(Iterator<Version> latest, long at) {
+    Existing(Iterator<KeyVersion> latest, long at) {
       this.latest = latest;
       this.at = at;
     }
@@ -140,25 +140,25 @@ public final class Keyspace {
     }
 
     @Override
-    public Version next() {
+    public KeyVersion next() {
       if (!hasNext() || next == null) {
         throw new NoSuchElementException();
       }
-      Version result = next;
+      KeyVersion result = next;
       next = null;
       return result;
     }
   }
 
   /** The changes of some revisions, both ends included, in order. The list is a view. */
-  public List<Version> changes(long from, long to) {
+  public List<KeyVersion> changes(long from, long to) {
     assert from >= compacted;
     long first = history.positionOf(from);
     long end = to >= revision ? history.end() : history.positionOf(to + 1);
     int size = Math.toIntExact(Math.max(0, end - first));
     return new AbstractList<>() {
       @Override
-      public Version get(int i) {
+      public KeyVersion get(int i) {
         return history.version(first + i);
       }
 
@@ -176,10 +176,10 @@ public final class Keyspace {
    */
   public Keyspace put(byte[] key, byte[] value, long lease, long at) {
     assert at >= revision;
-    Version replaced = index.get(key);
-    Version existing = asOf(replaced, revision);
-    Version version =
-        new Version(
+    KeyVersion replaced = index.get(key);
+    KeyVersion existing = asOf(replaced, revision);
+    KeyVersion version =
+        new KeyVersion(
             replaced == null ? key : replaced.key(),
             value,
             existing == null ? at : existing.createRevision(),
@@ -187,8 +187,8 @@ public final class Keyspace {
             existing == null ? 1 : existing.number() + 1,
             lease,
             history.end(),
-            Version.checksum(key, value));
-    History longer = history.extended(1);
+            KeyVersion.checksum(key, value));
+    ChangeLog longer = history.extended(1);
     longer.set(version, replaced);
     return changed(List.of(version), index.with(version), longer, at);
   }
@@ -199,26 +199,27 @@ public final class Keyspace {
    * @param latest their latest versions, by ascending key
    * @param at as for {@link #put}
    */
-  public Keyspace delete(List<Version> latest, long at) {
+  public Keyspace delete(List<KeyVersion> latest, long at) {
     if (latest.isEmpty()) {
       return this;
     }
-    History longer = history.extended(latest.size());
-    List<Version> tombstones = new ArrayList<>(latest.size());
-    for (Version replaced : latest) {
+    ChangeLog longer = history.extended(latest.size());
+    List<KeyVersion> tombstones = new ArrayList<>(latest.size());
+    for (KeyVersion replaced : latest) {
       long position = history.end() + tombstones.size();
-      int checksum = Version.checksum(replaced.key(), NO_VALUE);
-      Version tombstone = new Version(replaced.key(), NO_VALUE, 0, at, 0, 0, position, checksum);
+      int checksum = KeyVersion.checksum(replaced.key(), NO_VALUE);
+      KeyVersion tombstone =
+          new KeyVersion(replaced.key(), NO_VALUE, 0, at, 0, 0, position, checksum);
       longer.set(tombstone, replaced);
       tombstones.add(tombstone);
     }
     return changed(tombstones, index.with(tombstones), longer, at);
   }
 
-  private Keyspace changed(List<Version> versions, KeyIndex newIndex, History longer, long at) {
+  private Keyspace changed(List<KeyVersion> versions, KeyTree newIndex, ChangeLog longer, long at) {
     long newBytes = bytes;
     long newDigest = digest;
-    for (Version version : versions) {
+    for (KeyVersion version : versions) {
       newBytes += version.bytes();
       newDigest += version.digest();
     }
@@ -233,8 +234,8 @@ public final class Keyspace {
     assert at > compacted;
     long newBytes = bytes;
     long newDigest = digest;
-    for (Version change : changes(compacted, at)) {
-      Version replaced = replacedBy(change);
+    for (KeyVersion change : changes(compacted, at)) {
+      KeyVersion replaced = replacedBy(change);
       if (replaced != null && !replaced.isTombstone() && replaced.revision() < at) {
         newBytes -= replaced.bytes();
         newDigest -= replaced.digest();

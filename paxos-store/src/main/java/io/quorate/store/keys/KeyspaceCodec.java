@@ -22,15 +22,15 @@ public final class KeyspaceCodec {
   private KeyspaceCodec() {}
 
   public static void write(Keyspace keys, CodedOutputStream out) throws IOException {
-    History history = keys.history();
+    ChangeLog history = keys.history();
     out.writeInt64NoTag(keys.revision());
     out.writeInt64NoTag(keys.compacted());
     out.writeInt64NoTag(history.end() - history.start());
-    for (Iterator<Version> latest = keys.index().iterator(KeyRange.ALL); latest.hasNext(); ) {
-      List<Version> versions = versionsUpTo(latest.next(), keys);
+    for (Iterator<KeyVersion> latest = keys.index().iterator(KeyRange.ALL); latest.hasNext(); ) {
+      List<KeyVersion> versions = versionsUpTo(latest.next(), keys);
       out.writeInt32NoTag(versions.size());
       out.writeByteArrayNoTag(versions.getFirst().key());
-      for (Version version : versions) {
+      for (KeyVersion version : versions) {
         out.writeInt64NoTag(version.revision());
         if (version.revision() >= keys.compacted()) {
           out.writeInt64NoTag(version.position() - history.start());
@@ -44,9 +44,9 @@ public final class KeyspaceCodec {
     out.writeInt32NoTag(0);
   }
 
-  private static List<Version> versionsUpTo(Version latest, Keyspace keys) {
-    List<Version> newestFirst = new ArrayList<>(1);
-    Version version = latest;
+  private static List<KeyVersion> versionsUpTo(KeyVersion latest, Keyspace keys) {
+    List<KeyVersion> newestFirst = new ArrayList<>(1);
+    KeyVersion version = latest;
     while (version != null && version.revision() >= keys.compacted()) {
       newestFirst.add(version);
       version = keys.history().replaced(version.position());
@@ -62,16 +62,16 @@ public final class KeyspaceCodec {
     long compacted = in.readInt64();
     int changes = in.readInt32();
     require(compacted <= revision);
-    List<Version> latest = new ArrayList<>();
+    List<KeyVersion> latest = new ArrayList<>();
     List<Change> history = new ArrayList<>();
     long bytes = 0;
     long digest = 0;
     for (int versions = in.readInt32(); versions > 0; versions = in.readInt32()) {
       byte[] key = in.readByteArray();
       require(latest.isEmpty() || Arrays.compareUnsigned(latest.getLast().key(), key) < 0);
-      Version replaced = null;
+      KeyVersion replaced = null;
       for (int i = 0; i < versions; i++) {
-        Version version = readVersion(key, compacted, in);
+        KeyVersion version = readVersion(key, compacted, in);
         require(version.revision() <= revision && (replaced == null || isNext(version, replaced)));
         if (version.revision() >= compacted) {
           require(version.position() >= 0 && version.position() < changes);
@@ -85,25 +85,26 @@ public final class KeyspaceCodec {
     }
     require(history.size() == changes);
     return new Keyspace(
-        KeyIndex.EMPTY.with(latest), historyOf(history), revision, compacted, bytes, digest);
+        KeyTree.EMPTY.with(latest), historyOf(history), revision, compacted, bytes, digest);
   }
 
-  private record Change(Version version, @Nullable Version replaced) {}
+  private record Change(KeyVersion version, @Nullable KeyVersion replaced) {}
 
-  private static boolean isNext(Version version, Version replaced) {
+  private static boolean isNext(KeyVersion version, KeyVersion replaced) {
     return version.position() > replaced.position() && version.revision() >= replaced.revision();
   }
 
-  private static History historyOf(List<Change> changes) throws IOException {
+  private static ChangeLog historyOf(List<Change> changes) throws IOException {
     BitSet positions = new BitSet(changes.size());
     changes.forEach(change -> positions.set((int) change.version().position()));
     require(positions.cardinality() == changes.size());
-    History history = changes.isEmpty() ? History.EMPTY : History.EMPTY.extended(changes.size());
+    ChangeLog history =
+        changes.isEmpty() ? ChangeLog.EMPTY : ChangeLog.EMPTY.extended(changes.size());
     changes.forEach(change -> history.set(change.version(), change.replaced()));
     return history;
   }
 
-  private static Version readVersion(byte[] key, long compacted, CodedInputStream in)
+  private static KeyVersion readVersion(byte[] key, long compacted, CodedInputStream in)
       throws IOException {
     in.resetSizeCounter(); // Otherwise a stream ends at 2 GiB.
     long revision = in.readInt64();
@@ -112,8 +113,8 @@ public final class KeyspaceCodec {
     long number = in.readInt64();
     long lease = in.readInt64();
     byte[] value = in.readByteArray();
-    int checksum = Version.checksum(key, value);
-    return new Version(key, value, created, revision, number, lease, position, checksum);
+    int checksum = KeyVersion.checksum(key, value);
+    return new KeyVersion(key, value, created, revision, number, lease, position, checksum);
   }
 
   private static void require(boolean isConsistent) throws IOException {

@@ -1,6 +1,6 @@
 /**
  * All versions of all keys, as an immutable value. Start at {@code Keyspace}: it pairs a {@code
- * KeyIndex}, which has each key's latest version, with the {@code History} of changes since the
+ * KeyTree}, which has each key's latest version, with the {@code ChangeLog} of changes since the
  * last compaction. Because nothing here changes, any thread may read while the state machine
  * writes.
  *

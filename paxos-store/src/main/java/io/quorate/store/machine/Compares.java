@@ -2,8 +2,8 @@ package io.quorate.store.machine;
 
 import com.google.protobuf.ByteString;
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.proto.Compare;
 import io.quorate.store.proto.KeyValue;
 
@@ -16,7 +16,7 @@ final class Compares {
   static boolean holds(Compare compare, Keyspace keys) {
     KeyRange range = KeyRange.of(compare.getKey(), compare.getRangeEnd());
     boolean isMissing = true;
-    for (Version version : keys.range(range, keys.revision())) {
+    for (KeyVersion version : keys.range(range, keys.revision())) {
       if (!holds(compare, version.toMessage(true))) {
         return false;
       }

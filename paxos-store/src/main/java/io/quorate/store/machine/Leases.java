@@ -1,6 +1,6 @@
 package io.quorate.store.machine;
 
-import io.quorate.store.keys.Version;
+import io.quorate.store.keys.KeyVersion;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ final class Leases {
    */
   record Lease(long id, long ttlSeconds, long endMs) {
     long digest() {
-      return Version.mix(Version.mix(Version.mix(1, id), ttlSeconds), endMs);
+      return KeyVersion.mix(KeyVersion.mix(KeyVersion.mix(1, id), ttlSeconds), endMs);
     }
   }
 
@@ -86,7 +86,7 @@ final class Leases {
   }
 
   /** Moves a key from the lease of one version to that of another; null means no version. */
-  void move(@Nullable Version from, @Nullable Version to) {
+  void move(@Nullable KeyVersion from, @Nullable KeyVersion to) {
     NavigableSet<byte[]> attached = from == null ? null : keys.get(from.lease());
     if (from != null && attached != null) {
       attached.remove(from.key());

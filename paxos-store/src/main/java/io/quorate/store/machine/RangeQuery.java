@@ -1,8 +1,8 @@
 package io.quorate.store.machine;
 
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.proto.KeyValue;
 import io.quorate.store.proto.RangeRequest;
 import io.quorate.store.proto.RangeRequest.SortOrder;
@@ -84,7 +84,7 @@ public final class RangeQuery {
       return new Answer(head.build(), List.of());
     }
     if (isSorted()) {
-      List<Version> sorted = sorted();
+      List<KeyVersion> sorted = sorted();
       head.setMore(sorted.size() > limit);
       return new Answer(head.build(), messages(sorted::stream));
     }
@@ -92,7 +92,7 @@ public final class RangeQuery {
     return new Answer(head.build(), messages(this::matching));
   }
 
-  private Iterable<KeyValue> messages(Supplier<Stream<Version>> versions) {
+  private Iterable<KeyValue> messages(Supplier<Stream<KeyVersion>> versions) {
     Supplier<Stream<KeyValue>> messages =
         () -> versions.get().limit(limit).map(each -> each.toMessage(!request.getKeysOnly()));
     if (Math.min(count, limit) <= FEW_KEYS) {
@@ -101,8 +101,8 @@ public final class RangeQuery {
     return () -> messages.get().iterator();
   }
 
-  private Stream<Version> matching() {
-    Stream<Version> all = StreamSupport.stream(keys.range(range, revision).spliterator(), false);
+  private Stream<KeyVersion> matching() {
+    Stream<KeyVersion> all = StreamSupport.stream(keys.range(range, revision).spliterator(), false);
     return isFiltered() ? all.filter(this::passesFilters) : all;
   }
 
@@ -113,7 +113,7 @@ public final class RangeQuery {
         || request.getMaxCreateRevision() != 0;
   }
 
-  private boolean passesFilters(Version version) {
+  private boolean passesFilters(KeyVersion version) {
     return isBetween(version.revision(), request.getMinModRevision(), request.getMaxModRevision())
         && isBetween(
             version.createRevision(),
@@ -130,20 +130,20 @@ public final class RangeQuery {
   }
 
   /** Keys that compare as equal stay in ascending order. */
-  private List<Version> sorted() {
-    List<Version> all = new ArrayList<>();
+  private List<KeyVersion> sorted() {
+    List<KeyVersion> all = new ArrayList<>();
     matching().forEach(all::add);
     all.sort(request.getSortOrder() == SortOrder.DESCEND ? target().reversed() : target());
     return all;
   }
 
-  private Comparator<Version> target() {
+  private Comparator<KeyVersion> target() {
     return switch (request.getSortTarget()) {
-      case KEY, UNRECOGNIZED -> Comparator.comparing(Version::key, Arrays::compareUnsigned);
-      case VERSION -> Comparator.comparingLong(Version::number);
-      case CREATE -> Comparator.comparingLong(Version::createRevision);
-      case MOD -> Comparator.comparingLong(Version::revision);
-      case VALUE -> Comparator.comparing(Version::value, Arrays::compareUnsigned);
+      case KEY, UNRECOGNIZED -> Comparator.comparing(KeyVersion::key, Arrays::compareUnsigned);
+      case VERSION -> Comparator.comparingLong(KeyVersion::number);
+      case CREATE -> Comparator.comparingLong(KeyVersion::createRevision);
+      case MOD -> Comparator.comparingLong(KeyVersion::revision);
+      case VALUE -> Comparator.comparing(KeyVersion::value, Arrays::compareUnsigned);
     };
   }
 }

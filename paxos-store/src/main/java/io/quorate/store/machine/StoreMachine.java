@@ -8,8 +8,8 @@ import io.quorate.node.StampedStateMachine;
 import io.quorate.node.StreamingStateMachine;
 import io.quorate.store.access.Access;
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.machine.Leases.Lease;
 import io.quorate.store.proto.AlarmMember;
 import io.quorate.store.proto.AlarmRequest;
@@ -206,7 +206,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
       requireRoom(after.bytes() + leases.bytes(), quota);
     }
     if (!leases.all().isEmpty()) {
-      for (Version change : after.changes(before.revision() + 1, after.revision())) {
+      for (KeyVersion change : after.changes(before.revision() + 1, after.revision())) {
         leases.move(after.replacedBy(change), change);
       }
     }
@@ -268,7 +268,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
       throw EtcdError.LEASE_NOT_FOUND.exception();
     }
     Keyspace before = keys;
-    List<Version> attached =
+    List<KeyVersion> attached =
         leases.keysOf(id).stream().map(key -> Objects.requireNonNull(before.get(key))).toList();
     leases.remove(id);
     keys = before.delete(attached, before.revision() + 1);
@@ -316,11 +316,11 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   public long digest() {
     Keyspace now = keys;
     long ofKeys =
-        Version.mix(Version.mix(now.digest(now.revision()), now.revision()), now.compacted());
+        KeyVersion.mix(KeyVersion.mix(now.digest(now.revision()), now.revision()), now.compacted());
     int ofRest =
         Arrays.hashCode(
             access.state().toByteString().concat(cluster.state().toByteString()).toByteArray());
-    return Version.mix(Version.mix(Version.mix(ofKeys, leases.digest()), timeMs), ofRest);
+    return KeyVersion.mix(KeyVersion.mix(KeyVersion.mix(ofKeys, leases.digest()), timeMs), ofRest);
   }
 
   @Override
@@ -337,7 +337,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     leases = new Leases();
     image.leases().forEach(leases::put);
     if (!image.leases().isEmpty()) {
-      for (Version version : image.keys().range(KeyRange.ALL, image.keys().revision())) {
+      for (KeyVersion version : image.keys().range(KeyRange.ALL, image.keys().revision())) {
         leases.move(null, version);
       }
     }

@@ -1,8 +1,8 @@
 package io.quorate.store.machine;
 
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.proto.Compare;
 import io.quorate.store.proto.DeleteRangeRequest;
 import io.quorate.store.proto.DeleteRangeResponse;
@@ -129,7 +129,7 @@ public final class Transaction {
     if (request.getLease() != 0 && !leaseExists.test(request.getLease())) {
       throw EtcdError.LEASE_NOT_FOUND.exception();
     }
-    Version old = keepsPart || request.getPrevKv() ? keys.get(key) : null;
+    KeyVersion old = keepsPart || request.getPrevKv() ? keys.get(key) : null;
     if (old == null && keepsPart) {
       throw EtcdError.KEY_NOT_FOUND.exception();
     }
@@ -146,7 +146,7 @@ public final class Transaction {
   }
 
   DeleteRangeResponse delete(DeleteRangeRequest request) {
-    List<Version> found = new ArrayList<>();
+    List<KeyVersion> found = new ArrayList<>();
     keys.range(KeyRange.of(request.getKey(), request.getRangeEnd()), keys.revision())
         .forEach(found::add);
     DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder();
@@ -158,7 +158,7 @@ public final class Transaction {
   }
 
   private KeyValue counted(KeyValue part) {
-    answerBytes += part.getSerializedSize() + Version.OVERHEAD_BYTES;
+    answerBytes += part.getSerializedSize() + KeyVersion.OVERHEAD_BYTES;
     if (answerBytes > ANSWER_BYTES_MAX) {
       throw Code.RESOURCE_EXHAUSTED.with(
           "the answer would exceed %d MiB; read the keys with a range request of their own"

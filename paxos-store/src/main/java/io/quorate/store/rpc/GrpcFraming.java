@@ -10,7 +10,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
-import io.quorate.store.http.Exchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import java.io.IOException;
@@ -31,13 +31,13 @@ final class GrpcFraming implements Framing {
   private static final AsciiString[] SUCCESS = {STATUS, AsciiString.cached("0")};
   private static final int PREFIX_BYTES = 5;
 
-  private final Exchange exchange;
+  private final HttpExchange exchange;
   private boolean hasBegun;
 
   /** What is left of the reply that is being written. */
   private @Nullable Iterator<? extends Message> rest;
 
-  GrpcFraming(Exchange exchange) {
+  GrpcFraming(HttpExchange exchange) {
     this.exchange = exchange;
   }
 

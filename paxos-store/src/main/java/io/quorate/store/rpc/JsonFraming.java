@@ -11,7 +11,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.util.AsciiString;
-import io.quorate.store.http.Exchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import java.util.Iterator;
@@ -35,7 +35,7 @@ final class JsonFraming implements Framing {
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
-  private final Exchange exchange;
+  private final HttpExchange exchange;
   private final boolean isStream;
   private final JsonObjects objects = new JsonObjects();
   private boolean hasRead;
@@ -44,7 +44,7 @@ final class JsonFraming implements Framing {
   /** What is left of the reply that is being written. */
   private @Nullable Iterator<? extends Message> rest;
 
-  JsonFraming(Exchange exchange, boolean isStream) {
+  JsonFraming(HttpExchange exchange, boolean isStream) {
     this.exchange = exchange;
     this.isStream = isStream;
   }

@@ -3,17 +3,17 @@ package io.quorate.store.service;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
-import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcCall;
+import io.quorate.store.rpc.RpcRoutes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Adds the methods of one of etcd's services. Their JSON paths are relative to {@code /v3/}. */
-record Api(Routes routes, ServiceDescriptor service) {
+record Api(RpcRoutes routes, ServiceDescriptor service) {
 
-  static Api of(Routes routes, FileDescriptor file, String service) {
+  static Api of(RpcRoutes routes, FileDescriptor file, String service) {
     return new Api(routes, file.findServiceByName(service));
   }
 
@@ -33,7 +33,7 @@ record Api(Routes routes, ServiceDescriptor service) {
 
   /** A method that sends its responses and ends the call by itself. */
   <Q extends Message> Api stream(
-      String name, Q request, Function<Call, Call.Listener<Q>> open, String... paths) {
+      String name, Q request, Function<RpcCall, RpcCall.Listener<Q>> open, String... paths) {
     routes.add(service.findMethodByName(name), request, open, paths);
     return this;
   }

@@ -22,7 +22,7 @@ import io.quorate.store.proto.TokenResponse;
 import io.quorate.store.proto.User;
 import io.quorate.store.proto.UserRequest;
 import io.quorate.store.proto.UsersResponse;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import java.security.SecureRandom;
@@ -63,7 +63,7 @@ final class AuthService {
     this.hashing = hashing;
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, AuthProto.getDescriptor(), "Auth")
         .unary("AuthEnable", NOTHING, changing(_ -> change().setEnable(newKey())), "auth/enable")
         .unary(

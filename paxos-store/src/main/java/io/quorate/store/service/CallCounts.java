@@ -1,7 +1,7 @@
 package io.quorate.store.service;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import io.quorate.store.rpc.Call;
+import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.Code;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 
 /** Counts the calls that it is shown, by method and by how they end. Thread-safe. */
-public final class CallCounts implements Consumer<Call> {
+public final class CallCounts implements Consumer<RpcCall> {
 
   /**
    * The calls of one method.
@@ -22,7 +22,7 @@ public final class CallCounts implements Consumer<Call> {
   private final Map<MethodDescriptor, Counts> byMethod = new ConcurrentHashMap<>();
 
   @Override
-  public void accept(Call call) {
+  public void accept(RpcCall call) {
     Counts counts =
         byMethod.computeIfAbsent(
             call.descriptor(),

@@ -11,7 +11,7 @@ import io.quorate.store.proto.MemberListRequest;
 import io.quorate.store.proto.MemberRequest;
 import io.quorate.store.proto.MembersResponse;
 import io.quorate.store.proto.StoreCommand;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.status.EtcdError;
 import io.quorate.trunk.config.Address;
 import java.util.List;
@@ -39,7 +39,7 @@ final class ClusterService {
     this.self = self;
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, ClusterProto.getDescriptor(), "Cluster")
         .unary(
             "MemberList", MemberListRequest.getDefaultInstance(), this::list, "cluster/member/list")

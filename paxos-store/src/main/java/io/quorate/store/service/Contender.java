@@ -2,8 +2,8 @@ package io.quorate.store.service;
 
 import com.google.protobuf.ByteString;
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.proto.Compare;
 import io.quorate.store.proto.DeleteRangeRequest;
 import io.quorate.store.proto.LeaderKey;
@@ -16,8 +16,8 @@ import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.proto.TxnResponse;
 import io.quorate.store.proto.WatchCreateRequest;
 import io.quorate.store.proto.WatchResponse;
-import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
+import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.EtcdError;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,7 @@ final class Contender {
   private static final int WITHDRAWALS_MAX = 100;
 
   private final Services services;
-  private final Call call;
+  private final RpcCall call;
   private final Origin from;
   private final ByteString name;
   private final BiFunction<ResponseHeader, LeaderKey, Reply> victory;
@@ -52,7 +52,7 @@ final class Contender {
    */
   Contender(
       Services services,
-      Call call,
+      RpcCall call,
       ByteString name,
       BiFunction<ResponseHeader, LeaderKey, Reply> victory) {
     this.services = services;
@@ -165,12 +165,12 @@ final class Contender {
       return;
     }
     services.backend().rightsOf(from).requireRead(keysOf(name));
-    Version own = keys.get(place.getKey().toByteArray());
+    KeyVersion own = keys.get(place.getKey().toByteArray());
     if (own == null || own.createRevision() != place.getRev()) {
       throw EtcdError.SESSION_EXPIRED.exception();
     }
-    Version ahead = null;
-    for (Version other : keys.range(keysOf(name), keys.revision())) {
+    KeyVersion ahead = null;
+    for (KeyVersion other : keys.range(keysOf(name), keys.revision())) {
       if (other.createRevision() < own.createRevision()
           && (ahead == null || other.createRevision() > ahead.createRevision())) {
         ahead = other;
@@ -185,11 +185,11 @@ final class Contender {
     call.finish(victory.apply(services.backend().header(keys.revision()), place));
   }
 
-  private void awaitDelete(LeaderKey place, List<Version> either, long after) {
+  private void awaitDelete(LeaderKey place, List<KeyVersion> either, long after) {
     WatchSession session =
         services.watches().open(call.executor(), () -> true, (head, _) -> onResponse(place, head));
     waiting = session;
-    for (Version version : either) {
+    for (KeyVersion version : either) {
       session
           .current()
           .create(

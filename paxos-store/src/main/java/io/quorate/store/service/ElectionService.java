@@ -2,8 +2,8 @@ package io.quorate.store.service;
 
 import com.google.protobuf.ByteString;
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.proto.CampaignRequest;
 import io.quorate.store.proto.CampaignResponse;
 import io.quorate.store.proto.ElectionProto;
@@ -21,9 +21,9 @@ import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.proto.TxnResponse;
 import io.quorate.store.proto.WatchCreateRequest;
 import io.quorate.store.proto.WatchResponse;
-import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcCall;
+import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.status.EtcdError;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +39,7 @@ final class ElectionService {
     this.services = services;
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, ElectionProto.getDescriptor(), "Election").stream(
             "Campaign",
             CampaignRequest.getDefaultInstance(),
@@ -52,7 +52,7 @@ final class ElectionService {
         .unary("Resign", ResignRequest.getDefaultInstance(), this::resign, "election/resign");
   }
 
-  private void campaign(Call call, CampaignRequest request) {
+  private void campaign(RpcCall call, CampaignRequest request) {
     new Contender(services, call, request.getName(), ElectionService::elected)
         .enter(request.getLease(), request.getValue());
   }
@@ -106,7 +106,7 @@ final class ElectionService {
     return readable(from, request.getName())
         .thenApply(
             keys -> {
-              Version leader = leaderOf(request.getName(), keys, keys.revision());
+              KeyVersion leader = leaderOf(request.getName(), keys, keys.revision());
               if (leader == null) {
                 throw EtcdError.ELECTION_NO_LEADER.exception();
               }
@@ -125,27 +125,27 @@ final class ElectionService {
             });
   }
 
-  private static @Nullable Version leaderOf(ByteString name, Keyspace keys, long revision) {
-    Version oldest = null;
-    for (Version each : keys.range(Contender.keysOf(name), revision)) {
+  private static @Nullable KeyVersion leaderOf(ByteString name, Keyspace keys, long revision) {
+    KeyVersion oldest = null;
+    for (KeyVersion each : keys.range(Contender.keysOf(name), revision)) {
       oldest = oldest == null || each.createRevision() < oldest.createRevision() ? each : oldest;
     }
     return oldest;
   }
 
-  private LeaderResponse announcing(Version leader, long revision) {
+  private LeaderResponse announcing(KeyVersion leader, long revision) {
     ResponseHeader header = services.backend().header(revision);
     return LeaderResponse.newBuilder().setHeader(header).setKv(leader.toMessage(true)).build();
   }
 
   /** Tells each leader and each value that one proclaims, in order. */
-  private final class Observation implements Call.Listener<LeaderRequest> {
-    private final Call call;
+  private final class Observation implements RpcCall.Listener<LeaderRequest> {
+    private final RpcCall call;
     private final WatchSession session;
     private ByteString name = ByteString.EMPTY;
-    private @Nullable Version announced;
+    private @Nullable KeyVersion announced;
 
-    Observation(Call call) {
+    Observation(RpcCall call) {
       services.backend().stopGuard().add(call);
       this.call = call;
       this.session = services.watches().open(call.executor(), call::isWritable, this::onResponse);
@@ -185,14 +185,14 @@ final class ElectionService {
     }
 
     private void announce(Keyspace keys, long revision) {
-      Version leader = leaderOf(name, keys, revision);
+      KeyVersion leader = leaderOf(name, keys, revision);
       if (leader != null && (announced == null || !isSame(leader, announced))) {
         announced = leader;
         call.send(Reply.of(announcing(leader, revision)));
       }
     }
 
-    private static boolean isSame(Version one, Version other) {
+    private static boolean isSame(KeyVersion one, KeyVersion other) {
       return one.revision() == other.revision() && Arrays.equals(one.key(), other.key());
     }
 

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.quorate.store.http.Exchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.proto.AlarmMember;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,14 +25,14 @@ final class HealthPages {
     this.backend = backend;
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     routes.page("/version", exchange -> json(exchange, 200, VERSION));
     routes.page("/health", this::health);
     routes.page("/livez", exchange -> probe(exchange, true, reason -> plain(exchange, reason)));
     routes.page("/readyz", exchange -> probe(exchange, false, reason -> plain(exchange, reason)));
   }
 
-  private void health(Exchange exchange) {
+  private void health(HttpExchange exchange) {
     Map<String, List<String>> query = new QueryStringDecoder(exchange.uri()).parameters();
     List<String> excluded = query.getOrDefault("exclude", List.of());
     Consumer<String> answer =
@@ -55,7 +55,7 @@ final class HealthPages {
    *
    * @param isLocal whether it is enough that the member itself runs, without a majority
    */
-  private void probe(Exchange exchange, boolean isLocal, Consumer<String> answer) {
+  private void probe(HttpExchange exchange, boolean isLocal, Consumer<String> answer) {
     if (!isLocal && !backend.hasLeader()) {
       answer.accept("RAFT NO LEADER");
       return;
@@ -69,12 +69,12 @@ final class HealthPages {
             exchange.channel().eventLoop());
   }
 
-  private static void plain(Exchange exchange, String reason) {
+  private static void plain(HttpExchange exchange, String reason) {
     byte[] text = ((reason.isEmpty() ? "ok" : reason) + "\n").getBytes(UTF_8);
     exchange.respond(reason.isEmpty() ? 200 : 503, HttpHeaderValues.TEXT_PLAIN, text);
   }
 
-  private static void json(Exchange exchange, int status, String text) {
+  private static void json(HttpExchange exchange, int status, String text) {
     exchange.respond(status, HttpHeaderValues.APPLICATION_JSON, text.getBytes(UTF_8));
   }
 }

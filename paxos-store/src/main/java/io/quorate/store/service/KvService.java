@@ -17,7 +17,7 @@ import io.quorate.store.proto.StoreCommand;
 import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.proto.TxnResponse;
 import io.quorate.store.rpc.Reply;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -38,7 +38,7 @@ public final class KvService {
     this.readers = readers;
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, KvProto.getDescriptor(), "KV").stream(
             "Range",
             RangeRequest.getDefaultInstance(),

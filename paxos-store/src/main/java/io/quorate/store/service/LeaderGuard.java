@@ -2,7 +2,7 @@ package io.quorate.store.service;
 
 import io.netty.util.AsciiString;
 import io.quorate.node.GroupStatus;
-import io.quorate.store.rpc.Call;
+import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.EtcdError;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * <p>An ordinary election must not count. The watches of a leader that dies arrive at the others
  * just then, and etcd's clients give up a watch that is refused.
  */
-public final class LeaderGuard implements Consumer<Call> {
+public final class LeaderGuard implements Consumer<RpcCall> {
   private static final AsciiString HAS_LEADER = AsciiString.cached("hasleader");
   private static final int ELECTION_TIMEOUTS = 3;
 
@@ -44,7 +44,7 @@ public final class LeaderGuard implements Consumer<Call> {
   }
 
   @Override
-  public void accept(Call call) {
+  public void accept(RpcCall call) {
     if (!"true".equals(call.metadata(HAS_LEADER))) {
       return;
     }
@@ -58,7 +58,7 @@ public final class LeaderGuard implements Consumer<Call> {
     call.whenClosed(() -> timer.cancel(false));
   }
 
-  private void check(Call call) {
+  private void check(RpcCall call) {
     if (isCutOff()) {
       call.fail(EtcdError.NO_LEADER.exception());
     }

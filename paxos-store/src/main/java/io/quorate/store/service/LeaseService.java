@@ -9,9 +9,9 @@ import io.quorate.store.proto.LeaseProto;
 import io.quorate.store.proto.LeaseResponse;
 import io.quorate.store.proto.LeaseTimeToLiveRequest;
 import io.quorate.store.proto.StoreCommand;
-import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcCall;
+import io.quorate.store.rpc.RpcRoutes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -26,7 +26,7 @@ public final class LeaseService {
     this.backend = backend;
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, LeaseProto.getDescriptor(), "Lease")
         .unary("LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant, "lease/grant")
         .unary(
@@ -85,13 +85,13 @@ public final class LeaseService {
   }
 
   /** One stream of renewals. The group answers one thread's commands in their order. */
-  private final class Renewals implements Call.Listener<LeaseId> {
-    private final Call call;
+  private final class Renewals implements RpcCall.Listener<LeaseId> {
+    private final RpcCall call;
     private final Origin from;
     private int open;
     private boolean isLast;
 
-    Renewals(Call call) {
+    Renewals(RpcCall call) {
       this.call = call;
       this.from = Origin.of(call);
     }

@@ -9,9 +9,9 @@ import io.quorate.store.proto.LockRequest;
 import io.quorate.store.proto.LockResponse;
 import io.quorate.store.proto.ResponseHeader;
 import io.quorate.store.proto.UnlockRequest;
-import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcCall;
+import io.quorate.store.rpc.RpcRoutes;
 import java.util.concurrent.CompletableFuture;
 
 /** Locks. A holder can lose one without noticing, so only a compare on its key fences a write. */
@@ -23,13 +23,13 @@ final class LockService {
     this.services = services;
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, LockProto.getDescriptor(), "Lock").stream(
             "Lock", LockRequest.getDefaultInstance(), call -> each -> lock(call, each), "lock/lock")
         .unary("Unlock", UnlockRequest.getDefaultInstance(), this::unlock, "lock/unlock");
   }
 
-  private void lock(Call call, LockRequest request) {
+  private void lock(RpcCall call, LockRequest request) {
     new Contender(services, call, request.getName(), LockService::locked)
         .enter(request.getLease(), ByteString.EMPTY);
   }

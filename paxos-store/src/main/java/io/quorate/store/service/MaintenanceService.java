@@ -16,7 +16,7 @@ import io.quorate.store.proto.HashResponse;
 import io.quorate.store.proto.MoveLeaderRequest;
 import io.quorate.store.proto.StatusResponse;
 import io.quorate.store.proto.StoreCommand;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.status.EtcdError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ final class MaintenanceService {
   }
 
   /** Both hashes have the same path in etcd 3.4, where it reaches the one without a revision. */
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, ClusterProto.getDescriptor(), "Maintenance")
         .unary("Status", NOTHING, (from, _) -> status(from), "maintenance/status")
         .unary("Alarm", AlarmRequest.getDefaultInstance(), this::alarm, "maintenance/alarm")

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.util.AsciiString;
-import io.quorate.store.http.Exchange;
+import io.quorate.store.http.HttpExchange;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the meters in Prometheus's text format. They are loaded at the first scrape. */
-public final class MetricsPage implements Consumer<Exchange> {
+public final class MetricsPage implements Consumer<HttpExchange> {
 
   private static final AsciiString TEXT_FORMAT =
       AsciiString.cached("text/plain; version=0.0.4; charset=utf-8");
@@ -32,7 +32,7 @@ public final class MetricsPage implements Consumer<Exchange> {
   }
 
   @Override
-  public void accept(Exchange exchange) {
+  public void accept(HttpExchange exchange) {
     var _ =
         CompletableFuture.completedFuture(exchange)
             .thenApplyAsync(_ -> scrape(), scraper)

@@ -6,7 +6,7 @@ import io.quorate.store.access.Access;
 import io.quorate.store.access.Token;
 import io.quorate.store.http.ServerTls;
 import io.quorate.store.proto.Caller;
-import io.quorate.store.rpc.Call;
+import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.Code;
 import java.time.Instant;
 import java.util.concurrent.Executor;
@@ -37,7 +37,7 @@ public record Origin(Caller caller, Executor executor, BooleanSupplier hasGone) 
     return new Origin(Access.LOCAL, executor);
   }
 
-  static Origin of(Call call) {
+  static Origin of(RpcCall call) {
     String token = call.metadata(TOKEN);
     token = token != null ? token : call.metadata(HttpHeaderNames.AUTHORIZATION);
     Caller.Builder caller = Caller.newBuilder();

@@ -1,7 +1,7 @@
 package io.quorate.store.service;
 
 import io.quorate.store.proto.Member;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcRoutes;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -32,7 +32,7 @@ public record Services(Backend backend, KvService kv, LeaseService leases, Watch
    *
    * @param hashing hashes passwords
    */
-  public void addTo(Routes routes, Member self, Executor hashing) {
+  public void addTo(RpcRoutes routes, Member self, Executor hashing) {
     kv.addTo(routes);
     leases.addTo(routes);
     watches.addTo(routes);

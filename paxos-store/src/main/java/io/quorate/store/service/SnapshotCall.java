@@ -3,8 +3,8 @@ package io.quorate.store.service;
 import com.google.protobuf.ByteString;
 import io.quorate.store.proto.EmptyRequest;
 import io.quorate.store.proto.SnapshotResponse;
-import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
+import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.EtcdError;
 import io.quorate.store.transfer.SnapshotPadding;
 import java.io.IOException;
@@ -15,14 +15,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Streams a backup of the group. The thread that writes it waits for the client. */
-final class SnapshotCall implements Call.Listener<EmptyRequest> {
+final class SnapshotCall implements RpcCall.Listener<EmptyRequest> {
 
   private static final int BLOB_BYTES_MAX = 64 << 10;
   private static final int STALLED_SECONDS_MAX = 60;
 
   private final Backend backend;
   private final Semaphore snapshots;
-  private final Call call;
+  private final RpcCall call;
   private final Semaphore mayWrite = new Semaphore(1);
   private boolean isAwaitingRoom;
   private volatile boolean isClosed;
@@ -32,7 +32,7 @@ final class SnapshotCall implements Call.Listener<EmptyRequest> {
    *
    * @param snapshots has a permit for each that the member may send at a time
    */
-  SnapshotCall(Backend backend, Semaphore snapshots, Call call) {
+  SnapshotCall(Backend backend, Semaphore snapshots, RpcCall call) {
     this.backend = backend;
     this.snapshots = snapshots;
     this.call = call;

@@ -2,7 +2,7 @@ package io.quorate.store.service;
 
 import io.quorate.node.Group;
 import io.quorate.node.GroupStatus;
-import io.quorate.store.rpc.Call;
+import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.EtcdError;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * another member, as when etcd's process exits. Thread-safe.
  */
 final class StopGuard {
-  private final Set<Call> waiting = ConcurrentHashMap.newKeySet();
+  private final Set<RpcCall> waiting = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<?> failure;
   private volatile boolean isRemoved;
 
@@ -40,7 +40,7 @@ final class StopGuard {
   }
 
   private void endCalls() {
-    for (Call call : waiting) {
+    for (RpcCall call : waiting) {
       call.executor().execute(() -> call.fail(EtcdError.STOPPED.exception()));
     }
   }
@@ -52,7 +52,7 @@ final class StopGuard {
   }
 
   /** Ends a call when the member stops; throws if it has. */
-  void add(Call call) {
+  void add(RpcCall call) {
     waiting.add(call);
     call.whenClosed(() -> waiting.remove(call));
     requireRunning();

@@ -8,9 +8,9 @@ import io.quorate.store.proto.WatchCreateRequest;
 import io.quorate.store.proto.WatchProto;
 import io.quorate.store.proto.WatchRequest;
 import io.quorate.store.proto.WatchResponse;
-import io.quorate.store.rpc.Call;
 import io.quorate.store.rpc.Reply;
-import io.quorate.store.rpc.Routes;
+import io.quorate.store.rpc.RpcCall;
+import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.status.StatusException;
 import io.quorate.store.watch.WatchStream;
 import java.time.Duration;
@@ -41,7 +41,7 @@ public final class WatchService {
     this.progressMs = progressInterval.toMillis();
   }
 
-  void addTo(Routes routes) {
+  void addTo(RpcRoutes routes) {
     Api.of(routes, WatchProto.getDescriptor(), "Watch").stream(
         "Watch", WatchRequest.getDefaultInstance(), WatchCall::new, "watch");
   }
@@ -54,15 +54,15 @@ public final class WatchService {
     return new WatchSession(backend, feeds, loop, isWritable, receiver);
   }
 
-  private final class WatchCall implements Call.Listener<WatchRequest> {
-    private final Call call;
+  private final class WatchCall implements RpcCall.Listener<WatchRequest> {
+    private final RpcCall call;
     private final Origin from;
     private final WatchSession session;
 
     /** This call's part of the connection's watches. */
     private int counted;
 
-    WatchCall(Call call) {
+    WatchCall(RpcCall call) {
       backend.stopGuard().add(call);
       this.call = call;
       this.from = Origin.of(call);

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * @param revision etcd's, at which the keys were read
  * @param laterRevisions how many more etcd had made when the copy was complete
  */
-public record EtcdCopy(Contents contents, long revision, int leases, long laterRevisions) {
+public record EtcdCopy(StoreContents contents, long revision, int leases, long laterRevisions) {
 
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
@@ -48,7 +48,7 @@ public record EtcdCopy(Contents contents, long revision, int leases, long laterR
       ttlSeconds.put(
           id, etcd.call("lease/timetolive", request, LeaseResponse.newBuilder()).getGrantedTTL());
     }
-    Contents contents = new Contents(FirstState.of(keys.keyspace(), ttlSeconds), 0, 0);
+    StoreContents contents = new StoreContents(FirstState.of(keys.keyspace(), ttlSeconds), 0, 0);
     return new EtcdCopy(contents, revision, leases.size(), currentRevision(etcd) - revision);
   }
 

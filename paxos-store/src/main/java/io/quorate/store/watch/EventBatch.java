@@ -1,8 +1,8 @@
 package io.quorate.store.watch;
 
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.proto.Event;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class EventBatch {
 
   private final Keyspace keys;
   private final Watch.Selection selection;
-  private final List<Version> changes = new ArrayList<>();
+  private final List<KeyVersion> changes = new ArrayList<>();
   private final List<Event> events;
   private long bytes;
   private long next;
@@ -34,7 +34,7 @@ final class EventBatch {
     this.selection = selection;
     this.next = to + 1;
     KeyRange range = selection.range();
-    List<Version> ofKey =
+    List<KeyVersion> ofKey =
         range.isOneKey() ? keys.changesOf(range.start(), from, CHANGES_OF_KEY_MAX) : null;
     collect(
         ofKey == null
@@ -43,7 +43,7 @@ final class EventBatch {
     this.events = bytes <= BYTES_MAX ? List.copyOf(lazyEvents()) : lazyEvents();
   }
 
-  private void collect(List<Version> history) {
+  private void collect(List<KeyVersion> history) {
     while (scanned < history.size()) {
       long revision = history.get(scanned).revision();
       if (scanned >= SCANNED_MAX || !addRevision(history, revision)) {
@@ -54,11 +54,11 @@ final class EventBatch {
   }
 
   /** Returns false, and adds nothing, if the revision belongs into the next message. */
-  private boolean addRevision(List<Version> history, long revision) {
+  private boolean addRevision(List<KeyVersion> history, long revision) {
     int earlier = changes.size();
     long total = bytes;
     for (; scanned < history.size() && history.get(scanned).revision() == revision; scanned++) {
-      Version change = history.get(scanned);
+      KeyVersion change = history.get(scanned);
       if ((change.isTombstone() ? selection.deletes() : selection.puts())
           && selection.range().contains(change.key())) {
         changes.add(change);
@@ -120,21 +120,21 @@ final class EventBatch {
     };
   }
 
-  private Event event(Version change) {
+  private Event event(KeyVersion change) {
     Event.Builder event = Event.newBuilder().setKv(change.toMessage(true));
     if (change.isTombstone()) {
       event.setType(Event.EventType.DELETE);
     }
-    Version previous = previous(change);
+    KeyVersion previous = previous(change);
     return (previous == null ? event : event.setPrevKv(previous.toMessage(true))).build();
   }
 
-  private long bytes(Version change) {
-    Version previous = previous(change);
+  private long bytes(KeyVersion change) {
+    KeyVersion previous = previous(change);
     return change.bytes() + (previous == null ? 0 : previous.bytes());
   }
 
-  private @Nullable Version previous(Version change) {
+  private @Nullable KeyVersion previous(KeyVersion change) {
     boolean isWanted = selection.withPrevious() && change.number() != 1;
     return isWanted && change.revision() > keys.compacted()
         ? keys.asOf(change, change.revision() - 1)

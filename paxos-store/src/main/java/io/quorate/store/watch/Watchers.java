@@ -3,8 +3,8 @@ package io.quorate.store.watch;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.store.keys.KeyRange;
+import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
-import io.quorate.store.keys.Version;
 import io.quorate.store.proto.ResponseHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,10 +76,10 @@ public final class Watchers {
   }
 
   private void wakeForSlice(long from) {
-    List<Version> rest = keys.changes(from, keys.revision());
+    List<KeyVersion> rest = keys.changes(from, keys.revision());
     revision = rest.size() > SLICE_CHANGES ? rest.get(SLICE_CHANGES).revision() : keys.revision();
     byte[][] changed =
-        keys.changes(from, revision).stream().map(Version::key).toArray(byte[][]::new);
+        keys.changes(from, revision).stream().map(KeyVersion::key).toArray(byte[][]::new);
     for (int i = 0; i < changed.length && !byKey.isEmpty(); i++) {
       Set<Watch> watches = byKey.get(UnsafeByteOperations.unsafeWrap(changed[i]));
       if (watches != null) {

@@ -74,7 +74,7 @@ final class KeyspaceTest {
         copy.put(key(number), value);
       } else {
         String end = key(number + (random.nextInt(20) == 0 ? distinct : random.nextInt(1, 9)));
-        List<Version> found = new ArrayList<>();
+        List<KeyVersion> found = new ArrayList<>();
         keys.range(range(key(number), end), keys.revision()).forEach(found::add);
         keys = keys.delete(found, at);
         copy.subMap(key(number), end).clear();
@@ -89,7 +89,7 @@ final class KeyspaceTest {
     String end = key(first + random.nextInt(distinct));
     var expected = copies.floorEntry(at).getValue().subMap(key(first), end);
     List<String> found = new ArrayList<>();
-    for (Version each : view.range(range(key(first), end), at)) {
+    for (KeyVersion each : view.range(range(key(first), end), at)) {
       found.add(new String(each.key(), UTF_8) + "=" + new String(each.value(), UTF_8));
     }
 
@@ -102,7 +102,7 @@ final class KeyspaceTest {
     for (int i = 0; i < 3_000; i++) {
       keys = keys.put(bytes(key(i)), new byte[1_000], 0, keys.revision() + 1);
     }
-    List<Version> all = new ArrayList<>();
+    List<KeyVersion> all = new ArrayList<>();
     keys.range(KeyRange.ALL, keys.revision()).forEach(all::add);
     keys = keys.delete(all, keys.revision() + 1);
 
@@ -118,7 +118,7 @@ final class KeyspaceTest {
       keys = keys.put(bytes(key(i)), bytes(""), 0, 2);
     }
     keys = keys.put(bytes(key(4_000) + "x"), bytes(""), 0, 3);
-    List<Version> asked = new ArrayList<>();
+    List<KeyVersion> asked = new ArrayList<>();
 
     long count =
         keys.index()

@@ -31,8 +31,8 @@ final class EchoServer implements AutoCloseable {
           null);
 
   EchoServer() {
-    Routes routes =
-        new Routes(
+    RpcRoutes routes =
+        new RpcRoutes(
             call -> {
               openCalls.incrementAndGet();
               call.whenClosed(openCalls::decrementAndGet);
@@ -66,7 +66,7 @@ final class EchoServer implements AutoCloseable {
     return KeyValue.newBuilder().setKey(key).build();
   }
 
-  private record Echo(Call call) implements Call.Listener<LeaseId> {
+  private record Echo(RpcCall call) implements RpcCall.Listener<LeaseId> {
     @Override
     public void onRequest(LeaseId request) {
       call.send(Reply.of(LeaseResponse.newBuilder().setID(request.getID()).build()));

@@ -75,9 +75,9 @@ record Specification(
               ? new Step<>(this, watch(request.command().getRange()))
               : execute(request.command());
       long revision = step.state().latest().number();
-      return new Step<>(step.state(), Answers.at(revision, String.valueOf(step.answer())));
+      return new Step<>(step.state(), AnswerText.at(revision, String.valueOf(step.answer())));
     } catch (StatusException e) {
-      return new Step<>(this, Answers.error(e.getMessage()));
+      return new Step<>(this, AnswerText.error(e.getMessage()));
     }
   }
 
@@ -88,11 +88,11 @@ record Specification(
       case PUT -> draft.commit(draft.put(command.getPut()));
       case DELETE_RANGE -> draft.commit(draft.delete(command.getDeleteRange()));
       case TXN -> draft.commit(draft.txn(command.getTxn()));
-      case COMPACT -> new Step<>(compact(command.getCompact().getRevision()), Answers.OK);
+      case COMPACT -> new Step<>(compact(command.getCompact().getRevision()), AnswerText.OK);
       case LEASE_GRANT -> grant(command.getLeaseGrant());
       case LEASE_KEEP_ALIVE -> renew(command.getLeaseKeepAlive().getID());
-      case LEASE_REVOKE -> new Step<>(without(command.getLeaseRevoke().getID()), Answers.OK);
-      case TICK, PUBLISH_MEMBER -> new Step<>(this, Answers.OK);
+      case LEASE_REVOKE -> new Step<>(without(command.getLeaseRevoke().getID()), AnswerText.OK);
+      case TICK, PUBLISH_MEMBER -> new Step<>(this, AnswerText.OK);
       default -> throw new IllegalArgumentException("not specified: " + command.getKindCase());
     };
   }
@@ -101,7 +101,7 @@ record Specification(
     long now = latest().number();
     long from = range.getRevision() == 0 ? now + 1 : range.getRevision();
     if (from < compacted) {
-      return Answers.compacted(compacted);
+      return AnswerText.compacted(compacted);
     }
     Predicate<KeyValue> isWatched = within(range.getKey(), range.getRangeEnd());
     List<Event> events =
@@ -111,7 +111,7 @@ record Specification(
             .filter(each -> isWatched.test(each.getKv()))
             .map(this::withoutCompacted)
             .toList();
-    return Answers.events(events, range.getRevision() <= now ? now : 0);
+    return AnswerText.events(events, range.getRevision() <= now ? now : 0);
   }
 
   /** An event at the compacted revision has lost the version that it replaced. */
@@ -136,14 +136,14 @@ record Specification(
 
   private Step<Specification> renew(long id) {
     Lease lease = leases.get(id);
-    return lease == null ? new Step<>(this, Answers.ttl(0)) : start(id, lease.ttlSeconds());
+    return lease == null ? new Step<>(this, AnswerText.ttl(0)) : start(id, lease.ttlSeconds());
   }
 
   private Step<Specification> start(long id, long ttlSeconds) {
     SortedMap<Long, Lease> more = new TreeMap<>(leases);
     more.put(id, new Lease(id, ttlSeconds, timeMs + 1000 * ttlSeconds));
     return new Step<>(
-        new Specification(revisions, compacted, more, timeMs), Answers.ttl(ttlSeconds));
+        new Specification(revisions, compacted, more, timeMs), AnswerText.ttl(ttlSeconds));
   }
 
   /** A lease's keys go with it, in one revision. */
@@ -204,7 +204,7 @@ record Specification(
               default -> range(each.getRequestRange());
             });
       }
-      return Answers.txn(holds, answers);
+      return AnswerText.txn(holds, answers);
     }
 
     private boolean holds(Compare compare) {
@@ -234,7 +234,7 @@ record Specification(
               .filter(within(range.getKey(), range.getRangeEnd()))
               .toList();
       boolean more = range.getLimit() > 0 && found.size() > range.getLimit();
-      return Answers.range(
+      return AnswerText.range(
           more ? found.subList(0, (int) range.getLimit()) : found, found.size(), more);
     }
 
@@ -264,7 +264,7 @@ record Specification(
       keys.put(put.getKey().toStringUtf8(), key);
       Event.Builder event = Event.newBuilder().setKv(key);
       events.add((old == null ? event : event.setPrevKv(old)).build());
-      return old == null ? Answers.OK : Answers.replaced(old);
+      return old == null ? AnswerText.OK : AnswerText.replaced(old);
     }
 
     String delete(DeleteRangeRequest delete) {
@@ -282,7 +282,7 @@ record Specification(
                 .setPrevKv(old)
                 .build());
       }
-      return Answers.deleted(found.size());
+      return AnswerText.deleted(found.size());
     }
   }
 }

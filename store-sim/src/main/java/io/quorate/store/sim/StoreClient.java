@@ -61,7 +61,7 @@ final class StoreClient implements RequestSource {
   }
 
   void saw(String answer) {
-    revision = Math.max(revision, Answers.revision(answer));
+    revision = Math.max(revision, AnswerText.revision(answer));
   }
 
   /** A request that may change the store. */

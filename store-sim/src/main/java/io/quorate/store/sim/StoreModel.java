@@ -46,9 +46,9 @@ final class StoreModel implements Model<Specification> {
   @Override
   public String describe(Specification state) {
     Specification.Revision latest = state.latest();
-    return Answers.at(
+    return AnswerText.at(
         latest.number(),
-        Answers.range(List.copyOf(latest.keys().values()), latest.keys().size(), false));
+        AnswerText.range(List.copyOf(latest.keys().values()), latest.keys().size(), false));
   }
 
   private static Step<Specification> next(Specification state, Call call) {

@@ -36,12 +36,12 @@ final class TextStore implements StateMachine {
     try {
       request = StoreRequest.parse(text);
     } catch (IllegalArgumentException _) {
-      return Answers.error("not a request");
+      return AnswerText.error("not a request");
     }
     StoreCommand command = request.command();
     return request.isWatch()
         ? new Poll().watch(store.keys(), command.getRange())
-        : Answers.of(command, call.apply(command.toByteArray()));
+        : AnswerText.of(command, call.apply(command.toByteArray()));
   }
 
   @Override
@@ -81,9 +81,9 @@ final class TextStore implements StateMachine {
         isResumeDue = false;
         stream.resume();
       }
-      return Answers.at(
+      return AnswerText.at(
           keys.revision(),
-          compacted > 0 ? Answers.compacted(compacted) : Answers.events(received, progress));
+          compacted > 0 ? AnswerText.compacted(compacted) : AnswerText.events(received, progress));
     }
 
     @Override

@@ -39,7 +39,7 @@ final class EtcdBugs {
                       "store/keys/KeyspaceCodec",
                       "require(history.size() == changes);",
                       "revision = latest.stream().filter(each -> !each.isTombstone())"
-                          + ".mapToLong(Version::revision).max().orElse(1);")),
+                          + ".mapToLong(KeyVersion::revision).max().orElse(1);")),
           inNodes(
               0,
               named(

@@ -38,7 +38,7 @@ record LogModel(SpecifiedLog log) implements Model<Integer> {
     boolean isRead =
         command.hasRange() || (command.hasTxn() && Requests.isReadOnly(command.getTxn()));
     String answer = String.valueOf(call.output());
-    long revision = Answers.revision(answer);
+    long revision = AnswerText.revision(answer);
     for (int at = isRead ? commands : commands + 1; at <= log.entries().size(); at++) {
       if (revision > 0 && log.after(at).latest().number() > revision) {
         return null;

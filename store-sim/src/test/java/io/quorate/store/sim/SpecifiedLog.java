@@ -69,7 +69,7 @@ final class SpecifiedLog {
     entries.add(new Entry(command, expected, step.state()));
     recordEvents(step.state());
     notePromise(logged, expected);
-    String answer = Answers.of(command, result);
+    String answer = AnswerText.of(command, result);
     if (!answer.equals(expected)) {
       violated(
           "specified results",
@@ -101,7 +101,7 @@ final class SpecifiedLog {
             ? logged.getLeaseGrant().getID()
             : logged.getLeaseKeepAlive().getID();
     Specification.Lease lease = latest().leases().get(id);
-    if (lease != null && Answers.revision(answer) > 0) {
+    if (lease != null && AnswerText.revision(answer) > 0) {
       long calledNs = Long.parseLong(logged.getCaller().getCertificateName());
       long ttlNs = lease.ttlSeconds() * NS_PER_SECOND / StoreClient.CLOCK_SPEED;
       promisedUntilNs.merge(id, calledNs + ttlNs - ROUNDING_NS, Math::max);

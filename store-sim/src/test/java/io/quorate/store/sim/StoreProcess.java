@@ -106,7 +106,7 @@ final class StoreProcess implements NodeProgram.Server {
     StoreCommand command = StoreRequest.parse(new String(request, UTF_8)).command();
     CompletableFuture<byte[]> answer =
         call(new Origin(log.caller(), loop), command)
-            .thenApply(Answers::of)
+            .thenApply(AnswerText::of)
             .exceptionally(StoreProcess::definiteError)
             .thenApply(text -> text.getBytes(UTF_8));
     loop.after(deadlineNs, () -> answer.completeExceptionally(new TimeoutException("timed out")));
@@ -137,10 +137,10 @@ final class StoreProcess implements NodeProgram.Server {
   private static String definiteError(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (!(cause instanceof StatusException status)) {
-      return Answers.error(String.valueOf(cause));
+      return AnswerText.error(String.valueOf(cause));
     }
     if (DEFINITE_ERRORS.contains(status.getMessage())) {
-      return Answers.error(status.getMessage());
+      return AnswerText.error(status.getMessage());
     }
     throw status;
   }

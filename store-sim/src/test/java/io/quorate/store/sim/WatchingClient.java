@@ -194,7 +194,7 @@ final class WatchingClient {
           || !IntStream.range(0, owed.size()).allMatch(i -> fits(received.get(i), owed.get(i)))) {
         violated(
             "every event once",
-            "got " + Answers.events(received, 0) + " instead of " + Answers.events(owed, 0));
+            "got " + AnswerText.events(received, 0) + " instead of " + AnswerText.events(owed, 0));
       }
       events += received.size();
       next = last + 1;
@@ -215,7 +215,7 @@ final class WatchingClient {
     void requireTold(long revision, String invariant) {
       List<Event> owed = owed(revision);
       if (!owed.isEmpty()) {
-        violated(invariant, "lacks at revision " + revision + ": " + Answers.events(owed, 0));
+        violated(invariant, "lacks at revision " + revision + ": " + AnswerText.events(owed, 0));
       }
     }
 

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
  * addresses, and it must be connected for that. So a node tries every address that it has for a
  * peer in turn, and does not give up a working connection for a new address.
  */
-final class Routes {
+final class DialPlan {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
+  private static final Logger LOG = LoggerFactory.getLogger(DialPlan.class);
 
   /** The time for one address grows to this, since a handshake may be slow. */
   private static final int PATIENCE_TICKS_MAX = 8 * Ticks.ELECTION;
@@ -59,7 +59,7 @@ final class Routes {
   private final Transport transport;
   private final Map<Integer, Route> routes = new TreeMap<>();
 
-  Routes(NodeConfig config, Transport transport) {
+  DialPlan(NodeConfig config, Transport transport) {
     this.self = config.id();
     this.transport = transport;
     for (PeerConfig peer : config.trunk().peers()) {

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Calls the user's listeners with a value that changes, on the node's thread for listeners. */
-final class Listeners<T> {
+final class StatusListeners<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Group.class);
 
@@ -20,7 +20,7 @@ final class Listeners<T> {
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
   /** A listener that is {@code coalescing} gets only the latest of the values that wait for it. */
-  Listeners(GroupContext group, boolean coalescing) {
+  StatusListeners(GroupContext group, boolean coalescing) {
     this.group = group;
     this.coalescing = coalescing;
   }

@@ -16,14 +16,14 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 
 /** Finds a node's backup in a file, with or without the {@link SnapshotPadding}. */
-public final class SnapshotFile {
+public final class SavedSnapshot {
 
   /** A bbolt database has this number behind the header of its first page. */
   private static final int BBOLT_MAGIC = 0xED0CDAED;
 
   private static final int BBOLT_MAGIC_OFFSET = 16;
 
-  private SnapshotFile() {}
+  private SavedSnapshot() {}
 
   /** The backup's bytes, which have checksums of their own. Checks the padding first. */
   public static InputStream open(Path file) throws IOException {

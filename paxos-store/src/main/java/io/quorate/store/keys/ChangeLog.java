@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * <p>What a history shows never changes. A longer one writes into the same arrays, beyond the end
  * of all that are shown to readers; so only the newest history that is in use may be extended.
  */
-final class History {
+final class ChangeLog {
 
   private static final int CHUNK_CHANGES = 1024;
 
-  static final History EMPTY = new History(new Version[0][], 0, 0);
+  static final ChangeLog EMPTY = new ChangeLog(new KeyVersion[0][], 0, 0);
 
   /** Two entries a change. The first chunk is the one that has {@link #start}. */
-  private final @Nullable Version[][] chunks;
+  private final @Nullable KeyVersion[][] chunks;
 
   private final long start;
   private final long end;
 
-  private History(@Nullable Version[][] chunks, long start, long end) {
+  private ChangeLog(@Nullable KeyVersion[][] chunks, long start, long end) {
     this.chunks = chunks;
     this.start = start;
     this.end = end;
@@ -47,13 +47,13 @@ final class History {
     return 2 * (int) (position % CHUNK_CHANGES);
   }
 
-  Version version(long position) {
+  KeyVersion version(long position) {
     assert position >= start && position < end;
     return Objects.requireNonNull(chunks[chunk(position)][offset(position)]);
   }
 
   /** Null if the key was new, or if the version that was replaced has been compacted. */
-  @Nullable Version replaced(long position) {
+  @Nullable KeyVersion replaced(long position) {
     assert position >= start && position < end;
     return chunks[chunk(position)][offset(position) + 1];
   }
@@ -74,17 +74,17 @@ final class History {
   }
 
   /** A history with room for more changes, which the caller must {@link #set} before it is read. */
-  History extended(int changes) {
+  ChangeLog extended(int changes) {
     int needed = chunk(end + changes - 1) + 1;
-    @Nullable Version[][] grown =
+    @Nullable KeyVersion[][] grown =
         needed <= chunks.length ? chunks : Arrays.copyOf(chunks, 2 * needed);
     for (int i = chunk(end + CHUNK_CHANGES - 1); i < needed; i++) {
-      grown[i] = new Version[2 * CHUNK_CHANGES];
+      grown[i] = new KeyVersion[2 * CHUNK_CHANGES];
     }
-    return new History(grown, start, end + changes);
+    return new ChangeLog(grown, start, end + changes);
   }
 
-  void set(Version version, @Nullable Version replaced) {
+  void set(KeyVersion version, @Nullable KeyVersion replaced) {
     long position = version.position();
     assert position >= start && position < end;
     chunks[chunk(position)][offset(position)] = version;
@@ -92,11 +92,11 @@ final class History {
   }
 
   /** Without the changes before a revision, and without the older versions that it replaced. */
-  History from(long revision) {
+  ChangeLog from(long revision) {
     long first = positionOf(revision);
     long after = positionOf(revision + 1);
     int used = chunk(end + CHUNK_CHANGES - 1);
-    History rest = new History(Arrays.copyOfRange(chunks, chunk(first), used), first, end);
+    ChangeLog rest = new ChangeLog(Arrays.copyOfRange(chunks, chunk(first), used), first, end);
     for (int i = 0; i < rest.chunks.length && i <= rest.chunk(after); i++) {
       rest.chunks[i] = rest.chunks[i].clone();
     }
@@ -104,7 +104,7 @@ final class History {
       Arrays.fill(rest.chunks[0], 0, offset(first), null);
     }
     for (long position = first; position < after; position++) {
-      Version replaced = replaced(position);
+      KeyVersion replaced = replaced(position);
       if (replaced != null && replaced.revision() < revision) {
         rest.set(version(position), null);
       }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * Where the nodes listen. In some runs a node that restarts may do so on another port; the others
  * then have its old address until they restart with a new file, or the operator calls {@code add}.
  */
-final class Addresses {
+final class NodeAddresses {
 
   private static final int RUNS_ONE_IN = 3;
 
@@ -21,7 +21,7 @@ final class Addresses {
   private final Map<Integer, Integer> moves = new TreeMap<>();
   private final Set<Integer> unrecorded = new TreeSet<>();
 
-  Addresses(ClusterContext context) {
+  NodeAddresses(ClusterContext context) {
     this.context = context;
     this.random = context.random().split("addresses");
     this.mayMove = random.nextInt(RUNS_ONE_IN) == 0;

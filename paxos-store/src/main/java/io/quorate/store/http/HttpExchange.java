@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * One request and its response, over either version of HTTP. It belongs to the event loop of its
  * {@link #channel}. Once the response has ended or the client has gone, writes are dropped.
  */
-public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
+public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
 
   /** Receives the request's body, and learns what becomes of the response. */
   public interface Listener {
@@ -41,7 +41,7 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
   private boolean isAwaitingRoom;
   private boolean isClosed;
 
-  Exchange(HttpConnection connection) {
+  HttpExchange(HttpConnection connection) {
     this.connection = connection;
   }
 

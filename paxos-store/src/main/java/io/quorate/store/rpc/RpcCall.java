@@ -8,7 +8,7 @@ import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
-import io.quorate.store.http.Exchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import java.util.ArrayDeque;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * One call of a method, as its service sees it. It belongs to its {@link #executor}. After it has
  * ended, whatever is sent is dropped.
  */
-public final class Call {
+public final class RpcCall {
 
   /** Takes a call's requests. Any of its methods may throw the status that ends the call. */
   @FunctionalInterface
@@ -42,16 +42,16 @@ public final class Call {
     default void onWritable() {}
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(Call.class);
+  private static final Logger LOG = LoggerFactory.getLogger(RpcCall.class);
 
   /** A long reply keeps an old state of the store in memory, so its client must read on. */
   private static final int STALLED_SECONDS_MAX = 60;
 
   private static final int LONG_BYTES = 256 << 10;
 
-  private final Exchange exchange;
+  private final HttpExchange exchange;
   private final Framing framing;
-  private final Routes.Method<?> method;
+  private final RpcRoutes.Method<?> method;
   private final Deque<Reply> replies = new ArrayDeque<>(2);
   private final List<Runnable> closeActions = new ArrayList<>();
   private Listener<Message> listener = _ -> {};
@@ -66,7 +66,7 @@ public final class Call {
   private @Nullable StatusException failure;
   private @Nullable Future<?> stall;
 
-  Call(Exchange exchange, Framing framing, Routes.Method<?> method) {
+  RpcCall(HttpExchange exchange, Framing framing, RpcRoutes.Method<?> method) {
     this.exchange = exchange;
     this.framing = framing;
     this.method = method;
@@ -178,7 +178,7 @@ public final class Call {
     }
   }
 
-  Exchange.Listener start(Consumer<Call> admission) {
+  HttpExchange.Listener start(Consumer<RpcCall> admission) {
     guarded(
         () -> {
           admission.accept(this);
@@ -273,7 +273,7 @@ public final class Call {
     }
   }
 
-  private final class Events implements Exchange.Listener {
+  private final class Events implements HttpExchange.Listener {
     @Override
     public void onData(ByteBuf data) {
       guarded(() -> receive(data));
@@ -282,7 +282,7 @@ public final class Call {
     @Override
     public void onEndOfRequest() {
       isBodyComplete = true;
-      guarded(Call.this::readUnread);
+      guarded(RpcCall.this::readUnread);
     }
 
     @Override

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * The latest version of each key, tombstones included, as a node of an immutable B+ tree. A change
  * copies only the nodes above it. Each node sums up its keys, so that a count skips whole subtrees.
  */
-final class KeyIndex {
+final class KeyTree {
 
   private static final int FAN_OUT = 16;
-  private static final Version[] NO_VERSIONS = new Version[0];
-  private static final KeyIndex[] NO_CHILDREN = new KeyIndex[0];
+  private static final KeyVersion[] NO_VERSIONS = new KeyVersion[0];
+  private static final KeyTree[] NO_CHILDREN = new KeyTree[0];
 
-  static final KeyIndex EMPTY = new KeyIndex(NO_VERSIONS, NO_CHILDREN);
+  static final KeyTree EMPTY = new KeyTree(NO_VERSIONS, NO_CHILDREN);
 
   /** A leaf's versions, or an inner node's children; the other array is empty. */
-  private final Version[] versions;
+  private final KeyVersion[] versions;
 
-  private final KeyIndex[] children;
+  private final KeyTree[] children;
   private final byte[] firstKey;
   private final byte[] lastKey;
   private final long liveKeys;
@@ -36,11 +36,11 @@ final class KeyIndex {
   /** No tombstone here is older. It may be too low, until the next sweep. */
   private final long oldestTombstone;
 
-  private KeyIndex(Version[] versions, KeyIndex[] children) {
+  private KeyTree(KeyVersion[] versions, KeyTree[] children) {
     long live = 0;
     long turnover = 0;
     long tombstone = Long.MAX_VALUE;
-    for (Version version : versions) {
+    for (KeyVersion version : versions) {
       if (version.isTombstone()) {
         turnover = Math.max(turnover, version.revision());
         tombstone = Math.min(tombstone, version.revision());
@@ -49,7 +49,7 @@ final class KeyIndex {
         live++;
       }
     }
-    for (KeyIndex child : children) {
+    for (KeyTree child : children) {
       live += child.liveKeys;
       turnover = Math.max(turnover, child.lastTurnover);
       tombstone = Math.min(tombstone, child.oldestTombstone);
@@ -67,7 +67,7 @@ final class KeyIndex {
   /**
    * A node after a put, whose sums follow from the old ones without a look at its other entries.
    */
-  private KeyIndex(KeyIndex old, Version[] versions, KeyIndex[] children, Version put) {
+  private KeyTree(KeyTree old, KeyVersion[] versions, KeyTree[] children, KeyVersion put) {
     byte[] key = put.key();
     this.versions = versions;
     this.children = children;
@@ -101,12 +101,12 @@ final class KeyIndex {
     return low;
   }
 
-  private KeyIndex leafOf(byte[] key) {
+  private KeyTree leafOf(byte[] key) {
     return isLeaf() ? this : children[Math.max(0, floor(key))].leafOf(key);
   }
 
-  @Nullable Version get(byte[] key) {
-    KeyIndex leaf = leafOf(key);
+  @Nullable KeyVersion get(byte[] key) {
+    KeyTree leaf = leafOf(key);
     int at = leaf.floor(key);
     return at >= 0 && Arrays.equals(leaf.keyAt(at), key) ? leaf.versions[at] : null;
   }
@@ -116,7 +116,7 @@ final class KeyIndex {
    *
    * @param existed is asked about single keys, where a subtree's sum does not tell
    */
-  long count(KeyRange range, long revision, Predicate<Version> existed) {
+  long count(KeyRange range, long revision, Predicate<KeyVersion> existed) {
     if (range.startsAfter(lastKey) || range.endsBefore(firstKey)) {
       return 0;
     }
@@ -124,17 +124,17 @@ final class KeyIndex {
       return liveKeys;
     }
     long count = 0;
-    for (Version version : versions) {
+    for (KeyVersion version : versions) {
       count += range.contains(version.key()) && existed.test(version) ? 1 : 0;
     }
-    for (KeyIndex child : children) {
+    for (KeyTree child : children) {
       count += child.count(range, revision, existed);
     }
     return count;
   }
 
   /** The first leaf with a key above the given one. */
-  private @Nullable KeyIndex leafAfter(byte[] key) {
+  private @Nullable KeyTree leafAfter(byte[] key) {
     if (Arrays.compareUnsigned(lastKey, key) <= 0) {
       return null;
     }
@@ -142,25 +142,25 @@ final class KeyIndex {
       return this;
     }
     int at = Math.max(0, floor(key));
-    KeyIndex leaf = children[at].leafAfter(key);
+    KeyTree leaf = children[at].leafAfter(key);
     return leaf != null ? leaf : children[at + 1].leafAfter(key);
   }
 
   /** The versions in a range, by ascending key. */
-  Iterator<Version> iterator(KeyRange range) {
+  Iterator<KeyVersion> iterator(KeyRange range) {
     return new Cursor(this, range);
   }
 
-  private static final class Cursor implements Iterator<Version> {
-    private final KeyIndex root;
+  private static final class Cursor implements Iterator<KeyVersion> {
+    private final KeyTree root;
     private final KeyRange range;
-    private @Nullable KeyIndex leaf;
+    private @Nullable KeyTree leaf;
     private int at;
 
-    Cursor(KeyIndex root, KeyRange range) {
+    Cursor(KeyTree root, KeyRange range) {
       this.root = root;
       this.range = range;
-      KeyIndex first = root.leafOf(range.start());
+      KeyTree first = root.leafOf(range.start());
       int floor = first.floor(range.start());
       this.leaf = first;
       this.at = floor < 0 || range.startsAfter(first.keyAt(floor)) ? floor + 1 : floor;
@@ -176,7 +176,7 @@ final class KeyIndex {
     }
 
     @Override
-    public Version next() {
+    public KeyVersion next() {
       if (!hasNext() || leaf == null) {
         throw new NoSuchElementException();
       }
@@ -185,30 +185,30 @@ final class KeyIndex {
   }
 
   /** Adds the version that a put has made. */
-  KeyIndex with(Version put) {
-    KeyIndex changed = withoutSplitting(put);
+  KeyTree with(KeyVersion put) {
+    KeyTree changed = withoutSplitting(put);
     return changed != null ? changed : with(List.of(put));
   }
 
   /** Null if the key is new and its leaf is full or empty. */
-  private @Nullable KeyIndex withoutSplitting(Version put) {
+  private @Nullable KeyTree withoutSplitting(KeyVersion put) {
     int at = floor(put.key());
     if (!isLeaf()) {
-      KeyIndex child = children[Math.max(0, at)].withoutSplitting(put);
+      KeyTree child = children[Math.max(0, at)].withoutSplitting(put);
       return child == null
           ? null
-          : new KeyIndex(this, versions, replace(children, Math.max(0, at), child), put);
+          : new KeyTree(this, versions, replace(children, Math.max(0, at), child), put);
     }
     if (at >= 0 && Arrays.equals(keyAt(at), put.key())) {
-      return new KeyIndex(this, replace(versions, at, put), children, put);
+      return new KeyTree(this, replace(versions, at, put), children, put);
     }
     if (versions.length == 0 || versions.length == FAN_OUT) {
       return null;
     }
-    Version[] longer = Arrays.copyOf(versions, versions.length + 1);
+    KeyVersion[] longer = Arrays.copyOf(versions, versions.length + 1);
     System.arraycopy(versions, at + 1, longer, at + 2, versions.length - at - 1);
     longer[at + 1] = put;
-    return new KeyIndex(this, longer, children, put);
+    return new KeyTree(this, longer, children, put);
   }
 
   private static <T> T[] replace(T[] entries, int at, T entry) {
@@ -218,16 +218,16 @@ final class KeyIndex {
   }
 
   /** Adds or replaces versions, which must be of different keys and sorted by them. */
-  KeyIndex with(List<Version> sorted) {
+  KeyTree with(List<KeyVersion> sorted) {
     return sorted.isEmpty() ? this : root(merge(sorted));
   }
 
   /** The nodes of this height that take this one's place. */
-  private List<KeyIndex> merge(List<Version> sorted) {
+  private List<KeyTree> merge(List<KeyVersion> sorted) {
     if (isLeaf()) {
       return leaves(mergeVersions(sorted));
     }
-    List<KeyIndex> merged = new ArrayList<>(children.length + 1);
+    List<KeyTree> merged = new ArrayList<>(children.length + 1);
     int kept = 0;
     for (int from = 0; from < sorted.size(); ) {
       int child = Math.max(0, floor(sorted.get(from).key()));
@@ -251,10 +251,10 @@ final class KeyIndex {
     return child + 1 < children.length && Arrays.compareUnsigned(key, keyAt(child + 1)) >= 0;
   }
 
-  private List<Version> mergeVersions(List<Version> sorted) {
-    List<Version> merged = new ArrayList<>(versions.length + sorted.size());
+  private List<KeyVersion> mergeVersions(List<KeyVersion> sorted) {
+    List<KeyVersion> merged = new ArrayList<>(versions.length + sorted.size());
     int kept = 0;
-    for (Version version : sorted) {
+    for (KeyVersion version : sorted) {
       int floor = floor(version.key());
       while (kept <= floor) {
         merged.add(versions[kept++]);
@@ -271,12 +271,12 @@ final class KeyIndex {
   }
 
   /** Without the tombstones that are older than a revision. */
-  KeyIndex withoutTombstones(long before) {
+  KeyTree withoutTombstones(long before) {
     return oldestTombstone >= before ? this : root(sweep(before));
   }
 
   /** Regroups the children as well, so that nodes which have shrunk are joined. */
-  private List<KeyIndex> sweep(long before) {
+  private List<KeyTree> sweep(long before) {
     if (oldestTombstone >= before) {
       return List.of(this);
     }
@@ -286,10 +286,10 @@ final class KeyIndex {
               .filter(version -> !version.isTombstone() || version.revision() >= before)
               .toList());
     }
-    List<Version> leafEntries = new ArrayList<>();
-    List<KeyIndex> innerEntries = new ArrayList<>();
-    for (KeyIndex child : children) {
-      for (KeyIndex swept : child.sweep(before)) {
+    List<KeyVersion> leafEntries = new ArrayList<>();
+    List<KeyTree> innerEntries = new ArrayList<>();
+    for (KeyTree child : children) {
+      for (KeyTree swept : child.sweep(before)) {
         Collections.addAll(leafEntries, swept.versions);
         Collections.addAll(innerEntries, swept.children);
       }
@@ -297,29 +297,29 @@ final class KeyIndex {
     return parents(innerEntries.isEmpty() ? leaves(leafEntries) : parents(innerEntries));
   }
 
-  private static KeyIndex root(List<KeyIndex> nodes) {
+  private static KeyTree root(List<KeyTree> nodes) {
     if (nodes.size() != 1) {
       return nodes.isEmpty() ? EMPTY : root(parents(nodes));
     }
-    KeyIndex only = nodes.getFirst();
+    KeyTree only = nodes.getFirst();
     return only.children.length == 1 ? root(List.of(only.children)) : only;
   }
 
-  private static List<KeyIndex> leaves(List<Version> entries) {
-    return split(entries, part -> new KeyIndex(part.toArray(NO_VERSIONS), NO_CHILDREN));
+  private static List<KeyTree> leaves(List<KeyVersion> entries) {
+    return split(entries, part -> new KeyTree(part.toArray(NO_VERSIONS), NO_CHILDREN));
   }
 
-  private static List<KeyIndex> parents(List<KeyIndex> entries) {
-    return split(entries, part -> new KeyIndex(NO_VERSIONS, part.toArray(NO_CHILDREN)));
+  private static List<KeyTree> parents(List<KeyTree> entries) {
+    return split(entries, part -> new KeyTree(NO_VERSIONS, part.toArray(NO_CHILDREN)));
   }
 
   /** Spreads entries evenly over as few nodes as can hold them. */
-  private static <T> List<KeyIndex> split(List<T> entries, Function<List<T>, KeyIndex> node) {
+  private static <T> List<KeyTree> split(List<T> entries, Function<List<T>, KeyTree> node) {
     int count = Math.ceilDiv(entries.size(), FAN_OUT);
     if (count == 1) {
       return List.of(node.apply(entries));
     }
-    List<KeyIndex> nodes = new ArrayList<>(count);
+    List<KeyTree> nodes = new ArrayList<>(count);
     for (int from = 0; nodes.size() < count; ) {
       int to = from + (entries.size() - from) / (count - nodes.size());
       nodes.add(node.apply(entries.subList(from, to)));

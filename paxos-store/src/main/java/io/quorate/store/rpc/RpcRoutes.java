@@ -6,7 +6,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
-import io.quorate.store.http.Exchange;
+import io.quorate.store.http.HttpExchange;
 import io.quorate.store.http.HttpServer;
 import io.quorate.store.status.Code;
 import java.util.HashMap;
@@ -16,15 +16,15 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Finds what serves a request: a method, by its gRPC or its JSON path, or a page. */
-public final class Routes implements HttpServer.Handler {
+public final class RpcRoutes implements HttpServer.Handler {
 
   /** A method with what serves it. */
   record Method<Q extends Message>(
-      MethodDescriptor descriptor, Q prototype, Function<Call, Call.Listener<Q>> service) {
+      MethodDescriptor descriptor, Q prototype, Function<RpcCall, RpcCall.Listener<Q>> service) {
 
     @SuppressWarnings("unchecked") // Requests are parsed by the prototype.
-    Call.Listener<Message> open(Call call) {
-      return (Call.Listener<Message>) service.apply(call);
+    RpcCall.Listener<Message> open(RpcCall call) {
+      return (RpcCall.Listener<Message>) service.apply(call);
     }
   }
 
@@ -32,15 +32,15 @@ public final class Routes implements HttpServer.Handler {
 
   private final Map<String, Method<?>> byGrpcPath = new HashMap<>();
   private final Map<String, Method<?>> byJsonPath = new HashMap<>();
-  private final Map<String, Consumer<Exchange>> pages = new HashMap<>();
-  private final Consumer<Call> admission;
+  private final Map<String, Consumer<HttpExchange>> pages = new HashMap<>();
+  private final Consumer<RpcCall> admission;
 
   /**
    * Starts without routes; all must be added before the first request.
    *
    * @param admission sees each call first, and may throw the status that refuses it
    */
-  public Routes(Consumer<Call> admission) {
+  public RpcRoutes(Consumer<RpcCall> admission) {
     this.admission = admission;
   }
 
@@ -52,7 +52,7 @@ public final class Routes implements HttpServer.Handler {
   public <Q extends Message> void add(
       MethodDescriptor descriptor,
       Q request,
-      Function<Call, Call.Listener<Q>> service,
+      Function<RpcCall, RpcCall.Listener<Q>> service,
       String... paths) {
     assert descriptor.getInputType().equals(request.getDescriptorForType());
     Method<Q> method = new Method<>(descriptor, request, service);
@@ -64,12 +64,12 @@ public final class Routes implements HttpServer.Handler {
   }
 
   /** Serves GET and HEAD at a path. */
-  public void page(String path, Consumer<Exchange> page) {
+  public void page(String path, Consumer<HttpExchange> page) {
     pages.put(path, page);
   }
 
   @Override
-  public Exchange.Listener open(Exchange exchange) {
+  public HttpExchange.Listener open(HttpExchange exchange) {
     String type = exchange.header(HttpHeaderNames.CONTENT_TYPE);
     if (exchange.isHttp2()
         && type != null
@@ -78,7 +78,7 @@ public final class Routes implements HttpServer.Handler {
     }
     String path = exchange.uri().split("\\?", 2)[0];
     Method<?> method = byJsonPath.get(OLD_PREFIX.matcher(path).replaceFirst("/v3/"));
-    Consumer<Exchange> page = pages.get(path);
+    Consumer<HttpExchange> page = pages.get(path);
     if (method != null && exchange.method().equals("POST")) {
       return openJson(exchange, method);
     }
@@ -90,26 +90,26 @@ public final class Routes implements HttpServer.Handler {
     } else {
       new JsonFraming(exchange, false).end(Code.NOT_FOUND.with("Not Found"));
     }
-    return Exchange.Listener.NONE;
+    return HttpExchange.Listener.NONE;
   }
 
-  private Exchange.Listener openGrpc(Exchange exchange) {
+  private HttpExchange.Listener openGrpc(HttpExchange exchange) {
     Framing framing = new GrpcFraming(exchange);
     Method<?> method = byGrpcPath.get(exchange.uri());
     if (method == null) {
       framing.end(Code.UNIMPLEMENTED.with("unknown method " + exchange.uri()));
-      return Exchange.Listener.NONE;
+      return HttpExchange.Listener.NONE;
     }
-    return new Call(exchange, framing, method).start(admission);
+    return new RpcCall(exchange, framing, method).start(admission);
   }
 
   /** Browsers name an origin, and any page that one shows could otherwise reach a local store. */
-  private Exchange.Listener openJson(Exchange exchange, Method<?> method) {
+  private HttpExchange.Listener openJson(HttpExchange exchange, Method<?> method) {
     Framing framing = new JsonFraming(exchange, method.descriptor().isServerStreaming());
     if (exchange.header(HttpHeaderNames.ORIGIN) != null) {
       framing.end(Code.PERMISSION_DENIED.with("requests from web pages are not accepted"));
-      return Exchange.Listener.NONE;
+      return HttpExchange.Listener.NONE;
     }
-    return new Call(exchange, framing, method).start(admission);
+    return new RpcCall(exchange, framing, method).start(admission);
   }
 }

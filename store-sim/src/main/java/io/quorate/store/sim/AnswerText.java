@@ -18,7 +18,7 @@ import io.quorate.store.status.StatusException;
 import java.util.List;
 
 /** The store's answers as text: an error, or the revision and then what the request asked for. */
-final class Answers {
+final class AnswerText {
   static final String OK = "ok";
 
   /** More would not fit a frame. */
@@ -26,7 +26,7 @@ final class Answers {
 
   private static final String REVISION = "rev ";
 
-  private Answers() {}
+  private AnswerText() {}
 
   /** The answer to a command, from the state machine's result. */
   static String of(StoreCommand command, byte[] result) {
@@ -59,7 +59,7 @@ final class Answers {
               txn.getHeader().getRevision(),
               txn(
                   txn.getSucceeded(),
-                  txn.getResponsesList().stream().map(Answers::operation).toList()));
+                  txn.getResponsesList().stream().map(AnswerText::operation).toList()));
       case LeaseResponse lease -> at(lease.getHeader().getRevision(), ttl(lease.getTTL()));
       default -> at(((EmptyResponse) response).getHeader().getRevision(), OK);
     };

@@ -9,11 +9,11 @@ import java.util.zip.CRC32C;
  *
  * @param number counts the key's puts since it was created; 0 in a tombstone, which marks a delete
  * @param lease 0 for none
- * @param position the change's place in this member's {@link History}; not part of the state
+ * @param position the change's place in this member's {@link ChangeLog}; not part of the state
  * @param checksum of key and value, kept so that a compaction need not read them
  */
 @SuppressWarnings("ArrayRecordComponent") // Versions are compared by identity or by field.
-public record Version(
+public record KeyVersion(
     byte[] key,
     byte[] value,
     long createRevision,

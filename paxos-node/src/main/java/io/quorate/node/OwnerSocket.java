@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * begins with the version. The answer is {@link #DONE} and the result, or {@link #FAILED} and a
  * message.
  */
-final class ControlSocket {
+final class OwnerSocket {
 
   static final String STATUS = "1 status";
   static final String BACKUP = "1 backup ";
@@ -57,7 +57,7 @@ final class ControlSocket {
   private final Path file;
   private @Nullable Object boundKey;
 
-  ControlSocket(Path directory) {
+  OwnerSocket(Path directory) {
     this.file = directory.toAbsolutePath().resolve("control.sock");
   }
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param slot the first that the machine has not applied
  * @param timeMs the logged time at that slot
  */
-public record Contents(StoreMachine machine, long slot, long timeMs) {
+public record StoreContents(StoreMachine machine, long slot, long timeMs) {
 
   /**
    * A new group.
@@ -51,16 +51,16 @@ public record Contents(StoreMachine machine, long slot, long timeMs) {
   private static final Pattern TOKEN =
       Pattern.compile("(\\p{XDigit}{8}-\\p{XDigit}{8})-(\\d{1,18})");
 
-  /** Loads a {@link SnapshotFile}; throws a {@link BadFile} if that is impossible. */
-  public static Contents read(Path file) {
+  /** Loads a {@link SavedSnapshot}; throws a {@link BadFile} if that is impossible. */
+  public static StoreContents read(Path file) {
     StoreMachine machine = new StoreMachine();
-    try (InputStream in = SnapshotFile.open(file)) {
+    try (InputStream in = SavedSnapshot.open(file)) {
       Backup backup = Backup.load(in, machine);
       if (!backup.group().equals(Backend.GROUP)) {
         throw new IOException("it is a backup of the group " + backup.group() + ", not of a store");
       }
-      return new Contents(machine, backup.slot(), backup.timeMs());
-    } catch (SnapshotFile.EtcdSnapshotException e) {
+      return new StoreContents(machine, backup.slot(), backup.timeMs());
+    } catch (SavedSnapshot.EtcdSnapshotException e) {
       throw bad(file, e, "start an etcd from it, and copy that with `quorate store import`");
     } catch (UncheckedIOException e) {
       throw BadFile.whole(file.toString(), String.valueOf(e.getMessage()), USE_ANOTHER);
