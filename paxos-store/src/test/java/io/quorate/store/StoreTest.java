@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -113,6 +114,25 @@ final class StoreTest {
       StoreWatch after = store.watch("k", 2);
       assertThat(failureOf(after.next()).isCompacted()).isTrue();
       assertThat(failureOf(tooLate.next()).isCompacted()).isTrue();
+    }
+  }
+
+  @Test
+  void thousandsOfWatchesAllGetTheLastChange() {
+    try (Store store = Store.open(StoreConfig.temporary())) {
+      Iterator<String> stream =
+          Gateway.of(store).stream(
+              "watch", "{'create_request':{'key':<k>,'start_revision':2}}".repeat(1_000));
+      IntStream.range(0, 1_000).forEach(_ -> assertThat(stream.next()).contains("'created':true"));
+      IntStream.range(0, 5).forEach(i -> store.put("k", bytes("v" + i)).join());
+
+      int events = 0;
+      for (int complete = 0; complete < 1_000; ) {
+        String message = stream.next();
+        events += message.split("'kv'", -1).length - 1;
+        complete += message.contains("<v4>") ? 1 : 0;
+      }
+      assertThat(events).isEqualTo(5_000);
     }
   }
 

@@ -8,11 +8,18 @@ import io.quorate.store.watch.Watchers;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Shows the member's keys to the watches of one event loop, for as long as that has streams. */
 final class WatchFeed {
+
+  /** About what it takes to send one watch a message. */
+  private static final long WAKE_UP_NS = 2_000;
+
+  private static final long REST_NS_MIN = 1_000_000;
+  private static final long REST_NS_MAX = 100_000_000;
 
   private final Backend backend;
   private final EventExecutor loop;
@@ -22,6 +29,7 @@ final class WatchFeed {
   private final AtomicBoolean isRefreshDue = new AtomicBoolean();
   private final Registration registration;
   private int streams;
+  private boolean isResting;
 
   WatchFeed(Backend backend, EventExecutor loop) {
     this.backend = backend;
@@ -34,16 +42,38 @@ final class WatchFeed {
   private void refreshSoon() {
     try {
       if (!isRefreshDue.getAndSet(true)) {
-        loop.execute(this::refresh);
+        loop.execute(this::refreshAndRest);
       }
     } catch (RejectedExecutionException _) {
       // The server is closing, and its streams with it.
     }
   }
 
+  /**
+   * After serving many watches, it leaves the loop to other calls for as long again. The changes of
+   * that time then share one message to each watch.
+   */
+  private void refreshAndRest() {
+    isRefreshDue.set(false);
+    if (isResting) {
+      return;
+    }
+    long before = watchers.wakeUps();
+    refresh();
+    long restNs = Math.min(WAKE_UP_NS * (watchers.wakeUps() - before), REST_NS_MAX);
+    if (restNs >= REST_NS_MIN) {
+      isResting = true;
+      var _ = loop.schedule(this::endRest, restNs, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void endRest() {
+    isResting = false;
+    refreshAndRest();
+  }
+
   /** Brings the watches up to what the member has applied. */
   void refresh() {
-    isRefreshDue.set(false);
     Keyspace latest = backend.machine().keys();
     for (Keyspace each; (each = beforeCompactions.poll()) != null; ) {
       watchers.advance(each);

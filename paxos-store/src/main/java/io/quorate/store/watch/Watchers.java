@@ -36,6 +36,7 @@ public final class Watchers {
   private final List<WatchStream> woken = new ArrayList<>();
   private Keyspace keys;
   private long revision;
+  private long wakeUps;
 
   /**
    * Starts with no watches.
@@ -100,12 +101,18 @@ public final class Watchers {
   private void wake(Set<Watch> watches, long from) {
     for (Watch watch : watches) {
       if (!watch.isBehind && watch.next <= revision) {
+        wakeUps++;
         watch.next = Math.max(watch.next, from);
         if (watch.stream.enqueue(watch)) {
           woken.add(watch.stream);
         }
       }
     }
+  }
+
+  /** How often a watch has been woken so far: a measure of the work done. */
+  public long wakeUps() {
+    return wakeUps;
   }
 
   /** Up to this revision, every watch has been told or is behind. */
