@@ -119,8 +119,9 @@ final class ChangeCost {
         hosts: [{host: h1, on: a}, {host: h2, on: b}]
         links: [{between: [a, b]}]
         pipeline: {StoredPorts: {table: 0, config: {pieces: %s}}}
-        """;
-    ChangeCost network = new ChangeCost(yaml.formatted(pieces ? "yes" : "no"), store);
+        """
+            .formatted(pieces ? "yes" : "no");
+    ChangeCost network = new ChangeCost(yaml, store);
     return medianMs(
         i -> {
           byte[] frame = new byte[Ethernet.HEADER_BYTES];

@@ -18,7 +18,7 @@ import io.quorate.fabric.flow.Ports;
 import io.quorate.fabric.pipeline.App;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +135,7 @@ public record SamplerTables(
       return flows;
     }
     List<Flow> all = new ArrayList<>();
-    SortedSet<Integer> tables = new TreeSet<>();
+    NavigableSet<Integer> tables = new TreeSet<>();
     for (Flow flow : flows) {
       tables.add(flow.table());
       all.add(withVisits(flow, flow));

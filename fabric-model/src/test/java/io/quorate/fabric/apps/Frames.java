@@ -43,12 +43,12 @@ final class Frames {
   /** The receiver's answer to a datagram, sent to the router. */
   static byte[] echo(byte[] frame) {
     return Udp.frame(
-        ROUTER,
-        Ethernet.destination(frame),
-        Ipv4.destination(frame, IP),
-        Ipv4.source(frame, IP),
-        Udp.destinationPort(frame, PAYLOAD),
-        Udp.sourcePort(frame, PAYLOAD),
+        /* destinationMac= */ ROUTER,
+        /* sourceMac= */ Ethernet.destination(frame),
+        /* sourceIp= */ Ipv4.destination(frame, IP),
+        /* destinationIp= */ Ipv4.source(frame, IP),
+        /* sourcePort= */ Udp.destinationPort(frame, PAYLOAD),
+        /* destinationPort= */ Udp.sourcePort(frame, PAYLOAD),
         Udp.payload(frame, PAYLOAD));
   }
 }

@@ -158,7 +158,12 @@ final class ArpTable implements EventTarget {
       learn(entry, senderMac);
     }
     if (forUs && request) {
-      host.transmit(Arp.reply(host.mac(), targetIp, senderMac, senderIp));
+      host.transmit(
+          Arp.reply(
+              /* senderMac= */ host.mac(),
+              /* senderIp= */ targetIp,
+              /* targetMac= */ senderMac,
+              /* targetIp= */ senderIp));
     }
   }
 
