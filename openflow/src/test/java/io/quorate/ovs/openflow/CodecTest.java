@@ -102,9 +102,9 @@ class CodecTest {
         sameBytes += same ? 1 : 0;
       }
     }
-    assertThat(understood).isEqualTo(49);
-    assertThat(sameBytes).as("others have several spellings").isEqualTo(42);
-    assertThat(kept).as("no action of ours, kept as it is").isEqualTo(36);
+    assertThat(understood).isEqualTo(51);
+    assertThat(sameBytes).as("others have several spellings").isEqualTo(44);
+    assertThat(kept).as("no action of ours, kept as it is").isEqualTo(34);
     assertThat(cutShort).isEqualTo(32);
   }
 
