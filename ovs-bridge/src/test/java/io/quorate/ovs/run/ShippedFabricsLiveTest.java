@@ -21,9 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Live(openVSwitch = true)
 final class ShippedFabricsLiveTest {
 
-  /** The others have tests of their own: here, where groups change, and of sampling. */
+  /** The others have tests of their own: here, where groups change, of paths and of sampling. */
   private static final List<String> ELSEWHERE =
       List.of(
+          "campus-paxos.yaml",
           "wan-three.yaml",
           "wan-three-kv.yaml",
           "wan-three-sampled.yaml",
