@@ -32,7 +32,6 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -53,7 +52,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   /** The rest wait for the next command, so that many leases ending together stall nobody. */
   private static final int EXPIRIES_PER_COMMAND = 2_000;
 
-  private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
+  private volatile Consumer<Keyspace> beforeCompaction = _ -> {};
   private Leases leases = new Leases();
   private long timeMs;
   private volatile Keyspace keys = Keyspace.EMPTY;
@@ -62,11 +61,11 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   private volatile long untilNextExpiryMs = Long.MAX_VALUE;
 
   /**
-   * Those that are given each keyspace which is about to be compacted, so that watches which are
-   * only a moment behind can still read it. They must not block. Any thread may change the list.
+   * Names who is given each keyspace that is about to be compacted, so that watches which are only
+   * a moment behind can still read it. It must not block. Any thread may call this.
    */
-  public List<Consumer<Keyspace>> compactionListeners() {
-    return compactionListeners;
+  public void beforeCompaction(Consumer<Keyspace> listener) {
+    beforeCompaction = listener;
   }
 
   /** The keys after the last command. Any thread may call this. */
@@ -230,7 +229,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     if (revision > keys.revision()) {
       throw EtcdError.FUTURE_REVISION.exception();
     }
-    compactionListeners.forEach(each -> each.accept(keys));
+    beforeCompaction.accept(keys);
     keys = keys.compact(revision);
     return change(cluster.withFull(false));
   }

@@ -18,9 +18,12 @@ import io.quorate.store.proto.StoreCommand;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import io.quorate.store.status.StatusException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,7 @@ public final class Backend {
   private final StoreMachine machine;
   private final Group group;
   private final StopGuard stopGuard;
+  private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
 
   /** The header without its revision. */
@@ -58,6 +62,7 @@ public final class Backend {
     this.identity = ResponseHeader.newBuilder().setMemberId(id).build();
     this.machine = machine;
     this.group = group;
+    machine.beforeCompaction(keys -> compactionListeners.forEach(each -> each.accept(keys)));
     group.onChange(_ -> refreshIdentity());
     this.stopGuard = new StopGuard(group, failure);
   }
@@ -97,6 +102,11 @@ public final class Backend {
 
   public StoreMachine machine() {
     return machine;
+  }
+
+  /** Those that are told, on the node's loop, of each keyspace that is about to be compacted. */
+  List<Consumer<Keyspace>> compactionListeners() {
+    return compactionListeners;
   }
 
   StopGuard stopGuard() {

@@ -34,7 +34,7 @@ final class WatchFeed {
   WatchFeed(Backend backend, EventExecutor loop) {
     this.backend = backend;
     this.loop = loop;
-    backend.machine().compactionListeners().add(compactionListener);
+    backend.compactionListeners().add(compactionListener);
     this.watchers = new Watchers(backend.machine().keys(), backend::header);
     this.registration = backend.group().onApplied(_ -> refreshSoon());
   }
@@ -93,7 +93,7 @@ final class WatchFeed {
       return false;
     }
     registration.close();
-    backend.machine().compactionListeners().remove(compactionListener);
+    backend.compactionListeners().remove(compactionListener);
     return true;
   }
 }
