@@ -16,6 +16,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -66,6 +67,9 @@ final class OwnerSocket {
    * directory, so no other user can connect even for a moment.
    */
   void bind(ServerSocketChannel channel) throws IOException {
+    if (!file.getFileSystem().equals(FileSystems.getDefault())) {
+      throw new IOException("the data directory is not on the default file system");
+    }
     if (Files.exists(file, NOFOLLOW_LINKS) && !attributes().isOther()) {
       throw new FileAlreadyExistsException(file.toString(), null, "it is not a socket");
     }
