@@ -32,6 +32,7 @@
     <module>testkit</module>
     <module>openflow</module>
     <module>ovs-bridge</module>
+    <module>controller</module>
     <module>cli</module>
     <module>examples</module>
     <module>benchmarks</module>

@@ -85,6 +85,11 @@
         <artifactId>paxos-store</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>controller</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -87,6 +87,12 @@ public final class AppTable {
     changedTables.remove(this);
   }
 
+  /** Ends the table: its code does not run again. */
+  public void release() {
+    root.release();
+    changedTables.remove(this);
+  }
+
   /** Visits the keys in the order in which a computation from nothing adds them. */
   public void forEachKey(Consumer<Object> visitor) {
     root.visit(

@@ -218,14 +218,17 @@ public final class Snapshot {
   /** Ignores a frame that is too short or comes from a port that the fabric does not have. */
   public Reaction packetIn(
       App app, String switchName, int inPort, TunnelKey tunnel, byte[] frame, long nowNs) {
-    SwitchView view = view(app.name(), switchName);
     return scene
         .port(switchName, inPort)
         .filter(_ -> Ethernet.isWhole(frame))
-        .map(
-            port ->
-                pipeline.named(app.name()).packetIn(new Packet(port, frame, tunnel, nowNs), view))
+        .map(port -> packetIn(app, new Packet(port, frame, tunnel, nowNs)))
         .orElseGet(Reaction::new);
+  }
+
+  public Reaction packetIn(App app, Packet packet) {
+    return pipeline
+        .named(app.name())
+        .packetIn(packet, view(app.name(), packet.port().switchName()));
   }
 
   /** The fabric as an app sees it. */

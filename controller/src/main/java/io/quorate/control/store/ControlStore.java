@@ -1,0 +1,51 @@
+package io.quorate.control.store;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keys and values with one revision, which each commit raises by one. An empty store has revision
+ * 0. All calls are linearizable and do not block; their futures may complete on any thread, and
+ * fail with a message of one line if the store cannot be reached.
+ */
+public interface ControlStore extends AutoCloseable {
+
+  /** All keys at one revision. */
+  record Contents(long revision, Map<String, String> values) {}
+
+  /**
+   * One commit.
+   *
+   * @param revision that the store has after it
+   * @param writes null removes a key
+   */
+  record Commit(long revision, Map<String, @Nullable String> writes) {}
+
+  /** The most writes in a commit. */
+  int WRITES_MAX = 4_000;
+
+  /** The most bytes of a commit's keys and values, in UTF-8. */
+  int BYTES_MAX = 1_200_000;
+
+  CompletableFuture<Contents> read();
+
+  CompletableFuture<Long> revision();
+
+  /**
+   * Makes all writes at once, if the store's revision is the one before the commit's; otherwise the
+   * result is false. After a failure it may or may not have happened, and may be repeated.
+   */
+  CompletableFuture<Boolean> commit(Commit commit);
+
+  /**
+   * Waits for commits that follow a revision, and gives them in order. Returns an empty list if the
+   * store no longer has the next of them; then the caller must {@link #read}. The revision is the
+   * last that a read or a watch has given, and a call abandons the watch before it.
+   */
+  CompletableFuture<List<Commit>> watch(long after);
+
+  @Override
+  void close();
+}
