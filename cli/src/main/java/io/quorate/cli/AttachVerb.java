@@ -10,6 +10,7 @@ import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
@@ -90,6 +91,12 @@ final class AttachVerb implements Callable<Integer> {
   private boolean durable;
 
   @Option(
+      names = "--cache",
+      description =
+          "Forward the replicas' frames with an XDP program on the ports between the switches. Default: the switches forward them.")
+  private boolean cache;
+
+  @Option(
       names = "--own-servers",
       description =
           "The service hosts run your own UDP servers. Default: a key-value server is started on each.")
@@ -153,6 +160,10 @@ final class AttachVerb implements Callable<Integer> {
       throw BadFile.whole(
           "--service " + service, "is not an address and port", "write 10.0.0.100:7000");
     }
+    String obstacle = cache ? DatapathKind.XDP.obstacle() : "";
+    if (!obstacle.isEmpty()) {
+      throw BadFile.whole("--cache", obstacle, "leave it out");
+    }
     return new AttachOptions(
         directory(),
         ovsDirectory == null ? AttachOptions.defaultOvsDirectory() : ovsDirectory,
@@ -163,7 +174,8 @@ final class AttachVerb implements Callable<Integer> {
         hosts,
         service.substring(0, colon),
         Integer.parseInt(port),
-        durable ? Durability.DURABLE : Durability.VOLATILE);
+        durable ? Durability.DURABLE : Durability.VOLATILE,
+        cache);
   }
 
   private static boolean isAddress(String text) {

@@ -7,6 +7,7 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.PortType;
@@ -24,7 +25,14 @@ import picocli.CommandLine.ParseResult;
 final class LiveBuildOptions {
   private static final List<String> ONLY_BUILT_WITH =
       List.of(
-          "--links", "--port-type", "--raw-port", "--no-record", "--key", "--server", "--capture");
+          "--links",
+          "--datapath",
+          "--port-type",
+          "--raw-port",
+          "--no-record",
+          "--key",
+          "--server",
+          "--capture");
 
   @Option(
       names = "--links",
@@ -32,6 +40,13 @@ final class LiveBuildOptions {
       description =
           "Emulate the fabric's latency, bandwidth and loss, or connect the ports directly. Default: emulated.")
   private String links = "emulated";
+
+  @Option(
+      names = "--datapath",
+      paramLabel = "auto|userspace|xdp|kernel",
+      description =
+          "What forwards frames: ovs-vswitchd alone, behind an XDP cache, or the openvswitch module. Default: auto, which is xdp where possible.")
+  private @Nullable String datapath;
 
   @Option(
       names = "--port-type",
@@ -93,6 +108,14 @@ final class LiveBuildOptions {
           default -> throw wrong("--port-type " + portType, "write system, afxdp or afxdp-pmd");
         };
     UpOptions options = UpOptions.defaults().withLinks(mode).withPortType(type).withSeed(seed);
+    if (datapath != null) {
+      options =
+          options.withDatapath(
+              DatapathKind.named(datapath)
+                  .orElseThrow(
+                      () ->
+                          wrong("--datapath " + datapath, "write auto, userspace, xdp or kernel")));
+    }
     return capture == null ? options : options.withCapture(newCapture(capture, mode));
   }
 

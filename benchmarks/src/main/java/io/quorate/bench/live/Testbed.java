@@ -10,6 +10,7 @@ import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.PortType;
@@ -56,7 +57,11 @@ final class Testbed implements AutoCloseable {
       Path root = Files.createTempDirectory(folder, "ql");
       Fabric fabric = FabricFile.read(file);
       UpOptions options =
-          UpOptions.defaults().withRoot(root).withLinks(LinkMode.DIRECT).withPortType(ports);
+          UpOptions.defaults()
+              .withRoot(root)
+              .withLinks(LinkMode.DIRECT)
+              .withPortType(ports)
+              .withDatapath(DatapathKind.USERSPACE);
       try {
         return new Testbed(LiveFabric.up(fabric, file, options), root, recorded);
       } catch (TopologyException e) {

@@ -1,5 +1,6 @@
 package io.quorate.ovs.doctor;
 
+import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.SystemPrograms;
 import java.io.IOException;
@@ -40,6 +41,7 @@ record MachineCheck(Checkup checkup) {
     nativeAccess();
     ownNamespace();
     kernelDatapath();
+    xdpCache();
     netem();
     mininet();
     if (!checkup.has("udhcpc")) {
@@ -134,12 +136,23 @@ record MachineCheck(Checkup checkup) {
   }
 
   private void kernelDatapath() {
-    if (!Files.exists(Path.of("/sys/module/openvswitch"))) {
+    if (!DatapathKind.KERNEL.obstacle().isEmpty()) {
       checkup.note(
           "kernel-datapath",
           "openvswitch",
           "the kernel module is not loaded; live fabrics use the userspace datapath, and so"
               + " must Mininet: mn --switch ovs,datapath=user");
+    }
+  }
+
+  private void xdpCache() {
+    String obstacle = DatapathKind.XDP.obstacle();
+    if (!obstacle.isEmpty()) {
+      checkup.note(
+          "xdp-cache",
+          "kernel",
+          obstacle
+              + "; live fabrics will send every frame through ovs-vswitchd, which is several times slower");
     }
   }
 

@@ -24,15 +24,17 @@ public final class ProcessCommands {
       LaunchOptions options) {
     List<String> command = new ArrayList<>(Shell.URGENT);
     command.addAll(Privileges.before(shared));
-    // A checkpoint of a full window of packets is some 100 MB, and there thrice.
-    String heap = "-Xmx" + switches.size() + "g";
-    command.addAll(
-        crowded
-            ? JavaCommand.quick(LiveMain.class, heap)
-            : JavaCommand.thorough(LiveMain.class, heap));
+    command.addAll(switchJvm(LiveMain.class, switches.size(), crowded));
     command.addAll(List.of(LiveMain.SWITCHES, runDirectory.toString(), JsonText.write(options)));
     command.addAll(switches);
     return command;
+  }
+
+  /** Starts a JVM like one that serves this many switches. */
+  public static List<String> switchJvm(Class<?> main, int switches, boolean crowded) {
+    // A checkpoint of a full window of packets is some 100 MB, and there thrice.
+    String heap = "-Xmx" + switches + "g";
+    return crowded ? JavaCommand.quick(main, heap) : JavaCommand.thorough(main, heap);
   }
 
   /** A process in a session of its own, so that it outlives the terminal that started it. */

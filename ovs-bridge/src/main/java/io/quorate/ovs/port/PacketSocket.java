@@ -141,6 +141,14 @@ final class PacketSocket implements AutoCloseable {
     request.setString(0, name);
   }
 
+  /** What an ioctl(2) of netdevice(7) says about an interface; 0 if it fails. */
+  int number(String name, long question) {
+    putName(name);
+    return Libc.ioctl(state, descriptor, question, request) < 0
+        ? 0
+        : request.get(INT, IFREQ_VALUE_AT);
+  }
+
   private int flags() {
     demand(Libc.ioctl(state, descriptor, SIOCGIFFLAGS, request), "reading its state");
     return request.get(SHORT, IFREQ_VALUE_AT);

@@ -111,6 +111,7 @@ public final class LiveFabrics {
   public static void start(
       LiveFabric live, LaunchOptions launch, FaultSchedule faults, Consumer<String> logger) {
     live.warnings().forEach(each -> logger.accept("warning: " + each));
+    logger.accept("forwarding with " + live.datapath().description());
     if (live.fabric().hasPaxos()) {
       startPaxos(live, launch, faults, logger);
     }
@@ -140,7 +141,8 @@ public final class LiveFabrics {
       lines.addAll(new LiveNetwork(live, _ -> {}).describeHosts());
     }
     lines.replaceAll(each -> "  " + each);
-    lines.addFirst(live.fabric().name() + ", " + live.links() + " links");
+    lines.addFirst(
+        live.fabric().name() + ", " + live.links() + " links, " + live.datapath().description());
     return lines;
   }
 }

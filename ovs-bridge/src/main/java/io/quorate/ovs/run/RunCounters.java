@@ -13,6 +13,7 @@ import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.switchprocess.CachedCounts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
@@ -145,10 +146,12 @@ final class RunCounters {
             UnixDomainSocketAddress.of(live.openFlowSocket(switchName)),
             List.of(OpenFlowVersion.V13),
             TIMEOUT)) {
+      CachedCounts cached = CachedCounts.of(live, switchName);
       return new SwitchTally(
           switchName,
           connection.flowStatistics().stream()
               .flatMap(each -> counted(each, live.isShared()))
+              .map(cached::plus)
               .sorted(AS_TABLES_ARE_READ)
               .toList());
     }

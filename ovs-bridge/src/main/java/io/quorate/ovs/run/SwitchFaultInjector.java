@@ -4,6 +4,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.switchprocess.CacheLease;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.Deployment;
@@ -96,7 +97,7 @@ public final class SwitchFaultInjector {
 
   private void wipe(String node) {
     if (planeFaults == 0 && at(node).hasBridge()) {
-      live.wipe(node);
+      CacheLease.change(live, node, () -> live.wipe(node));
     }
   }
 }

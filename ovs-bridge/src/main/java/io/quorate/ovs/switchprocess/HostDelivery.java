@@ -10,6 +10,7 @@ import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowSwitch.FrameOut;
 import io.quorate.ovs.openflow.SwitchAction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,10 @@ import java.util.concurrent.TimeUnit;
  * one diverges for good. If the connection breaks before the barrier, the hosts are given up.
  *
  * <p>A copy passes through the tables so that flows count it. Its in-port is the host's port, so it
- * is never output. For the loop's thread only.
+ * is never output.
+ *
+ * <p>If the switch's cache would forward a packet to its host, the packet is written to the host's
+ * port instead, which needs no confirmation. For the loop's thread only.
  */
 final class HostDelivery {
 
@@ -37,12 +41,23 @@ final class HostDelivery {
               new Action.Clone(List.of(new Action.Resubmit(FlowPlan.PAXOS_PORT, 0))),
               new Action.Output(Ports.IN_PORT)));
 
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Packet(int port, byte[] frame) {}
+
   private final OpenFlowSwitch connection;
+  private final FlowCache cache;
   private final boolean counts;
   private final Executor loop;
   private final Runnable inDoubt;
   private final Map<String, Integer> ports = new LinkedHashMap<>();
-  private List<FrameOut> batch = new ArrayList<>();
+  private List<Packet> batch = new ArrayList<>();
+
+  /** Packets that the cache will send. */
+  private final List<Packet> direct = new ArrayList<>();
+
+  /** By port, the packet-outs that are not confirmed. */
+  private final Map<Integer, Integer> unconfirmed = new HashMap<>();
+
   private int underWay;
   private int frames;
   private boolean broken;
@@ -54,8 +69,14 @@ final class HostDelivery {
    * @param inDoubt runs on the loop when it is unknown which packets were delivered
    */
   HostDelivery(
-      Switch of, OpenFlowSwitch connection, boolean counts, Executor loop, Runnable inDoubt) {
+      Switch of,
+      OpenFlowSwitch connection,
+      FlowCache cache,
+      boolean counts,
+      Executor loop,
+      Runnable inDoubt) {
     this.counts = counts;
+    this.cache = cache;
     this.connection = connection;
     this.loop = loop;
     this.inDoubt = inDoubt;
@@ -68,12 +89,21 @@ final class HostDelivery {
     if (port == null || !isOpen()) {
       return false;
     }
-    batch.add(
-        counts
-            ? new FrameOut(port, COUNTED, Bytes.of(frame))
-            : new FrameOut(Ports.NONE, toPort(port), Bytes.of(frame)));
+    if (cache.forwards(port, frame)) {
+      // It must not overtake a packet-out.
+      return unconfirmed.getOrDefault(port, 0) == 0 && direct.add(new Packet(port, frame));
+    }
+    batch.add(new Packet(port, frame));
+    unconfirmed.merge(port, 1, Integer::sum);
     frames++;
     return true;
+  }
+
+  private FrameOut packetOut(Packet packet) {
+    Bytes frame = Bytes.of(packet.frame());
+    return counts
+        ? new FrameOut(packet.port(), COUNTED, frame)
+        : new FrameOut(Ports.NONE, toPort(packet.port()), frame);
   }
 
   private static List<SwitchAction> toPort(int port) {
@@ -85,23 +115,25 @@ final class HostDelivery {
   }
 
   void flush() {
+    direct.forEach(packet -> cache.send(packet.port(), packet.frame()));
+    direct.clear();
     if (batch.isEmpty()) {
       return;
     }
-    List<FrameOut> sent = batch;
+    List<Packet> sent = batch;
     batch = new ArrayList<>();
     underWay++;
     var _ =
         connection
-            .packetsOut(sent)
+            .packetsOut(sent.stream().map(this::packetOut).toList())
             .orTimeout(ANSWER_S, TimeUnit.SECONDS)
-            .whenComplete(
-                (done, failure) -> loop.execute(() -> answered(sent.size(), failure != null)));
+            .whenComplete((done, failure) -> loop.execute(() -> answered(sent, failure != null)));
   }
 
-  private void answered(int count, boolean failed) {
+  private void answered(List<Packet> sent, boolean failed) {
     underWay--;
-    frames -= count;
+    frames -= sent.size();
+    sent.forEach(packet -> unconfirmed.merge(packet.port(), -1, Integer::sum));
     broken |= failed;
     if (broken && underWay == 0) {
       broken = false;
@@ -111,6 +143,6 @@ final class HostDelivery {
 
   /** True if the switch has sent all that was taken. */
   boolean isIdle() {
-    return underWay == 0 && batch.isEmpty();
+    return underWay == 0 && batch.isEmpty() && direct.isEmpty();
   }
 }

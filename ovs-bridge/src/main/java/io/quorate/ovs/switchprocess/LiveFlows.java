@@ -10,6 +10,7 @@ import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.topology.Deployment;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ final class LiveFlows implements AutoCloseable {
   private final FlowBook book;
   private final DesiredTables own;
   private final LinkStates links;
+  private final FlowCache cache;
   private final Consumer<String> logger;
 
   /** Guarded by itself. Nothing waits for a switch under this lock. */
@@ -71,6 +73,7 @@ final class LiveFlows implements AutoCloseable {
       Deployment live,
       Switch of,
       Detours detours,
+      FlowCache cache,
       BiConsumer<String, Boolean> linkChanged,
       Consumer<String> logger) {
     this.of = of;
@@ -83,7 +86,9 @@ final class LiveFlows implements AutoCloseable {
         Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("flows " + of.name()).unstarted(task));
     this.own = new DesiredTables(live, of, book, detours);
+    this.cache = cache;
     this.links = new LinkStates(live, of, this::switchReported, linkChanged);
+    cache.follow(connection(), this::switchReported);
     var _ = thread.scheduleWithFixedDelay(this::poll, 0, PORTS_POLL_MS, TimeUnit.MILLISECONDS);
   }
 
@@ -112,8 +117,11 @@ final class LiveFlows implements AutoCloseable {
     return links.connection(of.name());
   }
 
-  /** Cuts or restores the OpenFlow connection; installed flows stay. */
+  /** Cuts or restores the OpenFlow connection; installed flows stay, but not their cache. */
   void cut(boolean on) {
+    if (on) {
+      cache.withdraw();
+    }
     connection().cut(on);
   }
 
@@ -192,7 +200,7 @@ final class LiveFlows implements AutoCloseable {
   }
 
   private void synchronise(FlowUpdate.Synchronise wanted) {
-    List<Change> changes = connection().synchronise(own.all(wanted), own.scope());
+    List<Change> changes = cache.synchronise(connection(), own.all(wanted), own.scope());
     pointed = wanted.leaders();
     if (!changes.isEmpty()) {
       repairs.incrementAndGet();
@@ -210,9 +218,10 @@ final class LiveFlows implements AutoCloseable {
             redirect.switchName(),
             name -> new DesiredTables(live, live.switchNamed(name), book, new Detours()));
     try {
-      links
-          .connection(redirect.switchName())
-          .synchroniseOnce(tables.leaderEntries(redirect), DELETE_NOTHING);
+      OpenFlowSwitch other = links.connection(redirect.switchName());
+      SwitchTables entries = tables.leaderEntries(redirect);
+      CacheLease.change(
+          live, redirect.switchName(), () -> other.synchroniseOnce(entries, DELETE_NOTHING));
     } catch (OpenFlowException unreachable) {
       synchronized (reconciler) {
         reconciler.redirectFailed(redirect);

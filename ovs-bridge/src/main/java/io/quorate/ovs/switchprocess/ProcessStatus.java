@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param flowRepairs times that the process changed the switch's flows
  * @param flowsPointed true if the flows point to the leaders that the process trusts
  * @param framesAuthenticated null, like {@code framesRefusedByKey}, if the fabric has no key
+ * @param cacheEntries those in use in the XDP cache; null if the switch has none
  */
 public record ProcessStatus(
     @JsonKey("switch") String switchName,
@@ -22,7 +23,8 @@ public record ProcessStatus(
     @JsonKey("frames-dropped-by-kernel") long framesDroppedByKernel,
     @JsonKey("frames-without-program") long framesWithoutProgram,
     @JsonKey("frames-authenticated") @Nullable Long framesAuthenticated,
-    @JsonKey("frames-refused-by-key") @Nullable Long framesRefusedByKey) {
+    @JsonKey("frames-refused-by-key") @Nullable Long framesRefusedByKey,
+    @JsonKey("cache-entries") @Nullable Integer cacheEntries) {
 
   public InstanceStatus instance(int serviceIndex) {
     return instances.get(serviceIndex);

@@ -4,7 +4,8 @@ import io.quorate.ovs.process.ControlSocket;
 import java.util.function.Supplier;
 
 /** Executes the requests to a switch process, on its event loop. */
-record SwitchCommands(LiveInstances instances, Supplier<ProcessStatus> status, Runnable notice) {
+record SwitchCommands(
+    LiveInstances instances, Supplier<ProcessStatus> status, Runnable notice, FlowCache cache) {
 
   Record execute(SwitchRequest request) {
     switch (request) {
@@ -17,6 +18,7 @@ record SwitchCommands(LiveInstances instances, Supplier<ProcessStatus> status, R
       }
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);
       case SwitchRequest.Notice() -> notice.run();
+      case SwitchRequest.SaveCounts() -> cache.saveCounts();
       case SwitchRequest.ClockJump(int ticks) -> instances.jump(ticks);
       case SwitchRequest.Reconfigure(int serviceIndex, long sequence, String next) ->
           instances.reconfigure(serviceIndex, sequence, ConfigurationText.read(next));

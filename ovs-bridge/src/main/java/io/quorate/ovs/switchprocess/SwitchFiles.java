@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * <pre>
  *   switches/S1/control.sock       the control socket
  *   switches/S1/ready              exists once its first start has installed the flows
+ *   switches/S1/cache.lease        see {@link CacheLease}
+ *   switches/S1/cache.counts       what its XDP cache has counted for each flow
  *   switches/S1/0/starts           how often its member of service 0 was started
  *   switches/S1/0/log/             the member's write-ahead log
  *   switches/S1/0/registers        what its programs must not lose
@@ -122,6 +124,14 @@ public final class SwitchFiles {
 
   Path ready() {
     return own().resolve("ready");
+  }
+
+  Path cacheLease() {
+    return own().resolve("cache.lease");
+  }
+
+  Path cachedCounts() {
+    return own().resolve("cache.counts");
   }
 
   public Path faults() {

@@ -37,14 +37,14 @@ public final class SwitchMain {
     Deployment site = Deployment.open(directory);
     SwitchMain main = new SwitchMain(site, options, names.size());
     List<PrintStream> logs = names.stream().map(each -> log(directory, each)).toList();
-    List<SwitchProcess.Access> accesses =
-        names.stream().map(each -> SwitchProcess.Access.open(site, each, options)).toList();
+    List<SwitchAccess> accesses =
+        names.stream().map(each -> SwitchAccess.open(site, each, options)).toList();
     Privileges.on(site, names, line -> logs.forEach(log -> tell(log, line)));
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(main::end));
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
       PrintStream log = logs.get(i);
-      SwitchProcess.Access access = accesses.get(i);
+      SwitchAccess access = accesses.get(i);
       Thread.ofPlatform()
           .name("switch " + name)
           .uncaughtExceptionHandler((_, failure) -> failure.printStackTrace(log))
@@ -71,7 +71,7 @@ public final class SwitchMain {
     log.println(LogLine.of(line));
   }
 
-  private void serve(String name, SwitchProcess.Access access, PrintStream log) {
+  private void serve(String name, SwitchAccess access, PrintStream log) {
     try (SwitchProcess process =
         new SwitchProcess(site, name, options, access, line -> tell(log, line))) {
       begun(process);

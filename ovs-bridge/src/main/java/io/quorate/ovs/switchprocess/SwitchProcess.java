@@ -9,15 +9,13 @@ import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.port.FrameHandler;
-import io.quorate.ovs.port.NetworkNamespace;
-import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.PortState;
 import io.quorate.ovs.port.PortStatistics;
 import io.quorate.ovs.port.RawPort;
-import io.quorate.ovs.port.RawPorts;
 import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.xdp.XdpCache;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import java.io.IOException;
@@ -40,7 +38,6 @@ import java.util.function.Consumer;
  */
 final class SwitchProcess implements AutoCloseable {
 
-  private static final int FRAME_BYTES_MAX = 9_100;
   private static final long FLOWS_WAIT_MS = 20_000;
   private static final long MS = 1_000_000;
 
@@ -60,6 +57,7 @@ final class SwitchProcess implements AutoCloseable {
   private final LiveInstances instances = new LiveInstances();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final RawPort port;
+  private final FlowCache cache;
   private final LiveFlows flows;
   private final HostDelivery line;
   private final FrameAuthentication sealing;
@@ -81,7 +79,7 @@ final class SwitchProcess implements AutoCloseable {
       Deployment live,
       String switchName,
       LaunchOptions options,
-      Access access,
+      SwitchAccess access,
       Consumer<String> logger) {
     this.fabric = live.fabric();
     this.logger = logger;
@@ -89,12 +87,21 @@ final class SwitchProcess implements AutoCloseable {
     this.of = live.switchNamed(switchName);
     this.sealing = access.sealing();
     this.port = access.port();
+    this.files = new SwitchFiles(live, switchName);
+    XdpCache loaded = access.cache();
+    this.cache = loaded == null ? FlowCache.NONE : new KernelFlowCache(loaded, files, logger);
     this.flows =
         new LiveFlows(
-            live, of, detours, (peer, up) -> post(() -> instances.linkChanged(peer, up)), logger);
+            live,
+            of,
+            detours,
+            cache,
+            (peer, up) -> post(() -> instances.linkChanged(peer, up)),
+            logger);
     this.line =
-        new HostDelivery(of, flows.connection(), !live.isShared(), this::post, this::hostsInDoubt);
-    this.files = new SwitchFiles(live, switchName);
+        new HostDelivery(
+            of, flows.connection(), cache, !live.isShared(), this::post, this::hostsInDoubt);
+
     this.barrier = new StartBarrier(live, switchName);
     this.factory =
         new InstanceFactory(
@@ -102,7 +109,7 @@ final class SwitchProcess implements AutoCloseable {
     for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
       instances.add(factory.open(serviceIndex, new PortOutput(serviceIndex)));
     }
-    this.commands = new SwitchCommands(instances, this::status, this::reloadSettings);
+    this.commands = new SwitchCommands(instances, this::status, this::reloadSettings, cache);
     try {
       this.control = ControlSocket.listen(files.control(), SwitchRequest.class, this::command);
     } catch (IOException e) {
@@ -121,22 +128,6 @@ final class SwitchProcess implements AutoCloseable {
   private void logFailed(String why) {
     logger.accept(why);
     stopping = true;
-  }
-
-  /** The resources that must be opened with privileges: the raw port and the key. */
-  record Access(RawPort port, FrameAuthentication sealing) {
-
-    static Access open(Deployment site, String switchName, LaunchOptions options) {
-      RawPort port =
-          NetworkNamespace.callIn(
-              site.switchNamespace(),
-              () ->
-                  RawPorts.open(
-                      options.port(),
-                      site.processInterface(switchName),
-                      PortOptions.defaults().withFrameBytesMax(FRAME_BYTES_MAX)));
-      return new Access(port, FrameAuthentication.of(site.fabric(), options.key()));
-    }
   }
 
   void run() throws InterruptedException {
@@ -163,7 +154,8 @@ final class SwitchProcess implements AutoCloseable {
 
   /** One iteration of the event loop. */
   private void turn(FrameHandler handler, long waitMaxNs) {
-    long wait = instances.dueInNs(System.nanoTime(), waitMaxNs);
+    long now = System.nanoTime();
+    long wait = instances.dueInNs(now, Math.min(waitMaxNs, cache.renew(now)));
     if (!tasks.isEmpty()) {
       wait = 0;
     } else if (instances.isBacklog()) {
@@ -253,6 +245,7 @@ final class SwitchProcess implements AutoCloseable {
   @Override
   public void close() {
     control.close();
+    cache.close();
     flows.close();
     instances.all().forEach(LiveInstance::close);
     port.close();
@@ -384,6 +377,7 @@ final class SwitchProcess implements AutoCloseable {
         counted.kernelDrops(),
         malformed,
         sealing.authenticated(),
-        sealing.refused());
+        sealing.refused(),
+        cache.size());
   }
 }

@@ -16,6 +16,9 @@ public sealed interface SwitchRequest {
   /** Rereads the files of faults and participants. */
   record Notice() implements SwitchRequest {}
 
+  /** Writes the {@link CachedCounts}. */
+  record SaveCounts() implements SwitchRequest {}
+
   /** Sets the clock ahead, or back if {@code ticks} is negative. */
   record ClockJump(int ticks) implements SwitchRequest {}
 

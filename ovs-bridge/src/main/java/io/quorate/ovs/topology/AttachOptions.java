@@ -19,6 +19,7 @@ import java.util.List;
  * @param serviceAddress IPv4 address that clients send to; no host has it
  * @param servicePort its UDP port
  * @param durability what a replica still knows after a crash
+ * @param cache whether frames between the replicas are forwarded by an XDP cache
  */
 public record AttachOptions(
     Path runDirectory,
@@ -30,7 +31,8 @@ public record AttachOptions(
     List<String> hosts,
     String serviceAddress,
     int servicePort,
-    Durability durability) {
+    Durability durability,
+    boolean cache) {
 
   private static final String OVS_VARIABLE = "OVS_RUNDIR";
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -64,8 +65,10 @@ public final class AttachedFabric implements Deployment {
       String name = String.valueOf(directory.getFileName());
       Fabric fabric =
           FabricFile.parseFound(new TextFile("the discovered topology", text.text(name)));
+      Map<String, List<String>> cached =
+          options.cache() ? AttachedLinks.cacheable(fabric, found) : Map.of();
       AttachedFabric attached =
-          new AttachedFabric(directory, fabric, planned(options, text, shell), false);
+          new AttachedFabric(directory, fabric, planned(options, text, cached, shell), false);
       attached.refuseWhatIsInTheWay(found);
       attached.links = new AttachedLinks(fabric, found);
       try {
@@ -79,7 +82,10 @@ public final class AttachedFabric implements Deployment {
   }
 
   private static AttachedState planned(
-      AttachOptions options, AttachedFabricFile text, Shell shell) {
+      AttachOptions options,
+      AttachedFabricFile text,
+      Map<String, List<String>> cached,
+      Shell shell) {
     List<HostEnd> ends = new ArrayList<>();
     for (Mininet.FoundHost host : text.hosts()) {
       RunningProcess shellOf = host.process();
@@ -91,7 +97,7 @@ public final class AttachedFabric implements Deployment {
     long self = ProcessHandle.current().pid();
     Path ovsDirectory = options.ovsDirectory().toAbsolutePath().normalize();
     return new AttachedState(
-        RunningProcess.of("attach", self), ovsDirectory, ends, List.of(), false, List.of());
+        RunningProcess.of("attach", self), ovsDirectory, ends, List.of(), false, List.of(), cached);
   }
 
   private void refuseWhatIsInTheWay(Mininet found) {
@@ -333,6 +339,14 @@ public final class AttachedFabric implements Deployment {
   @Override
   public String processInterface(String switchName) {
     return ports.processEnd(switchName);
+  }
+
+  @Override
+  public synchronized List<String> cachedInterfaces(String switchName) {
+    List<String> links = state.cached().get(switchName);
+    return links == null
+        ? List.of()
+        : Stream.concat(links.stream(), Stream.of(ports.port(switchName))).toList();
   }
 
   @Override

@@ -41,6 +41,26 @@ public final class AttachedLinks {
     return List.copyOf(Objects.requireNonNull(ends.get(link), link));
   }
 
+  /**
+   * By switch, its ports to other switches that can have an XDP cache. The cache would hide a
+   * host's frames from the recorder, and would bypass a queueing discipline.
+   */
+  static Map<String, List<String>> cacheable(Fabric fabric, Mininet found) {
+    List<String> names = fabric.switches().stream().map(Switch::name).toList();
+    Map<String, List<String>> cacheable = new LinkedHashMap<>();
+    for (Switch each : fabric.switches()) {
+      cacheable.put(
+          each.name(),
+          each.ports().stream()
+              .filter(port -> names.contains(port.peer()))
+              .map(port -> found.port(each.name(), port.number()))
+              .filter(end -> end.hasPeer() && !end.shaped())
+              .map(NetworkInterface::name)
+              .toList());
+    }
+    return cacheable;
+  }
+
   /** The switch's end of a host's link. */
   public NetworkInterface portOf(String host) {
     return Objects.requireNonNull(hostPorts.get(host), host);

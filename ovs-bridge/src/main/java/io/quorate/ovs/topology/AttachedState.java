@@ -7,10 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Lists what an attachment creates. It is written first and deleted last, so that a crash leaves
  * nothing unaccounted for.
+ *
+ * @param cached by switch, the ports of its links that get an XDP cache; empty for no cache
  */
 record AttachedState(
     RunningProcess owner,
@@ -18,7 +21,8 @@ record AttachedState(
     List<HostEnd> hosts,
     List<RunningProcess> processes,
     boolean ready,
-    List<String> interfacesDown) {
+    List<String> interfacesDown,
+    Map<String, List<String>> cached) {
 
   static final String FILE = "attached.json";
 
@@ -40,6 +44,7 @@ record AttachedState(
   AttachedState {
     hosts = List.copyOf(hosts);
     processes = List.copyOf(processes);
+    cached = cached == null ? Map.of() : Map.copyOf(cached);
     interfacesDown =
         interfacesDown == null
             ? List.of()
@@ -47,12 +52,12 @@ record AttachedState(
   }
 
   AttachedState readyNow() {
-    return new AttachedState(owner, ovsDirectory, hosts, processes, true, interfacesDown);
+    return new AttachedState(owner, ovsDirectory, hosts, processes, true, interfacesDown, cached);
   }
 
   /** Notes the interfaces that faults have taken down. */
   AttachedState withDown(List<String> interfaces) {
-    return new AttachedState(owner, ovsDirectory, hosts, processes, ready, interfaces);
+    return new AttachedState(owner, ovsDirectory, hosts, processes, ready, interfaces, cached);
   }
 
   /** Adds a process or replaces the one of the same name. */
@@ -60,7 +65,7 @@ record AttachedState(
     List<RunningProcess> all = new ArrayList<>(processes);
     all.removeIf(each -> each.name().equals(process.name()));
     all.add(process);
-    return new AttachedState(owner, ovsDirectory, hosts, all, ready, interfacesDown);
+    return new AttachedState(owner, ovsDirectory, hosts, all, ready, interfacesDown, cached);
   }
 
   void write(Path directory) {

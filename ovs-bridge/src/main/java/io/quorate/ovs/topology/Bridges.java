@@ -26,15 +26,23 @@ final class Bridges {
   private final LinkPorts plugs;
   private final LiveNames names;
   private final PortType portType;
+  private final DatapathKind datapath;
   private final OvsDaemons daemons;
   private final TunnelBridges tunnels;
 
-  Bridges(Fabric fabric, LiveNames names, PortType portType, OvsDaemons daemons, Shell shell) {
+  Bridges(
+      Fabric fabric,
+      LiveNames names,
+      PortType portType,
+      DatapathKind datapath,
+      OvsDaemons daemons,
+      Shell shell) {
     this.tunnels = new TunnelBridges(names, portType, daemons, shell);
     this.fabric = fabric;
     this.plugs = new LinkPorts(fabric);
     this.names = names;
     this.portType = portType;
+    this.datapath = datapath;
     this.daemons = daemons;
   }
 
@@ -122,7 +130,7 @@ final class Bridges {
   private void create(Switch each, List<String> commands) {
     String bridge = names.bridge(each.name());
     commands.addAll(List.of("--", "add-br", bridge, "--", "set", "bridge", bridge));
-    commands.add("datapath_type=netdev");
+    commands.add("datapath_type=" + (datapath == DatapathKind.KERNEL ? "system" : "netdev"));
     commands.add("fail-mode=secure");
     commands.add("protocols=OpenFlow10,OpenFlow13,OpenFlow14");
     commands.add("other-config:datapath-id=%016x".formatted(datapathId(each)));

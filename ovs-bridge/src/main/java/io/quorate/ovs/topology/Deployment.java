@@ -26,6 +26,9 @@ public interface Deployment {
   /** The end of a switch's Paxos port where its process reads and writes frames. */
   String processInterface(String switchName);
 
+  /** The ports onto which a switch's process loads an XDP cache; empty for no cache. */
+  List<String> cachedInterfaces(String switchName);
+
   /** The file of the network namespace in which the switches' ports are. */
   Path switchNamespace();
 

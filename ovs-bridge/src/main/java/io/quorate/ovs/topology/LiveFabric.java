@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a fabric on this machine: bridges of a private Open vSwitch with the userspace datapath, a
- * network namespace for each host, veth pairs for links. The bridges start without flows.
+ * Builds a fabric on this machine: bridges of a private Open vSwitch, a network namespace for each
+ * host, veth pairs for links. The bridges start without flows.
  *
  * <p>The state file is written first, so {@link #down(Path)} can clean up after any crash. Needs
  * root. Not thread-safe; a file lock excludes other processes.
@@ -63,7 +63,7 @@ public final class LiveFabric implements Deployment {
     this.shell = new Shell(directory);
     this.files = new RunFiles(directory);
     this.daemons = new OvsDaemons(shell, directory, names.switchNamespace());
-    this.bridges = new Bridges(fabric, names, state.portType(), daemons, shell);
+    this.bridges = new Bridges(fabric, names, state.portType(), state.datapath(), daemons, shell);
     this.bonds = new HostBonds(fabric, names, state.portType(), daemons);
     this.wiring = new VethPairs(fabric, names, state.links(), shell);
   }
@@ -273,6 +273,18 @@ public final class LiveFabric implements Deployment {
 
   public LinkMode links() {
     return state.links();
+  }
+
+  /** Never {@link DatapathKind#AUTO}. */
+  public DatapathKind datapath() {
+    return state.datapath();
+  }
+
+  @Override
+  public List<String> cachedInterfaces(String switchName) {
+    return datapath() == DatapathKind.XDP
+        ? List.copyOf(names.ports(switchName).values())
+        : List.of();
   }
 
   /** Non-fatal problems of the build, one line each. */

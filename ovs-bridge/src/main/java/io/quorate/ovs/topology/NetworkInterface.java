@@ -16,6 +16,7 @@ import java.util.List;
  * @param mac as the kernel writes it
  * @param ipv4 its first address; empty if it has none
  * @param prefixBits of that address, by which it tells who is in its network
+ * @param shaped true if it has a queueing discipline, such as that of a TCLink
  */
 public record NetworkInterface(
     String name,
@@ -25,7 +26,8 @@ public record NetworkInterface(
     String mac,
     int mtuBytes,
     String ipv4,
-    int prefixBits) {
+    int prefixBits,
+    boolean shaped) {
 
   /** All that are in a namespace; none if it cannot be entered. */
   public static List<NetworkInterface> all(Shell shell, Path namespace) {
@@ -56,7 +58,8 @@ public record NetworkInterface(
         fields.has("address") ? fields.text("address") : "",
         Math.toIntExact(fields.number("mtu")),
         ipv4,
-        prefixBits);
+        prefixBits,
+        fields.has("qdisc") && !fields.text("qdisc").equals("noqueue"));
   }
 
   /** True if the address is in this interface's subnet. */

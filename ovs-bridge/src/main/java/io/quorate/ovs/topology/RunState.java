@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ record RunState(
     String fabric,
     LinkMode links,
     PortType portType,
+    DatapathKind datapath,
     int socketBufferBytes,
     long seed,
     boolean ready,
@@ -35,6 +37,7 @@ record RunState(
   private static final long FORMAT = 1;
 
   RunState {
+    datapath = Objects.requireNonNullElse(datapath, DatapathKind.USERSPACE); // Older files lack it.
     namespaces = List.copyOf(namespaces);
     interfaces = List.copyOf(interfaces);
     processes = List.copyOf(processes);
@@ -45,6 +48,7 @@ record RunState(
             fabric.name(),
             options.links(),
             options.portType(),
+            options.datapath().resolve(fabric, options.portType()),
             options.socketBufferBytes(),
             options.seed(),
             false,
@@ -67,12 +71,21 @@ record RunState(
       ends.add(wire.namespaceB() + "/" + wire.b());
     }
     return new RunState(
-        fabric, links, portType, socketBufferBytes, seed, ready, spaces, ends, processes);
+        fabric, links, portType, datapath, socketBufferBytes, seed, ready, spaces, ends, processes);
   }
 
   RunState readyNow() {
     return new RunState(
-        fabric, links, portType, socketBufferBytes, seed, true, namespaces, interfaces, processes);
+        fabric,
+        links,
+        portType,
+        datapath,
+        socketBufferBytes,
+        seed,
+        true,
+        namespaces,
+        interfaces,
+        processes);
   }
 
   /** Adds a process or replaces the one of the same name. */
@@ -88,7 +101,16 @@ record RunState(
 
   private RunState withProcesses(List<RunningProcess> all) {
     return new RunState(
-        fabric, links, portType, socketBufferBytes, seed, ready, namespaces, interfaces, all);
+        fabric,
+        links,
+        portType,
+        datapath,
+        socketBufferBytes,
+        seed,
+        ready,
+        namespaces,
+        interfaces,
+        all);
   }
 
   Optional<RunningProcess> process(String name) {

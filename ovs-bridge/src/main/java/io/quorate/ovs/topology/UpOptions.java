@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed of what links draw
  * @param capture file for every frame on every link, which must not exist yet; null for none. Only
  *     with emulated links
+ * @param datapath what forwards frames
  */
 public record UpOptions(
     Path root,
@@ -20,9 +21,13 @@ public record UpOptions(
     PortType portType,
     int socketBufferBytes,
     long seed,
-    @Nullable Path capture) {
+    @Nullable Path capture,
+    DatapathKind datapath) {
 
   public static final String ROOT_VARIABLE = "QUORATE_RUN";
+
+  /** The system property that replaces the default datapath, for tests. */
+  private static final String DATAPATH_PROPERTY = "quorate.datapath";
 
   private static final Path ROOT = Path.of("/run/quorate");
   static final int SOCKET_BUFFER_BYTES = 4 << 20;
@@ -30,7 +35,25 @@ public record UpOptions(
   /** The usual root or that of {@link #ROOT_VARIABLE}, emulated links, buffers of 4 MiB. */
   public static UpOptions defaults() {
     return new UpOptions(
-        defaultRoot(), LinkMode.EMULATED, PortType.SYSTEM, SOCKET_BUFFER_BYTES, 1, null);
+        defaultRoot(),
+        LinkMode.EMULATED,
+        PortType.SYSTEM,
+        SOCKET_BUFFER_BYTES,
+        1,
+        null,
+        defaultDatapath());
+  }
+
+  private static DatapathKind defaultDatapath() {
+    String word = System.getProperty(DATAPATH_PROPERTY, DatapathKind.AUTO.word());
+    return DatapathKind.named(word)
+        .orElseThrow(
+            () ->
+                new TopologyException(
+                    DATAPATH_PROPERTY
+                        + "="
+                        + word
+                        + " is unknown; write auto, userspace, xdp or kernel"));
   }
 
   /** {@code /run/quorate}, or what {@link #ROOT_VARIABLE} says. */
@@ -40,27 +63,31 @@ public record UpOptions(
   }
 
   public UpOptions withRoot(Path other) {
-    return new UpOptions(other, links, portType, socketBufferBytes, seed, capture);
+    return new UpOptions(other, links, portType, socketBufferBytes, seed, capture, datapath);
   }
 
   public UpOptions withLinks(LinkMode other) {
-    return new UpOptions(root, other, portType, socketBufferBytes, seed, capture);
+    return new UpOptions(root, other, portType, socketBufferBytes, seed, capture, datapath);
   }
 
   public UpOptions withPortType(PortType other) {
-    return new UpOptions(root, links, other, socketBufferBytes, seed, capture);
+    return new UpOptions(root, links, other, socketBufferBytes, seed, capture, datapath);
   }
 
   public UpOptions withSocketBufferBytes(int other) {
-    return new UpOptions(root, links, portType, other, seed, capture);
+    return new UpOptions(root, links, portType, other, seed, capture, datapath);
   }
 
   public UpOptions withSeed(long other) {
-    return new UpOptions(root, links, portType, socketBufferBytes, other, capture);
+    return new UpOptions(root, links, portType, socketBufferBytes, other, capture, datapath);
   }
 
   public UpOptions withCapture(Path file) {
-    return new UpOptions(root, links, portType, socketBufferBytes, seed, file);
+    return new UpOptions(root, links, portType, socketBufferBytes, seed, file, datapath);
+  }
+
+  public UpOptions withDatapath(DatapathKind other) {
+    return new UpOptions(root, links, portType, socketBufferBytes, seed, capture, other);
   }
 
   public Path runDirectory(String fabric) {

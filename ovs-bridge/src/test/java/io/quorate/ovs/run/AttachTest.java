@@ -8,6 +8,7 @@ import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachOptions;
+import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -66,7 +67,8 @@ final class AttachTest {
         List.of(),
         "10.0.0.100",
         7000,
-        durability);
+        durability,
+        "xdp".equals(System.getProperty("quorate.datapath")));
   }
 
   /** Runs an attachment until its input ends; the test that kills it starts this. */
@@ -82,7 +84,8 @@ final class AttachTest {
             List.of("h1", "h2"),
             "10.0.0.100",
             7000,
-            Durability.DURABLE);
+            Durability.DURABLE,
+            DatapathKind.XDP.obstacle().isEmpty());
     try (Attachment attachment = Attachment.begin(options, processes())) {
       attachment.start(true);
       System.out.println(attachment.status());

@@ -110,7 +110,8 @@ final class HostDeliveryTest {
   }
 
   private void handOver(boolean counts) throws InterruptedException {
-    HostDelivery line = new HostDelivery(of, real(), counts, loop::add, () -> inDoubt = true);
+    HostDelivery line =
+        new HostDelivery(of, real(), FlowCache.NONE, counts, loop::add, () -> inDoubt = true);
     byte[] frame = new byte[100];
     Ethernet.putHeader(frame, host.mac(), 0x0200_0000_0063L, Ethernet.TYPE_IPV4);
     for (int i = 0; i < PACKETS; i++) {

@@ -1,0 +1,166 @@
+package io.quorate.ovs.port;
+
+import static io.quorate.ovs.port.Native.LONG;
+import static java.lang.foreign.ValueLayout.ADDRESS;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Maps, programs and links of bpf(2), which live until this is closed or the process ends. Offsets
+ * are those of {@code union bpf_attr} in linux/bpf.h. Failures are {@link PortException}s. Not
+ * thread-safe.
+ */
+public final class Bpf implements AutoCloseable {
+
+  private static final MethodHandle SYSCALL =
+      Native.variadic("syscall", 1, LONG, LONG, LONG, ADDRESS, LONG);
+
+  private static final int MAP_CREATE = 0;
+  private static final int MAP_LOOKUP_ELEM = 1;
+  private static final int MAP_UPDATE_ELEM = 2;
+  private static final int MAP_DELETE_ELEM = 3;
+  private static final int PROG_LOAD = 5;
+  private static final int LINK_CREATE = 28;
+
+  private static final int MAP_TYPE_HASH = 1;
+  private static final int MAP_TYPE_ARRAY = 2;
+  private static final int F_NO_PREALLOC = 1;
+  private static final int F_MMAPABLE = 1 << 10;
+  private static final int PROG_TYPE_XDP = 6;
+  private static final int ATTACH_XDP = 37;
+  private static final int XDP_FLAGS_SKB_MODE = 2;
+
+  private static final int EBUSY = 16;
+  private static final int BUSY_TRIES = 200;
+  private static final int ATTRIBUTE_BYTES = 80;
+  private static final int ELEMENT_BYTES_MAX = 64;
+
+  private final long number = systemCallNumber();
+  private final Arena arena = Arena.ofShared();
+  private final MemorySegment state = Native.newState(arena);
+  private final MemorySegment attribute = arena.allocate(ATTRIBUTE_BYTES, 8);
+  private final MemorySegment key = arena.allocate(ELEMENT_BYTES_MAX, 8);
+  private final MemorySegment value = arena.allocate(ELEMENT_BYTES_MAX, 8);
+  private final List<Integer> descriptors = new ArrayList<>();
+
+  private static long systemCallNumber() {
+    String processor = System.getProperty("os.arch");
+    return switch (processor) {
+      case "amd64" -> 321;
+      case "aarch64", "riscv64" -> 280;
+      default -> throw new PortException("BPF is not supported on " + processor + " processors");
+    };
+  }
+
+  /** Returns the descriptor of a new hash map. */
+  public int createHashMap(int keyBytes, int valueBytes, int entriesMax) {
+    return createMap(MAP_TYPE_HASH, keyBytes, valueBytes, entriesMax, F_NO_PREALLOC);
+  }
+
+  /** Returns the descriptor of a new array with one element, for {@link #share}. */
+  public int createVariable(int bytes) {
+    return createMap(MAP_TYPE_ARRAY, Integer.BYTES, bytes, 1, F_MMAPABLE);
+  }
+
+  private int createMap(int type, int keyBytes, int valueBytes, int entriesMax, int flags) {
+    ints(type, keyBytes, valueBytes, entriesMax, flags);
+    return keep(call(MAP_CREATE), "create a BPF map");
+  }
+
+  /** The memory of a variable, which programs see too. */
+  @SuppressWarnings("restricted")
+  public MemorySegment share(int variable, int bytes) {
+    MemorySegment memory = Libc.mmap(state, bytes, variable);
+    demand(memory.address() == -1 ? -1 : 0, "map a BPF array");
+    return memory.reinterpret(
+        bytes, arena, mapped -> Libc.munmap(Native.newState(Arena.ofAuto()), mapped, bytes));
+  }
+
+  public void put(int map, byte[] keyBytes, byte[] valueBytes) {
+    element(map, keyBytes).set(LONG, 16, value.address());
+    value.copyFrom(MemorySegment.ofArray(valueBytes));
+    demand(call(MAP_UPDATE_ELEM), "write to a BPF map");
+  }
+
+  /** The first bytes of the value of a key that exists. */
+  public byte[] get(int map, byte[] keyBytes, int bytes) {
+    element(map, keyBytes).set(LONG, 16, value.address());
+    demand(call(MAP_LOOKUP_ELEM), "read from a BPF map");
+    return value.asSlice(0, bytes).toArray(ValueLayout.JAVA_BYTE);
+  }
+
+  public void remove(int map, byte[] keyBytes) {
+    var _ = element(map, keyBytes);
+    demand(call(MAP_DELETE_ELEM), "delete from a BPF map");
+  }
+
+  private MemorySegment element(int map, byte[] keyBytes) {
+    key.copyFrom(MemorySegment.ofArray(keyBytes));
+    ints(map);
+    attribute.set(LONG, 8, key.address());
+    return attribute;
+  }
+
+  /** Returns the descriptor of a program that the kernel has verified. */
+  public int loadXdp(String name, long[] instructions) {
+    ints(PROG_TYPE_XDP, instructions.length);
+    attribute.set(LONG, 8, arena.allocateFrom(LONG, instructions).address());
+    attribute.set(LONG, 16, arena.allocateFrom("").address()); // It needs no GPL-only helper.
+    attribute.setString(48, name);
+    return keep(call(PROG_LOAD), "load an XDP program");
+  }
+
+  /**
+   * Attaches a program to an interface of the calling thread's network namespace. The mode is
+   * generic XDP, because the native one of veth loses frames unless the receiving end is set up for
+   * it too. Waits a moment for the program of a process that is just ending.
+   */
+  public void attachXdp(int program, int interfaceIndex, String interfaceName) {
+    ints(program, interfaceIndex, ATTACH_XDP, XDP_FLAGS_SKB_MODE);
+    int link = call(LINK_CREATE);
+    for (int tries = 1; link < 0 && Native.errno(state) == EBUSY && tries < BUSY_TRIES; tries++) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+      link = call(LINK_CREATE);
+    }
+    var _ = keep(link, "attach an XDP program to " + interfaceName);
+  }
+
+  /** Clears the attribute and sets its first fields. */
+  private void ints(int... fields) {
+    attribute.fill((byte) 0).copyFrom(MemorySegment.ofArray(fields));
+  }
+
+  private int call(long command) {
+    long result =
+        Native.call(
+            () ->
+                (long)
+                    SYSCALL.invokeExact(state, number, command, attribute, attribute.byteSize()));
+    return (int) result;
+  }
+
+  private int keep(int descriptor, String action) {
+    demand(descriptor, action);
+    descriptors.add(descriptor);
+    return descriptor;
+  }
+
+  private void demand(int result, String action) {
+    if (result < 0) {
+      throw new PortException("cannot " + action + ": " + Native.describe(Native.errno(state)));
+    }
+  }
+
+  @Override
+  public void close() {
+    descriptors.reversed().forEach(each -> Libc.close(state, each));
+    arena.close();
+  }
+}

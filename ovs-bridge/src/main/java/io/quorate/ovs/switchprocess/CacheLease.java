@@ -1,0 +1,107 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.VarHandle;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+
+/**
+ * Lets other processes withdraw a switch's cache before they change its tables, whether its owner
+ * runs, is paused or is dead. They share a mapped file.
+ *
+ * <p>The owner opens the cache only for a short lease. It writes the lease's end and then checks
+ * that no change has begun since it read the tables. Another process counts its change and then
+ * waits for the lease's end. So at least one of the two sees the other. Thread-safe.
+ */
+public final class CacheLease {
+
+  /** A paused owner delays a change by at most this. */
+  static final long LEASE_NS = 50_000_000;
+
+  /** The version of tables that are being changed. */
+  static final long CHANGING = -1;
+
+  /** A process that dies during a change blocks the cache for this long. */
+  private static final long CHANGE_MAX_NS = 10_000_000_000L;
+
+  private static final VarHandle LONG = ValueLayout.JAVA_LONG.varHandle();
+  private static final long LEASE_END = 0;
+  private static final long BEGUN = 8;
+  private static final long ENDED = 16;
+  private static final long BEGUN_AT = 24;
+  private static final long FILE_BYTES = 32;
+
+  private final MemorySegment shared;
+
+  /** Opens the file, or creates it. */
+  CacheLease(Path file) {
+    try (FileChannel channel =
+        FileChannel.open(
+            file,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            LinkOption.NOFOLLOW_LINKS)) {
+      shared = channel.map(FileChannel.MapMode.READ_WRITE, 0, FILE_BYTES, Arena.ofAuto());
+    } catch (IOException e) {
+      throw new TopologyException("cannot open " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Runs a change of a switch's tables while its cache, if it has one, is withdrawn. */
+  public static void change(Deployment live, String switchName, Runnable change) {
+    Path file = new SwitchFiles(live, switchName).cacheLease();
+    if (Files.exists(file)) {
+      new CacheLease(file).change(change);
+    } else {
+      change.run();
+    }
+  }
+
+  void change(Runnable change) {
+    set(BEGUN_AT, System.nanoTime());
+    LONG.getAndAdd(shared, BEGUN, 1L);
+    try {
+      var _ = Wait.atMost(Duration.ofSeconds(1), () -> get(LEASE_END) < System.nanoTime());
+      change.run();
+    } finally {
+      LONG.getAndAdd(shared, ENDED, 1L);
+    }
+  }
+
+  /** For the owner, before it reads the tables: their version, or {@link #CHANGING}. */
+  long version() {
+    long ended = get(ENDED);
+    long begun = get(BEGUN);
+    return begun == ended || System.nanoTime() - get(BEGUN_AT) > CHANGE_MAX_NS ? begun : CHANGING;
+  }
+
+  /** True if the owner may keep a cache of this version open until then. */
+  boolean extend(long version, long untilNs) {
+    set(LEASE_END, untilNs);
+    return get(BEGUN) == version;
+  }
+
+  /** The owner has shut the cache. */
+  void release() {
+    set(LEASE_END, 0);
+  }
+
+  private long get(long at) {
+    return (long) LONG.getVolatile(shared, at);
+  }
+
+  private void set(long at, long value) {
+    LONG.setVolatile(shared, at, value);
+  }
+}

@@ -1,0 +1,49 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.ovs.openflow.Change;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchTables;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a switch process does for a cache in front of its switch. The defaults are for none. */
+interface FlowCache extends AutoCloseable {
+
+  FlowCache NONE = new FlowCache() {};
+
+  /** Starts to follow a switch; {@code check} requests a call of {@link #synchronise}. */
+  default void follow(OpenFlowSwitch connection, Runnable check) {}
+
+  /** Brings the switch to these tables, and the cache to those of the switch. */
+  default List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
+    return connection.synchronise(wanted, scope);
+  }
+
+  /** Leaves all frames to the switch until the next {@link #synchronise}. */
+  default void withdraw() {}
+
+  /** Keeps the cache open, and returns the nanoseconds until the event loop must call again. */
+  default long renew(long nowNs) {
+    return Long.MAX_VALUE;
+  }
+
+  /** True if the cache forwards this frame of the process to that port. */
+  default boolean forwards(int port, byte[] frame) {
+    return false;
+  }
+
+  /** Sends and counts a frame that the cache {@link #forwards}, or did a moment ago. */
+  default void send(int port, byte[] frame) {}
+
+  /** Writes the {@link CachedCounts}. */
+  default void saveCounts() {}
+
+  /** The number of entries in use; null if there is no cache. */
+  default @Nullable Integer size() {
+    return null;
+  }
+
+  @Override
+  default void close() {}
+}

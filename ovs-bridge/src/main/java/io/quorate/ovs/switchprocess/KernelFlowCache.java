@@ -1,0 +1,239 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.ovs.openflow.Change;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchFlow;
+import io.quorate.ovs.openflow.SwitchListener;
+import io.quorate.ovs.openflow.SwitchPort;
+import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.ovs.xdp.XdpCache;
+import io.quorate.paxos.wire.EtherType;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an {@link XdpCache} true to its switch. The entries are derived from the tables as they
+ * were read back. They are withdrawn before this process changes the tables, before another does
+ * (see {@link CacheLease}), when the switch reports a change, and when the connection to it is
+ * lost. Thread-safe; one thread at a time synchronises.
+ */
+final class KernelFlowCache implements FlowCache, SwitchListener {
+
+  private static final long RENEW_NS = CacheLease.LEASE_NS / 5;
+
+  private static final List<Long> TYPES =
+      Stream.of(EtherType.values()).map(type -> (long) type.code()).toList();
+
+  /** What the entries were derived from. */
+  private record Source(SwitchTables wanted, SwitchTables held, List<SwitchPort> ports) {}
+
+  private final XdpCache cache;
+  private final CacheLease lease;
+
+  /** Guarded by itself, so that the event loop does not wait for the file. */
+  private final CachedCounts counts;
+
+  private final Consumer<String> logger;
+  private Runnable check = () -> {};
+
+  /** Null while the entries are withdrawn. */
+  private volatile @Nullable Source source;
+
+  /** Tells whether there was a withdrawal while the tables were read. */
+  private long withdrawals;
+
+  private long version;
+  private long leaseEndNs;
+  private volatile long renewNs = System.nanoTime();
+  private boolean awaitsOthers;
+  private boolean closed;
+  private String trouble = "";
+
+  KernelFlowCache(XdpCache cache, SwitchFiles files, Consumer<String> logger) {
+    this.cache = cache;
+    this.logger = logger;
+    this.lease = new CacheLease(files.cacheLease());
+    this.counts = new CachedCounts(files.cachedCounts());
+  }
+
+  @Override
+  public synchronized void follow(OpenFlowSwitch connection, Runnable check) {
+    this.check = check;
+    connection.listen(this);
+  }
+
+  @Override
+  public List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
+    if (source != null && !read(connection, wanted).equals(source)) {
+      withdraw();
+    }
+    List<Change> changes = connection.synchronise(wanted, scope);
+    if (!changes.isEmpty()) {
+      withdraw();
+      forgetCountsOfAdded(changes);
+    }
+    if (source == null) {
+      install(connection, wanted);
+    }
+    saveCounts();
+    return changes;
+  }
+
+  private static Source read(OpenFlowSwitch connection, SwitchTables wanted) {
+    return new Source(wanted, connection.readTables(), connection.ports());
+  }
+
+  private void install(OpenFlowSwitch connection, SwitchTables wanted) {
+    long withdrawalsBefore;
+    synchronized (this) {
+      withdrawalsBefore = withdrawals;
+      version = lease.version();
+      awaitsOthers = version == CacheLease.CHANGING;
+      if (awaitsOthers || closed) {
+        return;
+      }
+    }
+    Source read = read(connection, wanted);
+    cache.install(read.held(), read.ports(), TYPES);
+    synchronized (this) {
+      if (withdrawals == withdrawalsBefore) {
+        source = read;
+        extend(System.nanoTime());
+      }
+    }
+  }
+
+  @Override
+  public synchronized void withdraw() {
+    withdrawals++;
+    source = null;
+    if (!closed) {
+      cache.shut();
+      lease.release();
+    }
+  }
+
+  @Override
+  public long renew(long nowNs) {
+    if (nowNs - renewNs >= 0) {
+      renewNs = nowNs + RENEW_NS;
+      renewLease(nowNs);
+    }
+    return renewNs - nowNs;
+  }
+
+  private synchronized void renewLease(long nowNs) {
+    if (source != null && nowNs > leaseEndNs) {
+      doubt(); // The process was paused, and has yet to hear what happened meanwhile.
+    } else if (source != null) {
+      extend(nowNs);
+    } else if (awaitsOthers && lease.version() != CacheLease.CHANGING) {
+      awaitsOthers = false;
+      check.run();
+    }
+  }
+
+  private void extend(long nowNs) {
+    leaseEndNs = nowNs + CacheLease.LEASE_NS;
+    if (lease.extend(version, leaseEndNs)) {
+      cache.openUntil(leaseEndNs);
+    } else {
+      withdraw();
+      awaitsOthers = true;
+    }
+  }
+
+  private synchronized void doubt() {
+    withdraw();
+    if (!closed) {
+      check.run();
+    }
+  }
+
+  @Override
+  public boolean forwards(int port, byte[] frame) {
+    return source != null && cache.forwards(FlowPlan.PAXOS_PORT, port, frame);
+  }
+
+  @Override
+  public void send(int port, byte[] frame) {
+    cache.send(FlowPlan.PAXOS_PORT, port, frame);
+  }
+
+  @Override
+  public Integer size() {
+    return source == null ? 0 : cache.size();
+  }
+
+  // ---------------------------------------------------------------- counters
+
+  /** A flow that is added again counts from zero. */
+  private void forgetCountsOfAdded(List<Change> changes) {
+    Set<Flow.Key> added = new HashSet<>();
+    for (Change change : changes) {
+      if (change instanceof Change.AddFlow(SwitchFlow flow)) {
+        added.add(new Flow.Key(flow.table(), flow.priority(), flow.match().match()));
+      }
+    }
+    synchronized (counts) {
+      counts.add(cache.takeCounts());
+      counts.forget(added::contains);
+    }
+  }
+
+  @Override
+  public void saveCounts() {
+    synchronized (counts) {
+      counts.add(cache.takeCounts());
+      try {
+        counts.save();
+      } catch (IOException e) {
+        if (!trouble.equals(e.toString())) {
+          trouble = e.toString();
+          logger.accept("cannot save the cache's counters: " + trouble);
+        }
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- the switch's reports
+
+  @Override
+  public void disconnected(String reason) {
+    withdraw();
+  }
+
+  @Override
+  public void resynchronised(List<Change> changes) {
+    forgetCountsOfAdded(changes);
+    doubt();
+  }
+
+  @Override
+  public void portChanged(PortChange change, SwitchPort port) {
+    doubt();
+  }
+
+  @Override
+  public void flowRemoved(FlowRemoved removed) {
+    if (removed.flow().cookie() == FlowPlan.COOKIE_PAXOS) {
+      doubt();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    withdraw();
+    saveCounts();
+    closed = true;
+    cache.close();
+  }
+}

@@ -1,0 +1,249 @@
+package io.quorate.ovs.xdp;
+
+import io.quorate.fabric.flow.CountedFlow;
+import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.ovs.openflow.SwitchPort;
+import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.ovs.port.Bpf;
+import io.quorate.ovs.port.Interfaces;
+import io.quorate.ovs.port.PortException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards frames between the ports of one switch in the kernel, as its tables would. It does so
+ * only while it is open, and only as long as this process lives. Loading needs CAP_SYS_ADMIN and
+ * CAP_NET_ADMIN; what follows needs no privilege. Thread-safe.
+ */
+public final class XdpCache implements AutoCloseable {
+
+  private static final VarHandle LONG = ValueLayout.JAVA_LONG.varHandle();
+  private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,3})");
+
+  /** Linux 5.19 is the first in which a process may use its maps after it has dropped root. */
+  private static final int RELEASE_MIN = 5_019;
+
+  /** An entry in the map, with what has been counted and not yet taken. */
+  private static final class Entry {
+    final byte[] key;
+    final CachedAction action;
+    long packets;
+    long bytes;
+
+    Entry(byte[] key, CachedAction action) {
+      this.key = key;
+      this.action = action;
+    }
+  }
+
+  private final Bpf bpf;
+  private final Interfaces interfaces;
+  private final int map;
+  private final MemorySegment deadline;
+
+  /** The indexes of the interfaces that run the program, by name. */
+  private final Map<String, Integer> attached = new HashMap<>();
+
+  /** The same by OpenFlow port. */
+  private final Map<Integer, Integer> indexes = new HashMap<>();
+
+  private final Map<CacheKey, Entry> entries = new HashMap<>();
+  private final List<CountedFlow> counted = new ArrayList<>();
+
+  private XdpCache(Bpf bpf, Interfaces interfaces, List<String> names) {
+    this.bpf = bpf;
+    this.interfaces = interfaces;
+    this.map =
+        bpf.createHashMap(
+            CacheProgram.KEY_BYTES, CacheProgram.VALUE_BYTES, CacheEntries.ENTRIES_MAX);
+    int variable = bpf.createVariable(Long.BYTES);
+    this.deadline = bpf.share(variable, Long.BYTES);
+    int program = bpf.loadXdp("quorate_cache", CacheProgram.instructions(map, variable));
+    for (String name : names) {
+      int index = interfaces.index(name);
+      if (index != 0) {
+        bpf.attachXdp(program, index, name);
+        attached.put(name, index);
+      }
+    }
+  }
+
+  /**
+   * Puts an empty, shut cache onto those of these interfaces that the calling thread's network
+   * namespace has.
+   *
+   * @throws PortException if the kernel refuses
+   */
+  public static XdpCache load(List<String> interfaceNames) {
+    Interfaces interfaces = new Interfaces();
+    try {
+      Bpf bpf = new Bpf();
+      try {
+        return new XdpCache(bpf, interfaces, interfaceNames);
+      } catch (PortException e) {
+        bpf.close();
+        throw e;
+      }
+    } catch (PortException e) {
+      interfaces.close();
+      throw e;
+    }
+  }
+
+  /** Why this process cannot load a cache; empty if it can. The trial touches no interface. */
+  public static String obstacle() {
+    String release = System.getProperty("os.version");
+    Matcher numbers = RELEASE.matcher(release);
+    if (!System.getProperty("os.name").equals("Linux")
+        || !numbers.lookingAt()
+        || Integer.parseInt(numbers.group(1)) * 1_000 + Integer.parseInt(numbers.group(2))
+            < RELEASE_MIN) {
+      return "the XDP cache needs Linux 5.19 or later, not " + release;
+    }
+    try {
+      load(List.of()).close();
+      return "";
+    } catch (PortException e) {
+      return String.valueOf(e.getMessage()).split("; ", 2)[0];
+    }
+  }
+
+  /** Forwards until this {@link System#nanoTime}. */
+  public void openUntil(long ns) {
+    LONG.setVolatile(deadline, 0L, ns);
+  }
+
+  /** Leaves all frames to the switch. */
+  public void shut() {
+    openUntil(0);
+  }
+
+  /**
+   * Shuts the cache and replaces its entries by those for a switch with these tables and ports.
+   *
+   * @param moreTypes EtherTypes to cache even if no flow names them
+   */
+  public void install(SwitchTables tables, List<SwitchPort> ports, List<Long> moreTypes) {
+    shut();
+    Map<Integer, Integer> mtus = new HashMap<>();
+    Map<Integer, Integer> cached = new HashMap<>();
+    synchronized (this) {
+      for (SwitchPort port : ports) {
+        // An interface of the same name may have replaced the one that has the program.
+        int index = interfaces.index(port.name());
+        if (attached.getOrDefault(port.name(), -1) == index) {
+          cached.put(port.number(), index);
+          mtus.put(index, interfaces.mtuBytes(port.name()));
+        }
+      }
+    }
+    Set<Integer> live =
+        ports.stream()
+            .filter(port -> port.isLive(true))
+            .map(SwitchPort::number)
+            .collect(Collectors.toSet());
+    replace(CacheEntries.of(tables, cached.keySet(), live, moreTypes), cached, mtus);
+  }
+
+  private synchronized void replace(
+      Map<CacheKey, CachedAction> next, Map<Integer, Integer> cached, Map<Integer, Integer> mtus) {
+    collect();
+    entries.values().forEach(entry -> bpf.remove(map, entry.key));
+    entries.clear();
+
+    indexes.putAll(cached);
+    next.forEach(
+        (key, action) -> {
+          Entry entry = new Entry(CacheProgram.key(key, index(key.port())), action);
+          int egress = index(action.port());
+          bpf.put(
+              map,
+              entry.key,
+              CacheProgram.value(key, action, egress, mtus.getOrDefault(egress, 0)));
+          entries.put(key, entry);
+        });
+  }
+
+  private int index(int port) {
+    return indexes.getOrDefault(port, 0);
+  }
+
+  public synchronized int size() {
+    return entries.size();
+  }
+
+  /** True if the tables send this untagged frame from one port to the other, unchanged. */
+  public synchronized boolean forwards(int from, int to, byte[] frame) {
+    return entry(from, to, frame) != null;
+  }
+
+  private @Nullable Entry entry(int from, int to, byte[] frame) {
+    Entry entry =
+        entries.get(
+            new CacheKey(from, 0, 0, CacheKey.Shape.DESTINATION, Ethernet.destination(frame)));
+    boolean plain =
+        entry != null
+            && entry.action.port() == to
+            && entry.action.vlan() == 0
+            && entry.action.destination() == CachedAction.UNCHANGED;
+    return plain ? entry : null;
+  }
+
+  /**
+   * Sends a frame out of a port, as a packet-out does, and counts it as if it had been forwarded.
+   */
+  public synchronized void send(int from, int to, byte[] frame) {
+    interfaces.send(index(to), frame);
+    Entry entry = entry(from, to, frame);
+    if (entry != null) {
+      entry.packets++;
+      entry.bytes += frame.length;
+    }
+  }
+
+  /** What flows have to add to their counters since the last call; a flow may occur repeatedly. */
+  public synchronized List<CountedFlow> takeCounts() {
+    collect();
+    List<CountedFlow> taken = List.copyOf(counted);
+    counted.clear();
+    return taken;
+  }
+
+  /** The kernel's counters only grow, so an entry notes what was taken of them as a debt. */
+  private void collect() {
+    for (Entry entry : entries.values()) {
+      ByteBuffer value =
+          ByteBuffer.wrap(bpf.get(map, entry.key, CacheProgram.VALUE_BYTES))
+              .order(ByteOrder.LITTLE_ENDIAN);
+      long packets = entry.packets + value.getLong(CacheProgram.PACKETS);
+      long bytes = entry.bytes + value.getLong(CacheProgram.BYTES);
+      entry.packets -= packets;
+      entry.bytes -= bytes;
+      for (Flow.Key key : packets == 0 && bytes == 0 ? List.<Flow.Key>of() : entry.action.flows()) {
+        Flow flow = new Flow(key.table(), key.priority(), 0, 0, 0, key.match(), List.of());
+        counted.add(new CountedFlow(flow, packets, bytes));
+      }
+    }
+  }
+
+  /** Takes the program off the interfaces. */
+  @Override
+  public synchronized void close() {
+    entries.clear();
+    bpf.close();
+    interfaces.close();
+  }
+}
