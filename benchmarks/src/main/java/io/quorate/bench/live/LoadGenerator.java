@@ -1,9 +1,6 @@
 package io.quorate.bench.live;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.packet.Ethernet;
-import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -15,17 +12,20 @@ import io.quorate.ovs.port.RawPorts;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
-import io.quorate.paxos.wire.Decoded;
-import io.quorate.paxos.wire.EtherType;
+import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -73,7 +73,10 @@ final class LoadGenerator implements AutoCloseable {
     }
   }
 
-  private final int group;
+  private final ClientCodec codec;
+  private final List<byte[]> commands =
+      IntStream.range(0, KEYS).mapToObj(LoadGenerator::command).toList();
+  private final List<DatagramSocket> sinks = new ArrayList<>();
   private final List<Host> hosts;
   private final List<RawPort> ports = new ArrayList<>();
   private final List<Session> sessions = new ArrayList<>();
@@ -93,21 +96,41 @@ final class LoadGenerator implements AutoCloseable {
   private Histogram latencies = new Histogram(LATENCY_MAX_NS, 3);
   private volatile boolean closed;
 
+  /** Clients of the service that the fabric replicates. */
   LoadGenerator(LiveFabric live) {
-    this.group = live.fabric().group().id();
+    this(live, ClientCodec.of(live.fabric()));
+  }
+
+  LoadGenerator(LiveFabric live, ClientCodec codec) {
+    this.codec = codec;
+
     this.hosts =
         live.fabric().hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).toList();
-    List<Integer> types = List.of(EtherType.REPLY.code(), EtherType.REFUSAL.code());
-    PortOptions options = PortOptions.defaults().withEtherTypes(types);
+    PortOptions options = PortOptions.defaults().withEtherTypes(codec.types());
     for (Host host : hosts) {
+      Path namespace = live.hostNamespace(host.name());
       RawPort port =
-          NetworkNamespace.callIn(
-              NetworkNamespace.named(live.names().hostNamespace(host.name())),
-              () -> RawPorts.open(PortKind.FFM, "eth0", options));
+          NetworkNamespace.callIn(namespace, () -> RawPorts.open(PortKind.FFM, "eth0", options));
       ports.add(port);
       poller.add(port, this::taken);
+      sinks.add(NetworkNamespace.callIn(namespace, LoadGenerator::sink));
     }
     thread = Thread.ofPlatform().daemon().name("callers").start(this::run);
+  }
+
+  /**
+   * Answers are read from the raw port. This socket only keeps the kernel from sending ICMP errors.
+   */
+  private static DatagramSocket sink() {
+    try {
+      DatagramSocket socket = new DatagramSocket(null);
+      socket.setReuseAddress(true);
+      socket.setReceiveBufferSize(1);
+      socket.bind(new InetSocketAddress(ClientCodec.CLIENT_PORT));
+      return socket;
+    } catch (SocketException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Changes the load and resets the counters. */
@@ -224,38 +247,29 @@ final class LoadGenerator implements AutoCloseable {
   private void send(Session session, long now) {
     session.sentNs = now;
     Host host = hosts.get(session.host);
-    Value value = Value.of(session.id, session.sequence, command(session));
-    Envelope request = new Envelope(group, 0, 0, new Message.Client(value));
-    byte[] frame = PaxosFrame.of(Addressing.ofLeader(group), host.mac(), request);
+    byte[] command = commands.get(Math.floorMod(session.id * 31 + session.sequence, KEYS));
+    Value value = Value.of(session.id, session.sequence, command);
+    byte[] frame = codec.request(host, value);
     ports.get(session.host).send(frame, frame.length);
   }
 
-  private static byte[] command(Session session) {
-    long key = (session.id * 31 + session.sequence) % KEYS;
-    String begin = "put k" + Math.abs(key) + " " + Long.toHexString(session.id);
-    String text = begin + "/" + session.sequence + "/";
-    byte[] bytes = new byte[VALUE_BYTES];
-    java.util.Arrays.fill(bytes, (byte) 'x');
-    byte[] head = text.getBytes(StandardCharsets.ISO_8859_1);
-    System.arraycopy(head, 0, bytes, 0, head.length);
-    return bytes;
+  private static byte[] command(int key) {
+    String text = "put k" + key + " ";
+    return (text + "x".repeat(VALUE_BYTES - text.length())).getBytes(StandardCharsets.ISO_8859_1);
   }
 
   private void taken(MemorySegment memory, long offset, int length, long timestampNs) {
-    byte[] frame = FrameHandler.copy(memory, offset, length);
-    if (!(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
-      return;
-    }
-    switch (read.envelope().message()) {
-      case Message.Reply reply -> answered(Ethernet.destination(frame), reply.result());
-      case Message.Refusal refusal -> refusals++;
-      default -> {
+    switch (codec.answer(FrameHandler.copy(memory, offset, length))) {
+      case Message.Reply reply -> answered(reply.result());
+      case Message.Refusal _ -> refusals++;
+      case null, default -> {
         // Not for a client.
       }
     }
   }
 
-  private void answered(long mac, Value result) {
+  private void answered(Value result) {
+    long mac = SessionId.mac(result.session());
     int number = SessionId.low(result.session());
     int host = 0;
     while (host < hosts.size() && hosts.get(host).mac() != mac) {
@@ -294,5 +308,6 @@ final class LoadGenerator implements AutoCloseable {
     }
     poller.close();
     ports.forEach(RawPort::close);
+    sinks.forEach(DatagramSocket::close);
   }
 }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Measures {@code wan-three-kv} on Open vSwitch beside the switch alone: plain, batched, and with
- * AF_XDP ports. Each fabric warms up once, and they take turns in every round.
+ * Measures {@code wan-three-kv} on ovs-vswitchd, without a cache, beside the switch alone: plain,
+ * batched, and with AF_XDP ports. Each fabric warms up once, and they take turns in every round.
  */
-public final class LiveTable {
+public final class PortTypeTable {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", "."));
   private static final Path FOLDER = Path.of(System.getProperty("bench.folder", "/var/tmp"));
@@ -34,24 +34,15 @@ public final class LiveTable {
   /** What one round measured of one type of port. */
   private record Ports(double framesPerSecond, Load many, Load one) {}
 
-  private LiveTable(Path program) {
+  private PortTypeTable(Path program) {
     this.program = program;
   }
 
-  /** Arguments: the number of rounds, the C program, the number of leaders to kill. */
+  /** Arguments: the number of rounds, the C program. */
   public static void main(String[] args) {
-    if (Integer.parseInt(args[0]) > 0) {
-      LiveTable table = new LiveTable(Path.of(args[1]));
-      table.measure(args[0]);
-      table.print();
-    }
-    int kills = Integer.parseInt(args[2]);
-    if (kills > 0) {
-      try (Testbed testbed = Testbed.make(PLAIN, FOLDER, true);
-          LoadGenerator clients = new LoadGenerator(testbed.live)) {
-        System.out.println(new FailoverTrial(testbed, clients).run(kills));
-      }
-    }
+    PortTypeTable table = new PortTypeTable(Path.of(args[1]));
+    table.measure(args[0]);
+    table.print();
   }
 
   private void measure(String rounds) {
@@ -111,7 +102,7 @@ public final class LiveTable {
   private void latency(MeasuredFabric fabric, Load one) {
     double outerUs = fabric.baseline(program, SwitchBaseline::clientAndLeader)[0];
     double innerUs = fabric.baseline(program, SwitchBaseline::leaderAndFollower)[0];
-    double syncUs = BareSync.medianUs(FOLDER);
+    double syncUs = BareSync.medianUs(FOLDER, 1);
     double bareUs = outerUs + innerUs;
     ratios.add("one client, p50 ÷ two bare round trips (aim ≤ 1.6)", one.latencyUs(50) / bareUs);
     ratios.add(

@@ -13,6 +13,7 @@ import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.sampling.CollectorSocket;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.PortType;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -78,7 +79,7 @@ public final class SamplingCost {
         Path.of(System.getProperty("quorate.root", "."), "fabrics", "wan-three-sampled.yaml");
     Samples rates = new Samples();
     DatagramDecoder decoder = new DatagramDecoder(_ -> {});
-    try (Testbed testbed = Testbed.make(file, Path.of("/tmp"), false);
+    try (Testbed testbed = Testbed.make(file, Path.of("/tmp"), false, PortType.SYSTEM);
         OpenFlowSwitch real = testbed.live.dial(SWITCH, Duration.ofSeconds(30));
         CollectorSocket collector =
             NetworkNamespace.callIn(

@@ -2,7 +2,6 @@ package io.quorate.bench.live;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.bench.Command;
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** A temporary live fabric with direct links. It is removed on close or at exit. */
 final class Testbed implements AutoCloseable {
@@ -48,23 +48,47 @@ final class Testbed implements AutoCloseable {
   }
 
   /** Builds a fabric without flows or processes. The disk of {@code folder} is the one measured. */
-  static Testbed make(Path file, Path folder, boolean recorded) {
-    return make(file, folder, recorded, PortType.SYSTEM);
+  static Testbed make(Path file, Path folder, boolean recorded, UpOptions options) {
+    return inNewRoot(
+        folder,
+        recorded,
+        root ->
+            LiveFabric.up(
+                FabricFile.read(file), file, options.withRoot(root).withLinks(LinkMode.DIRECT)));
   }
 
+  /** With the userspace datapath alone. */
   static Testbed make(Path file, Path folder, boolean recorded, PortType ports) {
+    return make(
+        file,
+        folder,
+        recorded,
+        UpOptions.defaults().withPortType(ports).withDatapath(DatapathKind.USERSPACE));
+  }
+
+  /** Has a release build a fabric and start its processes. */
+  static Testbed of(ReleasedCommand release, Path file, Path folder) {
+    return inNewRoot(
+        folder,
+        false,
+        root -> {
+          Path directory = root.resolve(FabricFile.read(file).name());
+          try {
+            release.liveUp(file, root);
+          } catch (IllegalStateException e) {
+            LiveFabric.down(directory);
+            throw e;
+          }
+          return LiveFabric.open(directory);
+        });
+  }
+
+  private static Testbed inNewRoot(Path folder, boolean recorded, Function<Path, LiveFabric> up) {
     try {
       Path root = Files.createTempDirectory(folder, "ql");
-      Fabric fabric = FabricFile.read(file);
-      UpOptions options =
-          UpOptions.defaults()
-              .withRoot(root)
-              .withLinks(LinkMode.DIRECT)
-              .withPortType(ports)
-              .withDatapath(DatapathKind.USERSPACE);
       try {
-        return new Testbed(LiveFabric.up(fabric, file, options), root, recorded);
-      } catch (TopologyException e) {
+        return new Testbed(up.apply(root), root, recorded);
+      } catch (TopologyException | IllegalStateException e) {
         FileTrees.delete(root);
         throw e;
       }

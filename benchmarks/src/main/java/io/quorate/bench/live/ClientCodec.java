@@ -1,0 +1,148 @@
+package io.quorate.bench.live;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.wire.Decoded;
+import io.quorate.paxos.wire.EtherType;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** How a {@link LoadGenerator} puts requests into frames, and finds the answers in frames. */
+interface ClientCodec {
+
+  int CLIENT_PORT = 40_000;
+
+  /** The EtherTypes of answers. */
+  List<Integer> types();
+
+  byte[] request(Host from, Value command);
+
+  /** A reply or a refusal; null for any other frame. */
+  @Nullable Message answer(byte[] frame);
+
+  /** Paxos messages in Ethernet frames, for a state machine in the switches. */
+  record PaxosFrames(int group) implements ClientCodec {
+    @Override
+    public List<Integer> types() {
+      return List.of(EtherType.REPLY.code(), EtherType.REFUSAL.code());
+    }
+
+    @Override
+    public byte[] request(Host from, Value command) {
+      Envelope request = new Envelope(group, 0, 0, new Message.Client(command));
+      return PaxosFrame.of(Addressing.ofLeader(group), from.mac(), request);
+    }
+
+    @Override
+    public @Nullable Message answer(byte[] frame) {
+      return PaxosFrame.read(frame) instanceof Decoded.Frame read
+          ? read.envelope().message()
+          : null;
+    }
+  }
+
+  /** The same frames in datagrams for an end host. */
+  record InDatagrams(PaxosFrames inner, Host to, int port) implements ClientCodec {
+    @Override
+    public List<Integer> types() {
+      return List.of(Ethernet.TYPE_IPV4);
+    }
+
+    @Override
+    public byte[] request(Host from, Value command) {
+      byte[] payload = inner.request(from, command);
+      return Udp.frame(to.mac(), from.mac(), from.ipv4(), to.ipv4(), CLIENT_PORT, port, payload);
+    }
+
+    @Override
+    public @Nullable Message answer(byte[] frame) {
+      int at = Udp.at(frame);
+      return at < 0 ? null : inner.answer(Udp.payload(frame, at));
+    }
+  }
+
+  /** The same frames behind a second Ethernet header, for an end host with a raw port. */
+  record InRawFrames(PaxosFrames inner, Host to) implements ClientCodec {
+
+    /** For local experiments (IEEE 802). */
+    static final int TYPE = 0x88b5;
+
+    static byte[] wrap(long destination, long source, byte[] inner) {
+      byte[] frame = new byte[Ethernet.HEADER_BYTES + inner.length];
+      Ethernet.putHeader(frame, destination, source, TYPE);
+      System.arraycopy(inner, 0, frame, Ethernet.HEADER_BYTES, inner.length);
+      return frame;
+    }
+
+    @Override
+    public List<Integer> types() {
+      return List.of(TYPE);
+    }
+
+    @Override
+    public byte[] request(Host from, Value command) {
+      return wrap(to.mac(), from.mac(), inner.request(from, command));
+    }
+
+    @Override
+    public @Nullable Message answer(byte[] frame) {
+      return inner.answer(Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length));
+    }
+  }
+
+  /** The text protocol of the key-value servers on service hosts. */
+  record ServicePackets(Service service) implements ClientCodec {
+    @Override
+    public List<Integer> types() {
+      return List.of(Ethernet.TYPE_IPV4);
+    }
+
+    @Override
+    public byte[] request(Host from, Value command) {
+      String head = Long.toHexString(command.session()) + " " + command.sequence() + " ";
+      byte[] payload =
+          (head + new String(command.bytes(), StandardCharsets.ISO_8859_1))
+              .getBytes(StandardCharsets.ISO_8859_1);
+      return Udp.frame(
+          service.mac(),
+          from.mac(),
+          from.ipv4(),
+          service.ipv4(),
+          CLIENT_PORT,
+          service.udpPort(),
+          payload);
+    }
+
+    @Override
+    public @Nullable Message answer(byte[] frame) {
+      int at = Udp.at(frame);
+      if (at < 0) {
+        return null;
+      }
+      String[] words =
+          new String(Udp.payload(frame, at), StandardCharsets.ISO_8859_1).split(" ", 3);
+      long session = Long.parseUnsignedLong(words[0], 16);
+      return words[2].startsWith("ok")
+          ? new Message.Reply(Value.of(session, Long.parseLong(words[1]), new byte[0]))
+          : null;
+    }
+  }
+
+  /** For the service that a fabric replicates. */
+  static ClientCodec of(Fabric fabric) {
+    return switch (fabric.service().delivery()) {
+      case PACKETS -> new ServicePackets(fabric.service());
+      case STATE_MACHINE -> new PaxosFrames(fabric.group().id());
+    };
+  }
+}

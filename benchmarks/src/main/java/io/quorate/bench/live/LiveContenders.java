@@ -1,0 +1,172 @@
+package io.quorate.bench.live;
+
+import io.quorate.base.disk.FileTrees;
+import io.quorate.ovs.topology.UpOptions;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The services that {@link LiveTable} compares. Each is built and warmed up when it is first
+ * needed, and its fabric is paused except while it is measured.
+ */
+final class LiveContenders implements AutoCloseable {
+
+  private static final long WARM_UP_MS = Long.getLong("bench.warm-up.ms", 5_000);
+  private static final long MEASURE_MS = Long.getLong("bench.ms", 1_000);
+  private static final long SETTLE_MS = 300;
+  private static final long DRAIN_MS = 50;
+  private static final long TIMEOUT_NS = 500_000_000;
+  private static final int WARM_UP_CLIENTS = 16;
+
+  /** A shipped fabric, and the durability that it is given. */
+  enum Setup {
+    VOLATILE("wan-three-kv", "volatile"),
+    DURABLE("wan-three-kv", "durable"),
+    PACKETS("wan-three", "volatile");
+
+    private final String file;
+    private final String durability;
+
+    Setup(String file, String durability) {
+      this.file = file;
+      this.durability = durability;
+    }
+  }
+
+  /** One interval under load; {@code cpuUs} is what all processes spent on a commit. */
+  record Reading(double perSecond, double p50Us, double p99Us, double cpuUs) {}
+
+  /** A service with its clients. */
+  record Entrant(String title, Testbed testbed, LoadGenerator clients) {
+
+    Reading measure(int sessions) {
+      load(sessions, SETTLE_MS);
+      Map<String, Long> cpuBefore = ProcessCpuTime.by(testbed.live);
+      var _ = clients.figures();
+      Wait.sleep(MEASURE_MS);
+      LoadGenerator.Figures seen = clients.figures();
+      long cpuNs =
+          ProcessCpuTime.since(cpuBefore, testbed.live).values().stream()
+              .reduce(seen.cpuNs(), Long::sum);
+      pause();
+      return new Reading(
+          seen.answered() * 1e9 / seen.ns(),
+          seen.latencies().getValueAtPercentile(50) / 1e3,
+          seen.latencies().getValueAtPercentile(99) / 1e3,
+          cpuNs / 1e3 / seen.answered());
+    }
+
+    private void load(int sessions, long ms) {
+      testbed.resume();
+      testbed.awaitLed();
+      clients.ask(new LoadGenerator.Pace(sessions, 0, TIMEOUT_NS));
+      clients.awaitAnswers(sessions);
+      Wait.sleep(ms);
+    }
+
+    private void pause() {
+      clients.ask(LoadGenerator.Pace.NONE);
+      Wait.sleep(DRAIN_MS);
+      testbed.pause();
+    }
+  }
+
+  private final Path checkout;
+  private final Path folder;
+  private final Map<Setup, Entrant> today = new EnumMap<>(Setup.class);
+  private final Map<Setup, Entrant> released = new EnumMap<>(Setup.class);
+  private final Map<EndHosts, Entrant> onHosts = new EnumMap<>(EndHosts.class);
+  private final List<Entrant> all = new ArrayList<>();
+
+  /** The disk of {@code parent} is the one measured. */
+  LiveContenders(Path checkout, Path parent) throws IOException {
+    this.checkout = checkout;
+    this.folder = Files.createTempDirectory(parent, "qb");
+  }
+
+  Entrant today(Setup setup) {
+    return today.computeIfAbsent(
+        setup,
+        _ -> {
+          Testbed testbed = start(text(setup));
+          String title = title(setup) + ", --datapath " + testbed.live.datapath().word();
+          return enter(title, testbed, ClientCodec.of(testbed.live.fabric()));
+        });
+  }
+
+  Entrant released(Setup setup) {
+    return released.computeIfAbsent(
+        setup,
+        _ -> {
+          Testbed testbed =
+              Testbed.of(new ReleasedCommand(checkout), write(text(setup)), folder.getParent());
+          String title = title(setup) + ", " + ReleasedCommand.COMMIT;
+          return enter(title, testbed, ClientCodec.of(testbed.live.fabric()));
+        });
+  }
+
+  /** The volatile group, on hosts of the same switches with the same datapath. */
+  Entrant onHosts(EndHosts kind) {
+    return onHosts.computeIfAbsent(
+        kind,
+        _ -> {
+          Testbed testbed = start(EndHosts.forwarding(text(Setup.PACKETS)));
+          return enter(kind.title, testbed, kind.start(testbed.live, write(text(Setup.VOLATILE))));
+        });
+  }
+
+  private Testbed start(String fabric) {
+    Testbed testbed = Testbed.make(write(fabric), folder.getParent(), false, UpOptions.defaults());
+    testbed.processes.start();
+    return testbed;
+  }
+
+  private static String title(Setup setup) {
+    return setup == Setup.PACKETS ? "packets for nine hosts" : setup.durability;
+  }
+
+  private Entrant enter(String title, Testbed testbed, ClientCodec codec) {
+    Entrant entrant = new Entrant(title, testbed, new LoadGenerator(testbed.live, codec));
+    all.add(entrant);
+    entrant.load(WARM_UP_CLIENTS, WARM_UP_MS * 3 / 4);
+    entrant.load(1, WARM_UP_MS / 4);
+    entrant.pause();
+    return entrant;
+  }
+
+  /** Elections are slow, so that a compiler or a pause does not move the leader. */
+  private String text(Setup setup) {
+    try {
+      return Files.readString(checkout.resolve("fabrics/" + setup.file + ".yaml"))
+          .replaceFirst("(?m)^  durability: .*", "  durability: " + setup.durability)
+          .replaceFirst("(?m)^  disk: .*\n", "")
+          .replaceFirst("(?m)^  election: .*", "  election: 1000..2000 ticks");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path write(String fabric) {
+    try {
+      return Files.writeString(Files.createTempFile(folder, "fabric", ".yaml"), fabric);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Entrant each : all) {
+      each.clients().close();
+      each.testbed().close();
+    }
+    FileTrees.delete(folder);
+  }
+}

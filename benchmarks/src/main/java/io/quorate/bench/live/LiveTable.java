@@ -1,0 +1,145 @@
+package io.quorate.bench.live;
+
+import io.quorate.bench.Samples;
+import io.quorate.bench.live.LiveContenders.Entrant;
+import io.quorate.bench.live.LiveContenders.Reading;
+import io.quorate.bench.live.LiveContenders.Setup;
+import io.quorate.ovs.topology.UpOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures live fabrics beside those of the release, and Paxos behind the switches beside the same
+ * core on end hosts. Each ratio is of two readings from the same round.
+ */
+public final class LiveTable {
+
+  private static final Path ROOT = Path.of(System.getProperty("quorate.root", "."));
+  private static final Path FOLDER = Path.of(System.getProperty("bench.folder", "/var/tmp"));
+  private static final int CLIENTS = 64;
+  private static final List<Integer> CURVE = List.of(1, 4, 16, CLIENTS, 256);
+  private static final String RELEASE = ReleasedCommand.COMMIT;
+
+  private final LiveContenders contenders;
+  private final Samples ratios = new Samples();
+  private final Samples readings = new Samples();
+  private final Samples syncs = new Samples();
+
+  /** The readings of this round, by their rows. */
+  private final Map<String, Reading> round = new HashMap<>();
+
+  private final Map<String, Runnable> rows = new LinkedHashMap<>();
+
+  private LiveTable(LiveContenders contenders) {
+    this.contenders = contenders;
+    rows.put("volatile", () -> latency(Setup.VOLATILE, "volatile", "0.15"));
+    rows.put("packets", () -> latency(Setup.PACKETS, "packets for nine hosts", "0.3"));
+    rows.put("durable", this::durable);
+    rows.put("rate", this::rate);
+    rows.put("hosts", this::hosts);
+    rows.put("curve", this::curve);
+  }
+
+  /** Arguments: the number of rounds, the rows or "all", the number of leaders to kill. */
+  public static void main(String[] args) throws IOException {
+    if (Integer.parseInt(args[0]) > 0) {
+      try (LiveContenders contenders = new LiveContenders(ROOT, FOLDER)) {
+        new LiveTable(contenders).run(args[0], args[1]);
+      }
+    }
+    int kills = Integer.parseInt(args[2]);
+    if (kills > 0) {
+      Path file = ROOT.resolve("fabrics/wan-three-kv.yaml");
+      try (Testbed testbed = Testbed.make(file, FOLDER, true, UpOptions.defaults());
+          LoadGenerator clients = new LoadGenerator(testbed.live)) {
+        System.out.println(new FailoverTrial(testbed, clients).run(kills));
+      }
+    }
+  }
+
+  private void run(String rounds, String names) {
+    List<String> chosen =
+        names.equals("all") ? List.copyOf(rows.keySet()) : List.of(names.split(",", -1));
+    if (!rows.keySet().containsAll(chosen)) {
+      System.err.println("benchmarks/run: --rows takes some of " + String.join(",", rows.keySet()));
+      return;
+    }
+    Samples.repeat(
+        rounds,
+        () -> {
+          round.clear();
+          chosen.forEach(name -> rows.get(name).run());
+        });
+    ratios.print(2, "ratio", "median (min – max)");
+    System.out.println();
+    readings.print(0, "service, clients", "commits/s", "p50, µs", "p99, µs", "CPU, µs a commit");
+    if (!syncs.rows().isEmpty()) {
+      System.out.println();
+      syncs.print(0, "the disk alone", "p50, µs");
+    }
+  }
+
+  private Reading read(Entrant entrant, int clients) {
+    return round.computeIfAbsent(
+        entrant.title() + ", " + clients,
+        row -> {
+          Reading read = entrant.measure(clients);
+          readings.add(row, read.perSecond(), read.p50Us(), read.p99Us(), read.cpuUs());
+          return read;
+        });
+  }
+
+  private void latency(Setup setup, String title, String aim) {
+    ratios.add(
+        "%s, one client, p50 ÷ %s (aim ≤ %s)".formatted(title, RELEASE, aim),
+        read(contenders.today(setup), 1).p50Us() / read(contenders.released(setup), 1).p50Us());
+  }
+
+  private void durable() {
+    double volatileUs = read(contenders.today(Setup.VOLATILE), 1).p50Us();
+    double durableUs = read(contenders.today(Setup.DURABLE), 1).p50Us();
+    double syncUs = BareSync.medianUs(FOLDER, 3);
+    syncs.add("a sync, while three logs sync", syncUs);
+    ratios.add(
+        "durable, one client, p50 ÷ (volatile + one sync of three logs) (aim ≤ 1.3)",
+        durableUs / (volatileUs + syncUs));
+  }
+
+  private void rate() {
+    for (Setup setup : List.of(Setup.VOLATILE, Setup.DURABLE)) {
+      ratios.add(
+          "%s, %d clients, commits/s ÷ %s (aim ≥ 3)"
+              .formatted(setup == Setup.DURABLE ? "durable" : "volatile", CLIENTS, RELEASE),
+          read(contenders.today(setup), CLIENTS).perSecond()
+              / read(contenders.released(setup), CLIENTS).perSecond());
+    }
+  }
+
+  private void hosts() {
+    Entrant switches = contenders.today(Setup.VOLATILE);
+    for (EndHosts kind : EndHosts.values()) {
+      Entrant hosts = contenders.onHosts(kind);
+      boolean aimed = kind == EndHosts.UDP_SOCKETS;
+      ratios.add(
+          "behind the switches ÷ %s: commits/s of %d clients%s"
+              .formatted(kind.title, CLIENTS, aimed ? " (aim ≥ 1.5)" : ""),
+          read(switches, CLIENTS).perSecond() / read(hosts, CLIENTS).perSecond());
+      ratios.add(
+          "behind the switches ÷ %s: p50 of one client%s"
+              .formatted(kind.title, aimed ? " (aim ≤ 0.9)" : ""),
+          read(switches, 1).p50Us() / read(hosts, 1).p50Us());
+    }
+  }
+
+  /** Latency over load. */
+  private void curve() {
+    List<Entrant> entrants = new ArrayList<>(List.of(contenders.today(Setup.VOLATILE)));
+    List.of(EndHosts.values()).forEach(kind -> entrants.add(contenders.onHosts(kind)));
+    entrants.forEach(entrant -> CURVE.forEach(clients -> read(entrant, clients)));
+  }
+}

@@ -1,0 +1,90 @@
+package io.quorate.bench.live;
+
+import io.quorate.bench.Command;
+import io.quorate.ovs.topology.UpOptions;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/** The {@code quorate} command of a release, compiled from the Git history with today's jars. */
+final class ReleasedCommand {
+
+  static final String COMMIT = "e45452b7";
+
+  private final String classPath;
+
+  /** Compiles it, unless an earlier run has. */
+  ReleasedCommand(Path checkout) {
+    Path folder = checkout.toAbsolutePath().resolve("benchmarks/target/" + COMMIT);
+    String libraries =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .filter(ReleasedCommand::isLibrary)
+            .collect(Collectors.joining(File.pathSeparator));
+    Path classes = folder.resolve("classes");
+    this.classPath = classes + File.pathSeparator + libraries;
+    try {
+      if (Files.notExists(classes)) {
+        Files.createDirectories(folder);
+        Command.run("git -C %s archive -o %s/sources.tar %s".formatted(checkout, folder, COMMIT));
+        Command.run("tar -C %s -xf %s/sources.tar".formatted(folder, folder));
+        Files.move(compile(folder, libraries), classes);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Path compile(Path folder, String libraries) throws IOException {
+    Path out = Files.createDirectories(folder.resolve("compiling"));
+    List<String> sources = new ArrayList<>();
+    try (Stream<Path> modules = Files.list(folder)) {
+      modules.forEach(module -> sources.add(module.resolve("src/main/java").toString()));
+    }
+    String[] arguments = {
+      "-proc:none",
+      "-nowarn",
+      "-d",
+      out.toString(),
+      "-cp",
+      libraries,
+      "-sourcepath",
+      String.join(File.pathSeparator, sources),
+      folder.resolve("cli/src/main/java/io/quorate/cli/Main.java").toString()
+    };
+    if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments) != 0) {
+      throw new IllegalStateException(COMMIT + " does not compile");
+    }
+    return out;
+  }
+
+  /** True for a jar that has none of today's classes. */
+  private static boolean isLibrary(String entry) {
+    if (!entry.endsWith(".jar")) {
+      return false;
+    }
+    try (FileSystem jar = FileSystems.newFileSystem(Path.of(entry))) {
+      return Files.notExists(jar.getPath("io/quorate"));
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Builds and starts a fabric under this root. */
+  void liveUp(Path fabricFile, Path root) {
+    Command.run(
+        "%s/bin/java --enable-native-access=ALL-UNNAMED -cp %s io.quorate.cli.Main live up %s"
+                .formatted(System.getProperty("java.home"), classPath, fabricFile)
+            + " --links direct --port-type system --no-record",
+        Map.of(UpOptions.ROOT_VARIABLE, root.toString()));
+  }
+}
