@@ -35,6 +35,10 @@ public record Binding(
     return PREFIX + portId;
   }
 
+  public Binding withInstalled(int ofport) {
+    return new Binding(switchName, interfaceName, ifaceId, ofport);
+  }
+
   /**
    * The port's number on its switch, or 0. A switch's owner sees its interfaces change before the
    * store does, so the interface may already belong to another port.

@@ -8,7 +8,6 @@ import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.flow.TunnelKey;
-import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.plan.PaxosApps;
@@ -16,7 +15,6 @@ import io.quorate.fabric.switchapp.AppPipeline;
 import io.quorate.fabric.switchapp.AppTable;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Packet;
-import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.Table;
 import java.io.UncheckedIOException;
@@ -323,14 +321,7 @@ public final class Controller {
       plan.switchNames().forEach(name -> commands.add(new Command.FlushZone(name, zone)));
     }
     for (Packet packet : reaction.resubmits()) {
-      byte[] frame =
-          packet.vlan() == 0
-              ? packet.frame()
-              : Ethernet.pushTag(packet.frame(), Ethernet.TYPE_VLAN, packet.vlan());
-      Port port = packet.port();
-      commands.add(
-          new Command.Resubmit(
-              port.switchName(), port.number(), packet.tunnel(), app.table(), frame));
+      commands.add(Command.Resubmit.of(packet, app.table()));
     }
   }
 

@@ -40,6 +40,11 @@ public final class Snapshot {
       return Collections.emptySortedMap();
     }
 
+    /** Apps for which this is equal have one store. */
+    default String storeName(String app) {
+      return app;
+    }
+
     default SortedMap<String, String> timers(String app) {
       return Collections.emptySortedMap();
     }
@@ -144,6 +149,12 @@ public final class Snapshot {
   public void storeChanged(App app, String key) {
     store(app.name()).changed(key);
     publishStored(app, key);
+  }
+
+  /** As {@link #storeChanged(App, String)}, for apps that have one store. */
+  public void storeChanged(List<App> apps, String key) {
+    store(apps.getFirst().name()).changed(key);
+    apps.forEach(app -> publishStored(app, key));
   }
 
   /** The state has other live links; {@link #refresh} must follow. */
@@ -261,7 +272,8 @@ public final class Snapshot {
   }
 
   StoreView store(String app) {
-    return stores.computeIfAbsent(app, _ -> new StoreView(dependencies, app, state.store(app)));
+    return stores.computeIfAbsent(
+        state.storeName(app), name -> new StoreView(dependencies, name, state.store(app)));
   }
 
   SortedMap<String, String> timers(String app) {

@@ -1,0 +1,340 @@
+package io.quorate.control.core;
+
+import io.quorate.control.inventory.Binding;
+import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.SwitchRecord;
+import io.quorate.control.records.Edit;
+import io.quorate.control.records.RecordMap;
+import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.controller.Update;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.plan.FlowBook.Entries;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection to a switch. The controller claims a switch that has no owner, takes the master
+ * role, reads the tables, sends the difference, and from then on each change.
+ */
+final class SwitchSession {
+
+  /** The parts of the controller that all sessions use. */
+  record Parts(
+      ControlLoop loop,
+      RecordSet stored,
+      ControllerLeases leases,
+      Committer committer,
+      AppRunner tables,
+      Runnable refresh) {}
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  private enum Phase {
+    STANDING_BY,
+    /** Until the switch has told its generation; after a failure, it is asked a second later. */
+    RESTING,
+    ASKING_FOR_ROLE,
+    READING,
+    DRIVING,
+    ENDED
+  }
+
+  private final Parts parts;
+  private final String name;
+  private final SwitchConnection connection;
+  private final SwitchReport report;
+
+  /** Ports whose binding or interface has changed since the last update. */
+  private final Set<String> touchedPorts = new LinkedHashSet<>();
+
+  private Phase phase = Phase.RESTING;
+
+  /** Answers to the calls of an earlier attempt are ignored. */
+  private int attempt;
+
+  /** The latest that the switch is known to have seen; empty until it has said so. */
+  private OptionalLong switchGeneration = OptionalLong.empty();
+
+  /** That of the role that this session has asked for. */
+  private long generation;
+
+  private CompletableFuture<Void> lastUpdate = CompletableFuture.completedFuture(null);
+  private boolean isSynced;
+  private long waitSent;
+  private long waitConfirmed;
+  private boolean isWriting;
+  private boolean mustWriteAgain;
+
+  SwitchSession(
+      Parts parts,
+      SwitchConnection connection,
+      SwitchRecord described,
+      List<InterfaceRecord> interfaces) {
+    this.parts = parts;
+    this.name = described.name();
+    this.connection = connection;
+    this.report = new SwitchReport(described, interfaces);
+  }
+
+  String name() {
+    return name;
+  }
+
+  SwitchConnection connection() {
+    return connection;
+  }
+
+  boolean isDriving() {
+    return phase == Phase.DRIVING;
+  }
+
+  /** True while the apps see this switch's own account of its interfaces. */
+  boolean overridesInterfaces() {
+    return phase == Phase.READING || phase == Phase.DRIVING;
+  }
+
+  void start() {
+    await(
+        connection.generation(),
+        seen -> {
+          switchGeneration = OptionalLong.of(seen);
+          phase = Phase.STANDING_BY;
+          review();
+        });
+  }
+
+  /** Acts on what the store says of the switch's owner. */
+  void review() {
+    if (phase == Phase.ENDED || phase == Phase.RESTING || !parts.leases().isRegistered()) {
+      return;
+    }
+    Optional<Ownership> own = ownIn(parts.stored());
+    if (own.isEmpty() && phase != Phase.STANDING_BY) {
+      parts.loop().report("switch " + name + " has passed to another controller");
+      standBy();
+    }
+    own.map(Ownership::generation)
+        .filter(granted -> granted != generation && granted >= switchGeneration.orElseThrow())
+        .ifPresent(this::askForRole);
+    write();
+  }
+
+  private Optional<Ownership> ownIn(RecordSet records) {
+    return records.find(Ownership.class, Ownership.key(name)).filter(parts.leases()::isOwn);
+  }
+
+  private void askForRole(long granted) {
+    standBy();
+    phase = Phase.ASKING_FOR_ROLE;
+    generation = granted;
+    report.doubt(parts.stored());
+    await(
+        connection.becomeMaster(granted),
+        isMaster -> {
+          if (isMaster) {
+            read();
+          } else {
+            tryAgain("it has seen a later controller");
+          }
+        });
+  }
+
+  private void read() {
+    phase = Phase.READING;
+    RecordMap view = parts.tables().view();
+    report.keysWith(view).forEach(key -> view.set(key, report.json(key)));
+    // The switch dumps its tables while the apps run.
+    await(connection.read(), this::sync);
+    try {
+      parts.tables().add(name);
+    } catch (BadFile e) {
+      tryAgain(e.getMessage());
+    }
+  }
+
+  private void sync(Entries installed) {
+    parts.refresh().run();
+    phase = Phase.DRIVING;
+    touchedPorts.addAll(parts.stored().ids(Binding.BY_SWITCH, name));
+    send(parts.tables().since(name, installed));
+    await(lastUpdate, _ -> parts.loop().report("switch " + name + " is up to date"));
+    confirmLater();
+  }
+
+  /** Sends an update. One that comes before the tables were read is part of the first. */
+  void send(Update update) {
+    if (isDriving() && !update.isEmpty()) {
+      lastUpdate = connection.apply(update);
+      await(lastUpdate, _ -> {});
+    }
+  }
+
+  void touch(String portId) {
+    if (isDriving()) {
+      touchedPorts.add(portId);
+    }
+  }
+
+  /** All updates so far have been sent: once the switch confirms them, the store may say so. */
+  void confirmLater() {
+    if (!isDriving()) {
+      return;
+    }
+    if (parts.tables().isFailing(name)) {
+      await(lastUpdate, _ -> setSynced(false));
+      return;
+    }
+    long waited = Counter.read(parts.stored(), Counter.WAIT);
+    if (isSynced && touchedPorts.isEmpty() && waited == waitSent) {
+      return;
+    }
+    Map<String, Binding> bindings = new LinkedHashMap<>();
+    RecordMap view = parts.tables().view();
+    for (String portId : touchedPorts) {
+      view.find(Binding.class, Binding.key(portId))
+          .filter(binding -> binding.switchName().equals(name))
+          .ifPresent(each -> bindings.put(portId, each.withInstalled(each.ofport(view::get))));
+    }
+    touchedPorts.clear();
+    waitSent = waited;
+    await(
+        lastUpdate,
+        _ -> {
+          report.confirm(bindings);
+          waitConfirmed = waited;
+          setSynced(true);
+        });
+  }
+
+  private void setSynced(boolean synced) {
+    isSynced = synced;
+    write();
+  }
+
+  void interfaceChanged(String interfaceName, @Nullable InterfaceRecord changed) {
+    String key = InterfaceRecord.key(name, interfaceName);
+    report.set(key, changed);
+    if (overridesInterfaces()) {
+      parts.tables().view().set(key, report.json(key));
+      parts.stored().ids(Binding.BY_INTERFACE, name + "/" + interfaceName).forEach(this::touch);
+    }
+    review();
+  }
+
+  /** Somebody else has changed the tables, or has taken the master role. */
+  void resync() {
+    if (overridesInterfaces()) {
+      askForRole(generation);
+      write();
+    }
+  }
+
+  /** Brings the store up to date, with at most one transaction at a time. */
+  private void write() {
+    mustWriteAgain = isWriting;
+    if (isWriting) {
+      return;
+    }
+    isWriting = true;
+    parts
+        .loop()
+        .await(
+            parts.committer().submit(PendingTransaction.upkeep(this::writeTo)),
+            isOwner -> {
+              isWriting = false;
+              if (isOwner) {
+                report.forgetWritten(parts.stored());
+              }
+              if (mustWriteAgain || (isOwner && !report.isEmpty())) {
+                write();
+              }
+            },
+            reason -> {
+              parts.loop().report("switch " + name + " cannot be recorded: " + reason);
+              parts
+                  .loop()
+                  .after(
+                      RETRY,
+                      () -> {
+                        isWriting = false;
+                        write();
+                      });
+            });
+  }
+
+  /** Returns false if the switch is not ours. */
+  private boolean writeTo(Edit edit) {
+    String key = Ownership.key(name);
+    Optional<Ownership> own = ownIn(edit);
+    if (phase == Phase.ENDED
+        || switchGeneration.isEmpty()
+        || (own.isEmpty() && edit.get(key) != null)) {
+      return false;
+    }
+    long seen = switchGeneration.orElseThrow();
+    if (own.isEmpty() || own.get().generation() < seen) {
+      report.doubt(edit);
+      report.write(edit);
+      long next = Counter.raise(edit, Counter.GENERATION, seen);
+      edit.put(key, parts.leases().ownership(next, false, 0));
+    } else {
+      long waited = report.write(edit) ? waitConfirmed : own.get().waited();
+      edit.put(key, parts.leases().ownership(own.get().generation(), isSynced, waited));
+    }
+    return true;
+  }
+
+  private void tryAgain(String reason) {
+    parts.loop().report("switch " + name + " is out of date: " + reason);
+    standBy();
+    phase = Phase.RESTING;
+    write();
+    int failed = attempt;
+    parts.loop().after(RETRY, () -> during(failed, this::start));
+  }
+
+  private void standBy() {
+    if (overridesInterfaces()) {
+      parts.tables().remove(name);
+      RecordMap view = parts.tables().view();
+      report.keysWith(parts.stored()).forEach(key -> view.set(key, parts.stored().get(key)));
+    }
+    attempt++;
+    phase = Phase.STANDING_BY;
+    generation = 0;
+    isSynced = false;
+    lastUpdate = CompletableFuture.completedFuture(null);
+    touchedPorts.clear();
+  }
+
+  void end() {
+    standBy();
+    phase = Phase.ENDED;
+  }
+
+  private <T> void await(CompletableFuture<T> answer, Consumer<T> next) {
+    int asked = attempt;
+    parts
+        .loop()
+        .await(
+            answer,
+            value -> during(asked, () -> next.accept(value)),
+            reason -> during(asked, () -> tryAgain(reason)));
+  }
+
+  private void during(int started, Runnable step) {
+    if (started == attempt) {
+      step.run();
+    }
+  }
+}
