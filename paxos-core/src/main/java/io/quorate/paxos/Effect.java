@@ -15,7 +15,8 @@ import java.util.List;
  * it keeps being stepped. So the host need not report when a record is durable. It may sync the
  * records of many steps at once, and then release their effects (group commit). A crash loses the
  * held effects, as the network may lose messages; everything that was sent remains true after the
- * restart.
+ * restart. A host that does not act on deliveries may let some effects overtake the records of
+ * deliveries; docs/durability.md says which.
  */
 public sealed interface Effect {
 

@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
  * @param durability what a node keeps across a restart
  * @param succession who should lead, if it matters
  * @param reads how reads without a slot are served
+ * @param leanVotes whether to leave out the LEARNs that no member needs, while all members consent
+ *     and nothing is lost. Members may differ in it. A follower then depends on the leader's vote,
+ *     and so on the leader's disk.
  */
 public record ReplicaConfig(
     int group,
@@ -31,7 +34,8 @@ public record ReplicaConfig(
     Limits limits,
     Durability durability,
     Succession succession,
-    ReadRules reads) {
+    ReadRules reads,
+    boolean leanVotes) {
 
   /** Node ids and group ids are 16 bits on the wire. */
   public static final int ID_MAX = 0xFFFF;
@@ -78,6 +82,32 @@ public record ReplicaConfig(
     }
   }
 
+  /** Settings with which every vote goes to every member. */
+  public ReplicaConfig(
+      int group,
+      int self,
+      List<Integer> members,
+      int firstLeader,
+      Configuration initial,
+      Timing timing,
+      Limits limits,
+      Durability durability,
+      Succession succession,
+      ReadRules reads) {
+    this(
+        group,
+        self,
+        members,
+        firstLeader,
+        initial,
+        timing,
+        limits,
+        durability,
+        succession,
+        reads,
+        false);
+  }
+
   /** Quorum sizes of the first configuration. */
   public Quorums quorums() {
     return initial.quorums();
@@ -112,31 +142,97 @@ public record ReplicaConfig(
   /** A copy with another group id. */
   public ReplicaConfig withGroup(int wanted) {
     return new ReplicaConfig(
-        wanted, self, members, firstLeader, initial, timing, limits, durability, succession, reads);
+        wanted,
+        self,
+        members,
+        firstLeader,
+        initial,
+        timing,
+        limits,
+        durability,
+        succession,
+        reads,
+        leanVotes);
   }
 
   /** A copy with another succession. */
   public ReplicaConfig withSuccession(Succession wanted) {
     return new ReplicaConfig(
-        group, self, members, firstLeader, initial, timing, limits, durability, wanted, reads);
+        group,
+        self,
+        members,
+        firstLeader,
+        initial,
+        timing,
+        limits,
+        durability,
+        wanted,
+        reads,
+        leanVotes);
   }
 
   /** A copy with another initial configuration. */
   public ReplicaConfig withInitial(Configuration wanted) {
     return new ReplicaConfig(
-        group, self, members, firstLeader, wanted, timing, limits, durability, succession, reads);
+        group,
+        self,
+        members,
+        firstLeader,
+        wanted,
+        timing,
+        limits,
+        durability,
+        succession,
+        reads,
+        leanVotes);
   }
 
   /** A copy with other limits. */
   public ReplicaConfig withLimits(Limits wanted) {
     return new ReplicaConfig(
-        group, self, members, firstLeader, initial, timing, wanted, durability, succession, reads);
+        group,
+        self,
+        members,
+        firstLeader,
+        initial,
+        timing,
+        wanted,
+        durability,
+        succession,
+        reads,
+        leanVotes);
   }
 
   /** A copy with other read rules. */
   public ReplicaConfig withReads(ReadRules wanted) {
     return new ReplicaConfig(
-        group, self, members, firstLeader, initial, timing, limits, durability, succession, wanted);
+        group,
+        self,
+        members,
+        firstLeader,
+        initial,
+        timing,
+        limits,
+        durability,
+        succession,
+        wanted,
+        leanVotes);
+  }
+
+  /** A copy with or without lean votes. */
+  public ReplicaConfig withLeanVotes(boolean wanted) {
+    return new ReplicaConfig(
+        group,
+        self,
+        members,
+        firstLeader,
+        initial,
+        timing,
+        limits,
+        durability,
+        succession,
+        reads,
+        wanted);
   }
 
   /**

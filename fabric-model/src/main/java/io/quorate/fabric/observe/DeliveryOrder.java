@@ -77,9 +77,14 @@ public final class DeliveryOrder implements Observer {
     next(node).moveTo(installed.slot(), 0);
   }
 
-  /** A disk that holds more than the node has delivered must be replayed from where it was. */
   @Override
   public void diskExchanged(int node, long nextSlot) {
+    resumed(node, nextSlot);
+  }
+
+  /** A disk that holds more than the node has delivered must be replayed from where it was. */
+  @Override
+  public void resumed(int node, long nextSlot) {
     if (nextSlot <= next(node).slot) {
       next(node).moveTo(nextSlot, 0);
     }

@@ -40,6 +40,13 @@ public interface Observer {
    */
   default void diskExchanged(int node, long nextSlot) {}
 
+  /**
+   * A state machine's replica starts from its disk, and delivers again what it had not recorded.
+   *
+   * @param nextSlot the first slot whose delivery is not on the disk
+   */
+  default void resumed(int node, long nextSlot) {}
+
   /** A replica delivered a slot. */
   default void delivered(int node, Effect.Deliver delivery) {}
 

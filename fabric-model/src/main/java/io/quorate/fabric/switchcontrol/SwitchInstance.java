@@ -85,11 +85,17 @@ public final class SwitchInstance {
             : MemberProgram.paxos(setup.replicas().start(setup.at().name(), 1, Recovered.NOTHING));
     this.programs =
         new SwitchPrograms(
-            setup.directory(), setup.at(), member, setup.valueBytesMax(), driver, registers);
+            setup.directory(),
+            setup.at(),
+            setup.replicas().revision(),
+            member,
+            setup.valueBytesMax(),
+            driver,
+            registers);
     this.paxos = programs.paxos();
     this.protocol = programs.member() instanceof ProtocolProcess own ? own : null;
     if (paxos != null && setup.disk() != null) {
-      paxos.keepOn(setup.disk());
+      paxos.keepOn(setup.disk(), setup.replicas().revision());
     }
     programs.resume();
   }

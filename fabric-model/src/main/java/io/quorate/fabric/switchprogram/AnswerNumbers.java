@@ -1,6 +1,7 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Host;
+import java.util.stream.IntStream;
 
 /**
  * Numbers the replies from each local service host to each edge switch, and counts the requests
@@ -43,6 +44,12 @@ final class AnswerNumbers {
     }
     registers.set(index, number);
     return number;
+  }
+
+  /** The highest number of any host's reply to the edge switch with this index. */
+  long highest(int edge) {
+    int first = Registers.Places.ANSWERS + edge * hosts;
+    return IntStream.range(first, first + hosts).mapToLong(registers::get).max().orElse(0);
   }
 
   private int index(int host, Host client) {

@@ -3,6 +3,7 @@ package io.quorate.fabric.switchprogram;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Effect;
+import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.LogReader;
 import io.quorate.paxos.store.RecordCodec;
 import io.quorate.paxos.store.Recovered;
@@ -18,6 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One sync runs at a time. Records appended meanwhile share the next sync (group commit).
  *
+ * <p>With {@link #deliverEarly}, a commit waits for one sync instead of two. A chosen value stays
+ * chosen whether or not this member remembers its delivery: after a crash it learns the value
+ * again, and its state machine gives the same result. So deliveries, answers, ACCEPT and LEARN wait
+ * for every earlier record except those of deliveries, and thus for this member's own vote, which
+ * may have completed the quorum. Other messages may report how far the member has delivered, which
+ * lets others discard slots, so they wait for every record. So does everything while the
+ * configuration changes.
+ *
  * <p>A replica that restarts from a checkpoint does not repeat the deliveries before it. If
  * deliveries have external consumers, a checkpoint and all later effects are therefore deferred
  * while a delivery is held. Otherwise a crash just after the checkpoint reached the disk would lose
@@ -25,27 +34,38 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Journal {
 
+  /** An effect that waits until the log is durable up to an offset. */
+  private record Held(Effect effect, long until) {}
+
   private final LogDisk disk;
   private final boolean actedOn;
   private final Consumer<Effect> release;
-  private final ArrayDeque<Effect> held = new ArrayDeque<>();
+  private final ArrayDeque<Held> held = new ArrayDeque<>();
+  private final ArrayDeque<StoreRecord> unsynced = new ArrayDeque<>();
 
   /** A deferred checkpoint and the effects after it; usually empty. */
   private final ArrayDeque<Effect> deferred = new ArrayDeque<>();
 
-  /** Log offsets: the first held record, the end of the log, and the end of its durable part. */
+  /**
+   * Log offsets: the first unsynced record, the end of the log, and the end of its durable part.
+   */
   private long front;
 
   private long end;
   private long durable;
 
-  /** The number of held records; {@code covered} counts those in the running sync. */
-  private int waiting;
+  /** The offset that the next effect must wait for. */
+  private long barrier;
 
+  /** The number of records in the running sync. */
   private int covered;
 
   private boolean full;
   private boolean syncsOnRequest;
+  private boolean deliversEarly;
+
+  /** True from when a configuration is known until it is in force. */
+  private boolean isReconfiguring;
 
   private String damage = "";
 
@@ -68,6 +88,20 @@ public final class Journal {
   }
 
   /**
+   * Lets commits overtake the records of deliveries. Only for a state machine, which a restart
+   * takes back to the end of the log; service hosts cannot be taken back.
+   */
+  void deliverEarly() {
+    assert !actedOn : "service hosts would get ahead of the log";
+    deliversEarly = true;
+  }
+
+  /** True if a crash can lose the record of a delivery that was already reported. */
+  public boolean deliversEarly() {
+    return deliversEarly;
+  }
+
+  /**
    * Submits an effect.
    *
    * @return true if the caller should execute it now
@@ -86,7 +120,7 @@ public final class Journal {
   private boolean mustDefer(Effect effect) {
     return actedOn
         && effect instanceof Effect.Store(StoreRecord.Checkpoint _)
-        && held.stream().anyMatch(Journal::isDelivery);
+        && held.stream().anyMatch(each -> isDelivery(each.effect()));
   }
 
   private static boolean isDelivery(Effect effect) {
@@ -96,21 +130,42 @@ public final class Journal {
   private boolean take(Effect effect) {
     if (effect instanceof Effect.Store(StoreRecord record)) {
       store(record);
-      if (full) {
-        return false;
-      }
-    } else if (held.isEmpty()) {
+    } else if (effect instanceof Effect.Reconfigured change) {
+      isReconfiguring = !change.inForce();
+    }
+    if (!deliversEarly || isReconfiguring || !overtakesDeliveries(effect)) {
+      barrier = end;
+    }
+    if (effect instanceof Effect.Store) {
+      return false;
+    }
+    if (held.isEmpty() && barrier <= durable) {
       return true;
     }
-    held.add(effect);
+    held.add(new Held(effect, barrier));
     return false;
+  }
+
+  /** True if neither the effect nor what follows it has to wait for the records of deliveries. */
+  private static boolean overtakesDeliveries(Effect effect) {
+    return switch (effect) {
+      case Effect.Store(StoreRecord record) -> record instanceof StoreRecord.Delivered;
+      case Effect.Deliver _, Effect.Answer _ -> true;
+      case Effect.Send send -> isPhase2(send.message());
+      case Effect.Broadcast broadcast -> isPhase2(broadcast.message());
+      default -> false;
+    };
+  }
+
+  private static boolean isPhase2(Message message) {
+    return message instanceof Message.Accept || message instanceof Message.Learn;
   }
 
   private void store(StoreRecord record) {
     byte[] bytes = RecordCodec.encode(record, durable, disk.salt());
     if (disk.append(bytes)) {
       end += bytes.length;
-      waiting++;
+      unsynced.add(record);
     } else {
       full = true;
     }
@@ -118,7 +173,7 @@ public final class Journal {
 
   /** Starts a sync if one is needed. Call after submitting all effects of a step. */
   void sync() {
-    if (!syncsOnRequest) {
+    if (!syncsOnRequest && needsSync()) {
       startSync();
     }
   }
@@ -129,29 +184,17 @@ public final class Journal {
   }
 
   /**
-   * True if no sync is running and something waits for one. Deliveries without an external consumer
-   * do not count: they stay held, and share the sync of the next vote or message.
+   * True if no sync is running and something waits for one. The record of an early delivery does
+   * not count: it shares the sync of the next vote or heartbeat.
    */
   public boolean needsSync() {
-    if (covered > 0) {
-      return false;
-    }
-    for (Effect effect : held) {
-      if (actedOn || !(isDelivery(effect) || isDeliveryRecord(effect))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isDeliveryRecord(Effect effect) {
-    return effect instanceof Effect.Store(StoreRecord.Delivered _);
+    return covered == 0 && barrier > durable;
   }
 
   /** Starts a sync of all records so far, unless one is running or all are durable. */
   public void startSync() {
-    if (covered == 0 && waiting > 0) {
-      covered = waiting;
+    if (covered == 0 && !unsynced.isEmpty()) {
+      covered = unsynced.size();
       long until = end;
       int of = start;
       disk.sync(() -> synced(of, until));
@@ -165,13 +208,11 @@ public final class Journal {
     syncs++;
     records += covered;
     durable = until;
-    while (!held.isEmpty() && (covered > 0 || !(held.peek() instanceof Effect.Store))) {
-      Effect effect = held.remove();
-      if (effect instanceof Effect.Store(StoreRecord record)) {
-        durable(record);
-      } else {
-        release.accept(effect);
-      }
+    for (; covered > 0; covered--) {
+      durable(unsynced.remove());
+    }
+    while (!held.isEmpty() && held.element().until() <= durable) {
+      release.accept(held.remove().effect());
     }
     while (!deferred.isEmpty() && !isOut() && !mustDefer(deferred.getFirst())) {
       Effect next = deferred.removeFirst();
@@ -183,8 +224,6 @@ public final class Journal {
   }
 
   private void durable(StoreRecord record) {
-    covered--;
-    waiting--;
     if (record instanceof StoreRecord.Checkpoint) {
       disk.trim(front);
       checkpoints++;
@@ -215,7 +254,9 @@ public final class Journal {
     start++;
     held.clear();
     deferred.clear();
-    waiting = 0;
+    unsynced.clear();
+    barrier = 0;
+    isReconfiguring = false;
     covered = 0;
   }
 

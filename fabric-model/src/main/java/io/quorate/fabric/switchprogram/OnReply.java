@@ -32,21 +32,25 @@ public final class OnReply {
   private final int valueBytesMax;
 
   private final AnswerNumbers numbers;
+  private final @Nullable LocalReplies local;
 
   /**
+   * @param local merges the local hosts' replies; null if the edge needs each of them
    * @param delivery knows which local hosts were given up
    * @param node Paxos node id of this switch
    * @param valueBytesMax longest packet, IPv4 header included, that a message can carry
    */
-  public OnReply(
+  OnReply(
       Directory directory,
       ProgramCounters counters,
       AnswerNumbers numbers,
+      @Nullable LocalReplies local,
       @Nullable PacketDelivery delivery,
       int node,
       int valueBytesMax) {
     this.directory = directory;
     this.numbers = numbers;
+    this.local = local;
     this.counters = counters;
     this.delivery = delivery;
     this.node = node;
@@ -73,6 +77,10 @@ public final class OnReply {
     byte[] packet = Arrays.copyOfRange(bytes, ip, Ipv4.end(bytes, ip));
     Ipv4.setSource(packet, 0, directory.fabric().service().ipv4());
     long session = SessionId.ofPacket(client.ipv4(), Udp.destinationPort(bytes, udp));
+    if (local != null && !local.isFirst(number, client, count, session, packet)) {
+      counters.count(Reason.REPEATED_REPLY);
+      return Verdict.STOP;
+    }
     long sequence = (long) number << NUMBER_BITS | count;
     int group = directory.fabric().group().id();
     Envelope reply =

@@ -6,7 +6,6 @@ import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
-import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Effects;
 import io.quorate.paxos.Event;
@@ -83,8 +82,11 @@ public final class PaxosProcess implements MemberProgram {
   }
 
   /** Creates the journal that stores the replica's records. Call before the first step. */
-  public void keepOn(LogDisk disk) {
+  public void keepOn(LogDisk disk, ProgramRevision revision) {
     journal = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
+    if (delivery == null && revision == ProgramRevision.LEAN) {
+      journal.deliverEarly();
+    }
   }
 
   /** The replica's journal; null in a volatile group. */
@@ -156,7 +158,7 @@ public final class PaxosProcess implements MemberProgram {
       case Effect.Store store -> throw new AssertionError("there is no journal for " + store);
       case Effect.Restored restored -> progress.restored(restored);
       case Effect.Redelivered redelivered -> progress.redelivered(redelivered.before());
-      case Effect.Send send -> send(send.to(), send.message());
+      case Effect.Send send -> send(send.to(), send.message(), source, cause);
       case Effect.Broadcast broadcast -> broadcast(broadcast.message(), source, cause);
       case Effect.Answer answer -> answer(answer.session(), answer.message());
       case Effect.Deliver deliver -> progress.deliver(deliver);
@@ -167,10 +169,19 @@ public final class PaxosProcess implements MemberProgram {
     }
   }
 
-  private void send(int to, Message message) {
+  private void send(int to, Message message, @Nullable Frame source, @Nullable Message cause) {
     host.sent(to, message);
     long mac = Addressing.ofNode(replica.config().group(), to);
-    host.emit(PaxosFrame.of(mac, ownMac, replica.envelope(message)));
+    host.emit(frame(mac, message, source, cause));
+  }
+
+  private byte[] frame(long mac, Message message, @Nullable Frame source, @Nullable Message cause) {
+    byte[] frame = source == null ? null : inPlace(message, source, cause);
+    if (frame == null) {
+      return PaxosFrame.of(mac, ownMac, replica.envelope(message));
+    }
+    Ethernet.setDestination(frame, mac);
+    return frame;
   }
 
   /** Refreshes the broadcast addresses: all peers with a role in a configuration still in use. */
@@ -189,10 +200,7 @@ public final class PaxosProcess implements MemberProgram {
     if (peerMacs.length == 0) {
       return;
     }
-    byte[] frame = source == null ? null : inPlace(message, source, cause);
-    if (frame == null) {
-      frame = PaxosFrame.of(peerMacs[0], ownMac, replica.envelope(message));
-    }
+    byte[] frame = frame(peerMacs[0], message, source, cause);
     for (int i = 0; i < peerMacs.length; i++) {
       byte[] copy = i == peerMacs.length - 1 ? frame : frame.clone();
       Ethernet.setDestination(copy, peerMacs[i]);
@@ -205,7 +213,7 @@ public final class PaxosProcess implements MemberProgram {
     if (message instanceof Message.Accept accept
         && cause instanceof Message.Client client
         && accept.value().equals(client.value())) {
-      return clientToAccept(source, accept.ballot(), accept.slot());
+      return clientToAccept(source, accept);
     }
     if (message instanceof Message.Learn learn
         && cause instanceof Message.Accept accept
@@ -216,7 +224,7 @@ public final class PaxosProcess implements MemberProgram {
     return null;
   }
 
-  private byte[] clientToAccept(Frame source, Ballot ballot, long slot) {
+  private byte[] clientToAccept(Frame source, Message.Accept accept) {
     byte[] bytes = turn(source.bytes().clone(), EtherType.ACCEPT);
     InPlace.clientToAccept(
         bytes,
@@ -224,8 +232,9 @@ public final class PaxosProcess implements MemberProgram {
         replica.clusterId(),
         replica.config().self(),
         replica.incarnation(),
-        ballot,
-        slot);
+        accept.ballot(),
+        accept.slot(),
+        accept.lean());
     return bytes;
   }
 

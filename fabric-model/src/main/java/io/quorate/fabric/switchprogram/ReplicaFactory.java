@@ -32,6 +32,7 @@ public final class ReplicaFactory {
   private final int serviceIndex;
   private final SeededRandom random;
   private final Supplier<StateMachine> machines;
+  private final ProgramRevision revision;
   private final Map<String, Integer> starts = new TreeMap<>();
 
   /**
@@ -53,10 +54,29 @@ public final class ReplicaFactory {
       int serviceIndex,
       SeededRandom random,
       Supplier<StateMachine> machines) {
+    this(serviceFabric, serviceIndex, random, machines, ProgramRevision.LEAN);
+  }
+
+  private ReplicaFactory(
+      Fabric serviceFabric,
+      int serviceIndex,
+      SeededRandom random,
+      Supplier<StateMachine> machines,
+      ProgramRevision revision) {
+    this.revision = revision;
     this.machines = machines;
     this.serviceFabric = serviceFabric;
     this.serviceIndex = serviceIndex;
     this.random = random;
+  }
+
+  /** A new factory for the programs of this revision. */
+  public ReplicaFactory withRevision(ProgramRevision wanted) {
+    return new ReplicaFactory(serviceFabric, serviceIndex, random, machines, wanted);
+  }
+
+  public ProgramRevision revision() {
+    return revision;
   }
 
   /**
@@ -107,7 +127,8 @@ public final class ReplicaFactory {
         limits(),
         group.durability(),
         succession(group),
-        new ReadRules(READS_MAX, group.reads().lease()));
+        new ReadRules(READS_MAX, group.reads().lease()),
+        revision == ProgramRevision.LEAN);
   }
 
   private Limits limits() {

@@ -44,6 +44,7 @@ public final class SwitchPrograms {
   public SwitchPrograms(
       Directory directory,
       Switch of,
+      ProgramRevision revision,
       MemberProgram.@Nullable Factory member,
       int valueBytesMax,
       ProgramHost host,
@@ -52,7 +53,8 @@ public final class SwitchPrograms {
     this.group = directory.fabric().group();
     this.proxyArp = new ProxyArp(directory);
     this.ingress = new Ingress(directory, of.name(), host, counters, registers, valueBytesMax);
-    this.consolidation = new Consolidation(directory, of.name(), counters, registers);
+    boolean merges = packets && LocalReplies.areMerged(directory, revision);
+    this.consolidation = new Consolidation(directory, of.name(), counters, registers, merges);
     if (member == null) {
       this.delivery = null;
       this.member = null;
@@ -64,8 +66,10 @@ public final class SwitchPrograms {
               ? new PacketDelivery(directory, of.name(), host, counters, registers, numbers)
               : null;
       this.member = member.make(host, counters, registers, delivery);
+      LocalReplies local = merges ? new LocalReplies(directory, of.name(), numbers) : null;
       this.onReply =
-          new OnReply(directory, counters, numbers, delivery, group.node(of.name()), valueBytesMax);
+          new OnReply(
+              directory, counters, numbers, local, delivery, group.node(of.name()), valueBytesMax);
     }
   }
 

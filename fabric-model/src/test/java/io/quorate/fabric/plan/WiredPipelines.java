@@ -15,6 +15,7 @@ import io.quorate.fabric.switchprogram.AskedBefore;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.ProgramHost;
+import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
@@ -89,6 +90,7 @@ final class WiredPipelines {
           new SwitchPrograms(
               directory,
               of,
+              ProgramRevision.LEAN,
               replica == null ? null : MemberProgram.paxos(replica),
               1400,
               this,

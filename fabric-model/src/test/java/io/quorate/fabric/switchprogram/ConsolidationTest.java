@@ -27,8 +27,8 @@ class ConsolidationTest {
 
   private static final int IP = Ethernet.HEADER_BYTES;
 
-  private final LoneSwitch s1 = LoneSwitch.of("wan-three", "S1").booted();
-  private final LoneSwitch s2 = LoneSwitch.of("wan-three", "S2").booted();
+  private LoneSwitch s1 = LoneSwitch.of("wan-three", "S1").booted();
+  private LoneSwitch s2 = LoneSwitch.of("wan-three", "S2").booted();
   private final LoneSwitch wan = LoneSwitch.of("wan-three", "WAN0");
 
   private static byte[] reply(LoneSwitch at, String host, String client, String text) {
@@ -37,12 +37,23 @@ class ConsolidationTest {
     return ran.frame();
   }
 
+  private static boolean leaves(LoneSwitch at, String host, String text) {
+    return at.run(Programs.ON_REPLY, at.answer(host, "c1", text)).goesOn();
+  }
+
   private byte[] h1Says(String text) {
     return reply(s1, "h1", "c1", text);
   }
 
   private byte[] h4Says(String text) {
     return reply(s2, "h4", "c1", text);
+  }
+
+  private LoneSwitch edgeWhereSoManyAgree(int hosts) {
+    Fabric fabric = TestFabrics.agreeing(hosts);
+    s1 = new LoneSwitch(fabric, "S1").booted();
+    s2 = new LoneSwitch(fabric, "S2").booted();
+    return new LoneSwitch(fabric, "WAN0");
   }
 
   private boolean passesOn(LoneSwitch edge, byte[] reply) {
@@ -86,8 +97,31 @@ class ConsolidationTest {
   void theFirstAnswerIsPassedOnAndThoseOfOtherHostsAreNot() {
     assertThat(passesOn(wan, h4Says("ok"))).isTrue();
     assertThat(passesOn(wan, h1Says("ok"))).isFalse();
-    assertThat(passesOn(wan, reply(s1, "h2", "c1", "ok"))).isFalse();
-    assertThat(wan.count(Reason.REPEATED_REPLY)).isEqualTo(2);
+    assertThat(leaves(s1, "h2", "ok")).isFalse();
+    assertThat(wan.count(Reason.REPEATED_REPLY)).isOne();
+    assertThat(s1.count(Reason.REPEATED_REPLY)).isOne();
+  }
+
+  @Test
+  void equalAnswersToTwoRequestsAreTwoAnswersWhicheverHostOfASwitchIsFirst() {
+    assertThat(passesOn(wan, h1Says("ok"))).isTrue();
+    assertThat(leaves(s1, "h2", "ok")).isFalse();
+    assertThat(passesOn(wan, reply(s1, "h2", "c1", "ok"))).isTrue();
+    assertThat(leaves(s1, "h1", "ok")).isFalse();
+    assertThat(passesOn(wan, h4Says("ok"))).isFalse();
+    assertThat(passesOn(wan, h4Says("ok"))).isFalse();
+  }
+
+  @Test
+  void aSwitchThatStartsAgainSendsNoAnswerThatItMayHaveSent() {
+    Fabric fabric = TestFabrics.shipped("wan-three");
+    Registers kept = AskedBefore.times(2, new Directory(fabric));
+    assertThat(leaves(new LoneSwitch(fabric, "S1", kept), "h1", "ok")).isTrue();
+
+    LoneSwitch again = new LoneSwitch(fabric, "S1", kept);
+
+    assertThat(leaves(again, "h2", "ok")).isFalse();
+    assertThat(leaves(again, "h2", "news")).isTrue();
   }
 
   @Test
@@ -126,7 +160,7 @@ class ConsolidationTest {
 
   @Test
   void whereTwoMustAgreeTheSecondEqualAnswerIsPassedOn() {
-    LoneSwitch edge = new LoneSwitch(TestFabrics.agreeing(2), "WAN0");
+    LoneSwitch edge = edgeWhereSoManyAgree(2);
 
     assertThat(passesOn(edge, h1Says("ok"))).isFalse();
     assertThat(passesOn(edge, h1Says("ok"))).as("one host is one witness").isFalse();
@@ -137,7 +171,7 @@ class ConsolidationTest {
 
   @Test
   void whereThreeMustAgreeTheThirdEqualAnswerIsPassedOn() {
-    LoneSwitch edge = new LoneSwitch(TestFabrics.agreeing(3), "WAN0");
+    LoneSwitch edge = edgeWhereSoManyAgree(3);
 
     assertThat(passesOn(edge, h1Says("ok"))).isFalse();
     assertThat(passesOn(edge, h4Says("ok"))).isFalse();

@@ -3,7 +3,9 @@ package io.quorate.fabric.switchprogram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
+import io.quorate.paxos.Quorums;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution.Outcome;
 import io.quorate.paxos.message.Message;
@@ -19,10 +21,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JournalTest {
 
   private static final Ballot BALLOT = new Ballot(1, 1);
+  private static final Effect DELIVERED = new Effect.Store(new StoreRecord.Delivered(0, null));
+  private static final Effect DELIVERY = new Effect.Deliver(0, Value.NOOP, Outcome.NOOP, 0);
+  private static final Effect REPLY = new Effect.Answer(7, new Message.Reply(Value.NOOP));
+  private static final Effect ACCEPT =
+      new Effect.Broadcast(new Message.Accept(BALLOT, 1, Value.NOOP));
 
   private final HandDisk disk = new HandDisk();
   private final List<Effect> released = new ArrayList<>();
-  private final Journal journal = new Journal(disk, true, released::add);
+  private Journal journal = new Journal(disk, true, released::add);
 
   private Recovered read() {
     Recovered found = journal.read();
@@ -110,21 +117,65 @@ class JournalTest {
   }
 
   @Test
-  void aDeliveryNeedsASyncOnlyForAConsumerOrALaterMessage() {
-    Effect record = new Effect.Store(new StoreRecord.Delivered(0, null));
-    Effect delivery = new Effect.Deliver(0, Value.NOOP, Outcome.NOOP, 0);
-    Journal withoutConsumer = new Journal(new HandDisk(), false, released::add);
-    for (Journal each : List.of(journal, withoutConsumer)) {
-      each.syncOnRequest();
-      assertThat(each.pass(record)).isFalse();
-      assertThat(each.pass(delivery)).isFalse();
-    }
-    assertThat(journal.needsSync()).isTrue();
-    assertThat(withoutConsumer.needsSync()).isFalse();
+  void aDeliveryToAConsumerWaitsForItsRecord() {
+    assertThat(step(DELIVERED, DELIVERY)).isEmpty();
+    disk.done();
 
-    assertThat(withoutConsumer.pass(learn(0))).isFalse();
+    assertThat(released).containsExactly(DELIVERY);
+  }
 
-    assertThat(withoutConsumer.needsSync()).isTrue();
+  @Test
+  void anEarlyCommitNeedsNoSyncForTheRecordOfItsDelivery() {
+    deliverEarly();
+
+    assertThat(step(DELIVERED, DELIVERY, REPLY, ACCEPT)).containsExactly(DELIVERY, REPLY, ACCEPT);
+    assertThat(disk.sync).isNull();
+
+    step(vote(1), learn(1));
+    disk.done();
+    assertThat(journal.records()).as("it shares the next vote's sync").isEqualTo(2);
+  }
+
+  @Test
+  void anEarlyCommitWaitsForTheMembersOwnVote() {
+    deliverEarly();
+    step(vote(0));
+
+    assertThat(step(DELIVERED, DELIVERY, REPLY)).isEmpty();
+    disk.done();
+
+    assertThat(released).containsExactly(DELIVERY, REPLY);
+    assertThat(disk.sync).isNull();
+  }
+
+  @Test
+  void aReportOfProgressWaitsForTheRecordsOfEarlyDeliveries() {
+    Effect ack = new Effect.Send(1, new Message.Ack(BALLOT, 1, 0));
+    deliverEarly();
+    step(DELIVERED, DELIVERY);
+
+    assertThat(step(ack, REPLY)).isEmpty();
+    disk.done();
+
+    assertThat(released).containsExactly(ack, REPLY);
+  }
+
+  @Test
+  void noDeliveryIsEarlyWhileTheConfigurationChanges() {
+    Configuration next = Configuration.of(List.of(1, 2, 3), Quorums.majority(3));
+    deliverEarly();
+    step(new Effect.Reconfigured(next, 9, false));
+
+    assertThat(step(DELIVERED, DELIVERY)).isEmpty();
+    disk.done();
+    step(new Effect.Reconfigured(next, 9, true));
+
+    assertThat(step(DELIVERED, DELIVERY)).containsExactly(DELIVERY);
+  }
+
+  private void deliverEarly() {
+    journal = new Journal(disk, false, released::add);
+    journal.deliverEarly();
   }
 
   @Test

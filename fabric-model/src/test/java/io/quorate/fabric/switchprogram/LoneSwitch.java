@@ -102,6 +102,7 @@ final class LoneSwitch implements ProgramHost {
         new SwitchPrograms(
             directory,
             TestFabrics.switchNamed(fabric, switchName),
+            ProgramRevision.LEAN,
             replica == null ? null : MemberProgram.paxos(replica),
             VALUE_BYTES_MAX,
             this,

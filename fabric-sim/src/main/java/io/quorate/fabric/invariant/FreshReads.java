@@ -59,6 +59,11 @@ public final class FreshReads implements Observer {
   }
 
   @Override
+  public void resumed(int node, long nextSlot) {
+    next.resumed(node, nextSlot);
+  }
+
+  @Override
   public void installed(int node, Effect.Installed installed) {
     next.installed(node, installed);
   }

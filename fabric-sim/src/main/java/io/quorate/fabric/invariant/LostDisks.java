@@ -102,6 +102,11 @@ public final class LostDisks implements Observer {
   }
 
   @Override
+  public void resumed(int node, long nextSlot) {
+    next.resumed(node, nextSlot);
+  }
+
+  @Override
   public void installed(int node, Effect.Installed installed) {
     next.installed(node, installed);
     forgetIfFree(node);

@@ -25,6 +25,11 @@ final class NextSlots {
     goesOn(node, 0);
   }
 
+  /** A restart has lost the deliveries from this slot on. */
+  void resumed(int node, long nextSlot) {
+    goesOn(node, Math.min(of(node), nextSlot));
+  }
+
   /** Whoever has another disk goes on with this slot. */
   void goesOn(int node, long nextSlot) {
     if (node >= next.length) {

@@ -100,6 +100,13 @@ public final class Observers implements Observer {
   }
 
   @Override
+  public void resumed(int node, long nextSlot) {
+    for (Observer observer : each) {
+      observer.resumed(node, nextSlot);
+    }
+  }
+
+  @Override
   public void started(int node, int incarnation) {
     for (Observer observer : each) {
       observer.started(node, incarnation);

@@ -17,6 +17,9 @@ import java.util.List;
  * In a durable group nothing leaves a node, or is delivered there, before the state behind it is on
  * disk. This covers promises, votes, claims to have delivered, and answers to commands. The disks
  * report what they hold, decoded from their bytes.
+ *
+ * <p>A state machine may deliver and answer before it has recorded the delivery. The state behind
+ * those is a quorum of stored votes, which {@link ChosenValues} requires.
  */
 public final class StoredFirst implements Observer {
 
@@ -40,12 +43,15 @@ public final class StoredFirst implements Observer {
 
   private final List<Disk> disks = new ArrayList<>();
   private final Ballot initial;
+  private final boolean deliversEarly;
 
   /**
    * @param members of the group
    * @param initial the ballot that all have promised from birth
+   * @param deliversEarly true for a state machine
    */
-  public StoredFirst(int members, Ballot initial, ViolationSink report) {
+  public StoredFirst(int members, Ballot initial, boolean deliversEarly, ViolationSink report) {
+    this.deliversEarly = deliversEarly;
     this.report = report;
     this.initial = initial;
     for (int node = 0; node <= members; node++) {
@@ -114,6 +120,9 @@ public final class StoredFirst implements Observer {
 
   @Override
   public void delivered(int node, Effect.Deliver delivery) {
+    if (deliversEarly) {
+      return;
+    }
     check(delivery.slot() < disks.get(node).deliveredBelow, node, delivery);
     if (delivery.outcome() == Execution.Outcome.EXECUTED) {
       Value value = delivery.value();

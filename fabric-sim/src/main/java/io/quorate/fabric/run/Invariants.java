@@ -11,6 +11,7 @@ import io.quorate.fabric.invariant.DecisionsKept;
 import io.quorate.fabric.invariant.EqualCheckpoints;
 import io.quorate.fabric.invariant.FreshReads;
 import io.quorate.fabric.invariant.HandOvers;
+import io.quorate.fabric.invariant.LeaderVotes;
 import io.quorate.fabric.invariant.LeaseRules;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.invariant.LostDisks;
@@ -43,6 +44,7 @@ final class Invariants {
 
   /**
    * @param group whose replicas are watched
+   * @param hasMachine true with state-machine delivery
    * @param serviceHosts names of the fabric's service hosts, in its order
    * @param naming tells requests apart by their datagrams and those of their answers
    * @param chosen is told when a value is chosen
@@ -54,6 +56,7 @@ final class Invariants {
    */
   Invariants(
       PaxosGroup group,
+      boolean hasMachine,
       List<String> serviceHosts,
       ViolationSink report,
       Function<byte[], String> naming,
@@ -75,13 +78,14 @@ final class Invariants {
                 answeredOnce,
                 logOrder));
     if (isPaxos) {
-      each.addAll(ofPaxos(group, chosen, handOversRequested, changes, report));
+      each.addAll(ofPaxos(group, hasMachine, chosen, handOversRequested, changes, report));
     }
     all = new Observers(each);
   }
 
   private List<Observer> ofPaxos(
       PaxosGroup group,
+      boolean hasMachine,
       ChosenValues.Listener chosen,
       boolean handOversRequested,
       ConfigurationLog changes,
@@ -101,11 +105,12 @@ final class Invariants {
       Ballot initial = new Ballot(0, group.members().indexOf(group.leader()) + 1);
       each.add(new EqualCheckpoints(report));
       each.add(new DecisionsKept(report));
-      each.add(new StoredFirst(group.members().size(), initial, report));
+      each.add(new StoredFirst(group.members().size(), initial, hasMachine, report));
       each.add(new LostDisks(changes, report));
     }
     if (group.durability() == Durability.VOLATILE) {
       each.add(new StaleIncarnationRules(changes, report));
+      each.add(new LeaderVotes(changes, new Observers(each)));
     }
     if (group.reads().path() != Reads.Path.LOG) {
       each.add(new FreshReads(report));

@@ -8,6 +8,7 @@ import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.SwitchWatcher;
+import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.fabric.trace.TraceEvent;
@@ -147,6 +148,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
 
   @Override
   public void booting(SimulatedInstance at) {
+    Journal journal = at.journal();
+    if (journal != null && journal.deliversEarly()) {
+      observer.resumed(at.node(), at.nextSlot());
+    }
     if (timeline.isOn()) {
       trace(at).booting();
     }

@@ -72,6 +72,7 @@ final class ServiceRun {
     this.invariants =
         new Invariants(
             serviceFabric.group(),
+            serviceFabric.service().delivery() == Service.Delivery.STATE_MACHINE,
             hosts,
             this::violated,
             context.scenario.application()::request,

@@ -18,7 +18,7 @@ class StoredFirstTest {
   private static final Value A = Value.of(7, 1, "a".getBytes(StandardCharsets.US_ASCII));
 
   private final Reports reports = new Reports();
-  private final StoredFirst observer = new StoredFirst(3, BOOT, reports::report);
+  private final StoredFirst observer = new StoredFirst(3, BOOT, false, reports::report);
 
   private void stored(StoreRecord... records) {
     observer.durable(2, List.of(records));

@@ -30,7 +30,7 @@ final class StoreBugs {
               .in(
                   "fabric/switchprogram/Journal",
                   "syncs++;",
-                  "syncs++; covered = waiting; until = end;"),
+                  "syncs++; covered = unsynced.size(); until = end;"),
           named(
                   "torn-end-accepted",
                   "The last record of a log is read although its end is missing.")

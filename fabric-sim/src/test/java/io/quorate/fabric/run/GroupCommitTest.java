@@ -46,7 +46,7 @@ final class GroupCommitTest {
     double alone = recordsInASync(under("wan-three-kv", 1));
     double crowd = recordsInASync(under("wan-three-kv", 40));
 
-    assertThat(alone).isLessThan(1.5);
+    assertThat(alone).as("a vote, and the delivery before it").isLessThan(2);
     assertThat(crowd).isGreaterThan(5 * alone);
   }
 

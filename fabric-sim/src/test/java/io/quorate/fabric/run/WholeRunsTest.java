@@ -60,9 +60,9 @@ class WholeRunsTest {
    */
   @ParameterizedTest
   @CsvSource({
-    "wan-three, e3619b9223ba0405",
-    "wan-three-kv, 7ea5169bdb2fb839",
-    "leaf-spine-five, 89b136530b7726c3"
+    "wan-three, 08381eb64da3dd40",
+    "wan-three-kv, 5db29114af3e6abe",
+    "leaf-spine-five, 608015d200ab5326"
   })
   void theDigestOfASmallScenarioIsPinned(String fabric, String digest) {
     String leader = TestFabrics.shipped(fabric).group().leader();

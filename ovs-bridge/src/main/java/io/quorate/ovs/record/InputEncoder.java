@@ -29,10 +29,13 @@ import java.util.Arrays;
 final class InputEncoder {
 
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
-  static final int FORMAT = 3;
+  static final int FORMAT = 4;
 
   /** Has no {@code SYNC_STARTED}: each step started the sync that it needed. */
   static final int OLDEST_FORMAT = 2;
+
+  /** Earlier formats were recorded with {@code ProgramRevision.FULL}. */
+  static final int FIRST_LEAN_FORMAT = 4;
 
   static final int BLOCK_HEADER_BYTES = 8;
   static final int BLOCK_BYTES = 1 << 16;

@@ -1,6 +1,7 @@
 package io.quorate.ovs.record;
 
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.switchprogram.ProgramRevision;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -111,6 +112,13 @@ public final class InputLogReader implements AutoCloseable {
   /** False for an older recording, which has no {@link Input.SyncStarted}. */
   public boolean recordsSyncStarts() {
     return parser.format() > InputEncoder.OLDEST_FORMAT;
+  }
+
+  /** The revision of the programs that made the recording. */
+  public ProgramRevision revision() {
+    return parser.format() >= InputEncoder.FIRST_LEAN_FORMAT
+        ? ProgramRevision.LEAN
+        : ProgramRevision.FULL;
   }
 
   /**

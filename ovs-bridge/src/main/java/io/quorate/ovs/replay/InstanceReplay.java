@@ -145,6 +145,7 @@ final class InstanceReplay implements AutoCloseable {
     machine =
         new InstanceMachine(
             position,
+            reader.revision(),
             started.seed(),
             started.incarnation(),
             position.isDurable() ? disk : null,

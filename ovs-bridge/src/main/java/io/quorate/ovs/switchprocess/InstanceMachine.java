@@ -10,6 +10,7 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
@@ -106,12 +107,26 @@ public final class InstanceMachine implements SwitchInstance.Driver {
       Registers registers,
       InstanceOutput output,
       Recorder recorder) {
+    this(position, ProgramRevision.LEAN, seed, incarnation, disk, registers, output, recorder);
+  }
+
+  /** As above, with the revision of a recording. */
+  public InstanceMachine(
+      Position position,
+      ProgramRevision revision,
+      long seed,
+      int incarnation,
+      @Nullable LogDisk disk,
+      Registers registers,
+      InstanceOutput output,
+      Recorder recorder) {
     this.output = output;
     this.recorder = recorder;
     this.node = position.node();
     Fabric fabric = position.serviceFabric();
     ReplicaFactory replicas =
-        new ReplicaFactory(fabric, position.serviceIndex(), new SeededRandom(seed));
+        new ReplicaFactory(fabric, position.serviceIndex(), new SeededRandom(seed))
+            .withRevision(revision);
     SwitchInstance.Setup setup =
         new SwitchInstance.Setup(
             new Directory(fabric), position.at(), replicas, null, replicas.valueBytesMax(), disk);

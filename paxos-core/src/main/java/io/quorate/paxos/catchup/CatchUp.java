@@ -3,6 +3,7 @@ package io.quorate.paxos.catchup;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.consensus.LeanVotes;
 import io.quorate.paxos.consensus.Learner;
 import io.quorate.paxos.consensus.Member;
 import io.quorate.paxos.consensus.Window;
@@ -55,6 +56,7 @@ public final class CatchUp {
   private final MemberIndex members;
   private final ActiveMembers activeMembers;
   private final Learner learner;
+  private final LeanVotes leanVotes;
   private final Receiver delivery;
   private final Window window;
   private final AppliedState appliedState;
@@ -113,6 +115,7 @@ public final class CatchUp {
     this.members = member.members();
     this.activeMembers = member.activeMembers();
     this.learner = member.learner();
+    this.leanVotes = member.leanVotes();
     this.window = member.window();
     this.counts = member.counts();
     this.delivery = delivery;
@@ -157,6 +160,17 @@ public final class CatchUp {
       chosenBelow = slot;
       informant = member;
     }
+  }
+
+  /**
+   * As {@link #chosenBelow}, for a heartbeat. With lean votes it is the first sign of a loss, which
+   * may then be a heartbeat interval old.
+   */
+  public void onHeartbeat(long slot, int leader) {
+    if (slot > learner.nextSlot() && !isBehind() && leanVotes.dependsOnLeader(learner.nextSlot())) {
+      askIn = Math.min(askIn, Math.max(2, patienceTicks() - config.timing().heartbeatTicks()));
+    }
+    chosenBelow(slot, leader);
   }
 
   /** Lagging by a round trip is normal; only a lasting backlog is repaired. */
@@ -221,6 +235,7 @@ public final class CatchUp {
     countFrom(learner.nextSlot());
     asked[members.indexOf(node)]++;
     awaited = node;
+    leanVotes.pause();
     slots.begin(learner.nextSlot());
     askIn = patienceTicks();
     askMore(node, out);

@@ -77,7 +77,9 @@ public final class Election {
     // A heartbeat from below the forgotten votes may come from a leader that was deposed long ago.
     long round = acceptor.hasForgotten(trust.chosenBelow()) ? 0 : trust.round();
     boolean granted = round == 0 || leadership.leaseGrant().give(ballot);
-    Ack ack = new Ack(ballot, learner.nextSlot(), round, granted, member.incarnations().get());
+    boolean lean = member.leanVotes().consents();
+    Ack ack =
+        new Ack(ballot, learner.nextSlot(), round, granted, member.incarnations().get(), lean);
     out.add(new Effect.Send(sender, ack));
     return true;
   }

@@ -14,6 +14,7 @@ public final class Followers {
   private int[] silentTicks;
 
   private final BitSet answered = new BitSet();
+  private final BitSet lean = new BitSet();
   private final int self;
   private final int patienceTicks;
 
@@ -42,6 +43,15 @@ public final class Followers {
     deliveredBelow[member] = Math.max(deliveredBelow[member], delivered);
   }
 
+  /** Notes whether the member's last answer consents to {@link LeanVotes}. */
+  void consent(int member, boolean toLean) {
+    lean.set(member, toLean);
+  }
+
+  boolean consentsToLean(int member) {
+    return lean.get(member);
+  }
+
   /** True unless the member with this index has been silent for too long. */
   public boolean isFollowing(int member) {
     return silentTicks[member] < patienceTicks;
@@ -54,6 +64,7 @@ public final class Followers {
 
   /** Discards the acknowledgements of a member's earlier incarnation. */
   void voidAcks(int member) {
+    lean.clear(member);
     deliveredBelow[member] = 0;
     answered.clear(member);
   }

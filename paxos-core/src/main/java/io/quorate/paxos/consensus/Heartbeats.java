@@ -117,6 +117,7 @@ public final class Heartbeats {
   public void onAck(@Nullable Leader leader, int member, Ack ack) {
     if (leader != null && leader.ballot().equals(ack.ballot())) {
       leader.followers().heard(member, ack.deliveredBelow());
+      leader.followers().consent(member, ack.lean());
       if (ack.known().of(members.self()) == incarnations.get().of(members.self())) {
         leader.rounds().echo(member, ack.round(), ack.pledged());
       }

@@ -26,6 +26,7 @@ public final class Leadership {
   private final Heartbeats heartbeats;
 
   private final LeaseGrant leaseGrant;
+  private final LeanVotes leanVotes;
 
   private @Nullable Leader leader;
   private @Nullable Candidate candidate;
@@ -50,6 +51,7 @@ public final class Leadership {
 
     this.config = member.config();
     this.leaseGrant = new LeaseGrant(config.reads().lease().ticks());
+    this.leanVotes = member.leanVotes();
     members.onGrowth(this::addMember);
   }
 
@@ -109,6 +111,7 @@ public final class Leadership {
 
   public void tick() {
     leaseGrant.tick();
+    leanVotes.tick();
     restTicks = Math.max(0, restTicks - 1);
     if (leader != null) {
       leader.rounds().tick();

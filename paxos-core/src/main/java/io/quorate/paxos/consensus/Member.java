@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * @param acceptor the promise and the votes
  * @param learner tallies and chosen values
  * @param window which slots and values fit in memory
+ * @param leanVotes who is told of a vote
  * @param records writes to the store
  * @param counts for the host
  * @param rulesHash of the settings that all members must share; leaders and candidates send it
@@ -33,6 +34,7 @@ public record Member(
     Acceptor acceptor,
     Learner learner,
     Window window,
+    LeanVotes leanVotes,
     Records records,
     Counts counts,
     int rulesHash,
@@ -62,6 +64,7 @@ public record Member(
         acceptor,
         learner,
         window,
+        new LeanVotes(config, members, configurations, active),
         records,
         counts,
         rulesHash,

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * Phase 2 and learning ("Paxos Made Simple", sections 2.2 and 2.3): the leader proposes a value for
  * a slot, each acceptor votes and tells every learner, and a value is chosen when a quorum has
  * voted for it in one ballot. That takes two message delays, and is all that happens while nothing
- * fails.
+ * fails. {@link LeanVotes} leaves out the messages that nobody needs then.
  */
 public final class Phase2 {
 
@@ -26,6 +26,7 @@ public final class Phase2 {
   private final Learner learner;
   private final Window window;
   private final Supplier<Incarnations> incarnations;
+  private final LeanVotes leanVotes;
   private final Records records;
   private final Leadership leadership;
 
@@ -38,15 +39,16 @@ public final class Phase2 {
     this.learner = member.learner();
     this.window = member.window();
     this.incarnations = member.incarnations();
+    this.leanVotes = member.leanVotes();
     this.records = member.records();
     this.leadership = leadership;
   }
 
   /** <b>Phase 2a</b>: sends ACCEPT, and votes. {@link Proposer} picks the slot and the value. */
-  void propose(Ballot ballot, long slot, Value value, EffectSink out) {
+  void propose(Ballot ballot, long slot, Value value, boolean isLean, EffectSink out) {
     assert !acceptor.refuses(ballot) : "a leader whose own acceptor has promised above " + ballot;
-    out.add(new Effect.Broadcast(new Accept(ballot, slot, value)));
-    vote(ballot, slot, value, out);
+    out.add(new Effect.Broadcast(new Accept(ballot, slot, value, isLean)));
+    vote(ballot, slot, value, isLean, out);
   }
 
   /**
@@ -64,19 +66,27 @@ public final class Phase2 {
     }
     acceptor.promiseAndStore(ballot, out);
     leadership.follow(ballot, out);
-    vote(ballot, slot, accept.value(), out);
+    if (accept.lean() && leanVotes.isAcceptAVote()) {
+      learner.learn(members.indexOf(sender), ballot, slot);
+    }
+    vote(ballot, slot, accept.value(), accept.lean(), out);
   }
 
   /**
    * Votes and sends LEARN, also for a repeated ACCEPT, since the first LEARN may be lost. A member
    * that is not an acceptor of the slot only keeps the value.
    */
-  private void vote(Ballot ballot, long slot, Value value, EffectSink out) {
+  private void vote(Ballot ballot, long slot, Value value, boolean isLean, EffectSink out) {
     if (acceptor.vote(ballot, slot, value)) {
       records.voted(ballot, slot, value, out);
     }
     if (configurations.at(slot).isAcceptor(members.selfIndex())) {
-      out.add(new Effect.Broadcast(new Learn(ballot, slot, incarnations.get())));
+      Learn vote = new Learn(ballot, slot, incarnations.get());
+      if (isLean) {
+        leanVotes.send(vote, out);
+      } else {
+        out.add(new Effect.Broadcast(vote));
+      }
     }
     learn(members.selfIndex(), ballot, slot);
   }

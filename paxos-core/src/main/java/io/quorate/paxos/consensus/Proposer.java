@@ -22,6 +22,7 @@ public final class Proposer {
   private final Acceptor acceptor;
   private final Learner learner;
   private final Window window;
+  private final LeanVotes leanVotes;
   private final Counts counts;
   private final Leadership leadership;
   private final Phase2 phase2;
@@ -34,6 +35,7 @@ public final class Proposer {
     this.acceptor = member.acceptor();
     this.learner = member.learner();
     this.window = member.window();
+    this.leanVotes = member.leanVotes();
     this.counts = member.counts();
     this.leadership = leadership;
     this.phase2 = phase2;
@@ -79,7 +81,8 @@ public final class Proposer {
     if (value.isChange()) {
       leader.proposesChange(slot);
     }
-    phase2.propose(leader.ballot(), slot, value, out);
+    boolean isLean = leanVotes.areAgreed(leader.followers());
+    phase2.propose(leader.ballot(), slot, value, isLean, out);
   }
 
   /**

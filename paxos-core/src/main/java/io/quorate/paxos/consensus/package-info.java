@@ -28,6 +28,7 @@
  *   <li>Time is counted in ticks, whose length the host decides.
  *   <li>LEARN carries no value. A learner takes it from an ACCEPT or from its own vote, of the
  *       chosen ballot or a higher one, and otherwise requests it.
+ *   <li>With {@code LeanVotes}, a vote goes only to the learners that need it.
  *   <li>A promise comes page by page, so that a long history neither floods a link nor starts again
  *       when one frame is lost.
  *   <li>The log is a ring. An index is reused only below the watermark, which a member of every

@@ -46,8 +46,19 @@ public sealed interface Message {
   /** A client's question to the leader, which changes nothing and takes no slot. */
   record Read(Value query) implements Message {}
 
-  /** Phase 2a: the owner of the ballot proposes the value for the slot. */
-  record Accept(Ballot ballot, long slot, Value value) implements Message {}
+  /**
+   * Phase 2a: the owner of the ballot proposes the value for the slot.
+   *
+   * @param lean votes go only to the members that need them; in a volatile group this message is
+   *     also its sender's vote
+   */
+  record Accept(Ballot ballot, long slot, Value value, boolean lean) implements Message {
+
+    /** A proposal whose votes go to every member. */
+    public Accept(Ballot ballot, long slot, Value value) {
+      this(ballot, slot, value, false);
+    }
+  }
 
   /** Phase 2b: the sender voted in this ballot for this slot; the value stays with the voters. */
   record Learn(Ballot ballot, long slot, Incarnations known) implements Message {
@@ -82,9 +93,22 @@ public sealed interface Message {
    * @param round as in the TRUST that is answered
    * @param pledged false if the sender is bound to another leader, and this one may build no lease
    *     on the answer
+   * @param lean the sender consents to lean proposals ({@link Accept#lean})
    */
-  record Ack(Ballot ballot, long deliveredBelow, long round, boolean pledged, Incarnations known)
+  record Ack(
+      Ballot ballot,
+      long deliveredBelow,
+      long round,
+      boolean pledged,
+      Incarnations known,
+      boolean lean)
       implements Message {
+
+    /** From a member that wants every vote. */
+    public Ack(
+        Ballot ballot, long deliveredBelow, long round, boolean pledged, Incarnations known) {
+      this(ballot, deliveredBelow, round, pledged, known, false);
+    }
 
     /** Grants the lease, with an empty incarnation vector. */
     public Ack(Ballot ballot, long deliveredBelow, long round) {

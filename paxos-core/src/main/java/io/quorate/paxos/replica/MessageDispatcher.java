@@ -55,7 +55,7 @@ final class MessageDispatcher {
       case Accept _, Learn _ -> throw new AssertionError("of phase 2");
       case Trust trust -> {
         if (election.onTrust(sender, trust, out)) {
-          catchUp.chosenBelow(trust.chosenBelow(), index);
+          catchUp.onHeartbeat(trust.chosenBelow(), index);
         }
       }
       case Prepare prepare -> parts.phase1.onPrepare(sender, prepare, out);

@@ -68,7 +68,12 @@ public final class Decoder {
     return switch (type) {
       case JOIN -> join(type, bytes, at, slot);
       case ACCEPT ->
-          frame(type, bytes, at, new Message.Accept(ballot(bytes, at), slot, value(bytes, at)));
+          frame(
+              type,
+              bytes,
+              at,
+              new Message.Accept(
+                  ballot(bytes, at), slot, value(bytes, at), Layout.isLean(bytes, at)));
       case LEARN -> frame(type, bytes, at, new Message.Learn(ballot(bytes, at), slot, known));
       case TRUST -> trust(type, bytes, at, slot);
       case ACK -> ack(type, bytes, at, slot, known);
@@ -166,7 +171,12 @@ public final class Decoder {
     long round = field & ~Layout.NOT_PLEDGED;
     return round == 0 && !pledged
         ? new Malformed("lease refused without a read round")
-        : frame(type, bytes, at, new Message.Ack(ballot(bytes, at), slot, round, pledged, known));
+        : frame(
+            type,
+            bytes,
+            at,
+            new Message.Ack(
+                ballot(bytes, at), slot, round, pledged, known, Layout.isLean(bytes, at)));
   }
 
   private static Decoded prepare(EtherType type, byte[] bytes, int at, long slot) {

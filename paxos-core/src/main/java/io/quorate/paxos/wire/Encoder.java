@@ -116,6 +116,7 @@ public final class Encoder {
       case Message.Accept m -> {
         ballot(m.ballot(), bytes, at);
         put64(bytes, at + Layout.SLOT, m.slot());
+        Layout.putLean(bytes, at, m.lean());
         value(m.value(), bytes, at);
       }
       case Message.Learn m -> {
@@ -135,6 +136,7 @@ public final class Encoder {
         put64(bytes, at + Layout.SLOT, m.deliveredBelow());
         Vectors.write(m.known(), bytes, at);
         put64(bytes, at + Layout.READ_ROUND, m.round() | (m.pledged() ? 0 : Layout.NOT_PLEDGED));
+        Layout.putLean(bytes, at, m.lean());
       }
       case Message.Canvass m -> {
         ballot(m.ballot(), bytes, at);

@@ -33,7 +33,21 @@ public final class InPlace {
   /** As above, in a group that has a cluster id. */
   public static void clientToAccept(
       byte[] bytes, int at, int clusterId, int sender, int incarnation, Ballot ballot, long slot) {
+    clientToAccept(bytes, at, clusterId, sender, incarnation, ballot, slot, false);
+  }
+
+  /** As above, for a proposal that may be lean. */
+  public static void clientToAccept(
+      byte[] bytes,
+      int at,
+      int clusterId,
+      int sender,
+      int incarnation,
+      Ballot ballot,
+      long slot,
+      boolean lean) {
     from(bytes, at, sender, incarnation);
+    Layout.putLean(bytes, at, lean);
     ClusterField.write(EtherType.ACCEPT, clusterId, bytes, at);
     put32(bytes, at + Layout.ROUND, ballot.round());
     put16(bytes, at + Layout.NODE, ballot.node());

@@ -51,6 +51,9 @@ final class Layout {
   /** In a JOIN and a RECOVER, and echoed in a RECOVERED. */
   static final int NONCE = AUX + 4;
 
+  /** In an ACCEPT and an ACK, the lowest bit of this byte; older releases ignore it. */
+  private static final int LEAN = AUX + 7;
+
   static final int AUTH = 52;
   static final int CRC = 60;
   static final int HEADER_BYTES = MessageSizes.HEADER;
@@ -111,6 +114,14 @@ final class Layout {
 
   static boolean hasFlag(byte[] bytes, int at, int flag) {
     return (bytes[at + FLAGS] & flag) != 0;
+  }
+
+  static boolean isLean(byte[] bytes, int at) {
+    return (bytes[at + LEAN] & 1) != 0;
+  }
+
+  static void putLean(byte[] bytes, int at, boolean lean) {
+    bytes[at + LEAN] = (byte) (lean ? 1 : 0);
   }
 
   /** Where the value begins in the frame whose header begins at {@code at}. */

@@ -210,6 +210,11 @@ public final class Invariants implements Watcher {
     if (message instanceof Message.Accept accept) {
       promises.proposes(node, accept);
       choice.proposed(node, accept);
+      if (isVolatile && accept.lean() && terms.isAcceptor(node, accept.slot())) {
+        Message.Learn vote = new Message.Learn(accept.ballot(), accept.slot());
+        promises.voted(node, vote);
+        choice.voted(node, vote);
+      }
     } else if (message instanceof Message.Learn learn) {
       promises.voted(node, learn);
       choice.voted(node, learn);

@@ -77,6 +77,7 @@ record Knobs(
             .succession(succession(members, random))
             .framed(random.nextInt(4) == 0);
     setup.stepBytes(setup.seed % 2 == 0 ? 1 << 16 : 40);
+    setup.leanVotes(setup.seed % 3 != 0);
     setup.clusterId(setup.seed % 5 == 0 ? 0 : (int) setup.seed);
     boolean changing = members > 2 && small && random.nextInt(3) == 0;
     if (changing) {

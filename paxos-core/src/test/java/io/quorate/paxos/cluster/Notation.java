@@ -26,7 +26,8 @@ final class Notation {
       case Message.Join m -> " delivered below " + m.deliveredBelow();
       case Message.Client m -> " " + of(m.value());
       case Message.Read m -> " " + of(m.query());
-      case Message.Accept m -> " " + m.ballot() + " slot " + m.slot() + " " + of(m.value());
+      case Message.Accept m ->
+          " " + m.ballot() + " slot " + m.slot() + " " + of(m.value()) + (m.lean() ? ", lean" : "");
       case Message.Learn m -> " " + m.ballot() + " slot " + m.slot() + known(m.known());
       case Message.Trust m ->
           " "

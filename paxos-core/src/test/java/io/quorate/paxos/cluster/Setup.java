@@ -45,6 +45,7 @@ public final class Setup {
   int clusterId;
 
   boolean framed;
+  boolean leanVotes;
   long seed = 1;
 
   private Setup(int members) {
@@ -159,6 +160,11 @@ public final class Setup {
     return this;
   }
 
+  public Setup leanVotes(boolean wanted) {
+    leanVotes = wanted;
+    return this;
+  }
+
   public Setup clusterId(int id) {
     clusterId = id;
     return this;
@@ -198,6 +204,7 @@ public final class Setup {
             .withStepBytes(stepBytes),
         durability,
         succession,
-        new ReadRules(readsMax, lease));
+        new ReadRules(readsMax, lease),
+        leanVotes);
   }
 }

@@ -199,4 +199,9 @@ final class Terms {
     }
     return members;
   }
+
+  boolean isAcceptor(int node, long slot) {
+    Term term = at(slot);
+    return term != null && term.acceptors().get(node);
+  }
 }

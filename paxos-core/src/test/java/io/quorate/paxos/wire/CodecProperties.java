@@ -111,7 +111,8 @@ final class CodecProperties {
   @Property(seed = "1")
   void aClientBecomesAnAcceptInPlaceAsIfItHadBeenEncoded(
       @ForAll Envelope accept, @ForAll @IntRange(max = 20) int before) {
-    if (accept.message() instanceof Message.Accept(Ballot ballot, long slot, Value value)
+    if (accept.message()
+            instanceof Message.Accept(Ballot ballot, long slot, Value value, boolean lean)
         && !value.isNoop()
         && !value.isBatch()
         && !value.isChange()) {
@@ -122,7 +123,14 @@ final class CodecProperties {
       Encoder.encode(accept, expected, before);
 
       InPlace.clientToAccept(
-          frame, before, accept.clusterId(), accept.sender(), accept.incarnation(), ballot, slot);
+          frame,
+          before,
+          accept.clusterId(),
+          accept.sender(),
+          accept.incarnation(),
+          ballot,
+          slot,
+          lean);
 
       assertThat(frame).isEqualTo(expected);
     }
@@ -133,7 +141,8 @@ final class CodecProperties {
       @ForAll Envelope accept,
       @ForAll("knowns") Incarnations known,
       @ForAll @IntRange(max = 0xFFFF) int voter) {
-    if (accept.message() instanceof Message.Accept(Ballot ballot, long slot, Value value)) {
+    if (accept.message()
+        instanceof Message.Accept(Ballot ballot, long slot, Value value, boolean _)) {
       Message learn = new Message.Learn(ballot, slot, known);
       byte[] bytes = Encoder.encode(accept);
       byte[] frame = Arrays.copyOf(bytes, Math.max(bytes.length, Encoder.length(learn)));

@@ -166,11 +166,18 @@ final class Envelopes extends DomainContextBase {
             .as(Message.Join::new),
         clientValues(200).map(Message.Client::new),
         clientValues(200).map(Message.Read::new),
-        Combinators.combine(ballots(), slots(), values(200)).as(Message.Accept::new),
+        Combinators.combine(ballots(), slots(), values(200), Arbitraries.of(true, false))
+            .as(Message.Accept::new),
         Combinators.combine(ballots(), slots(), knowns()).as(Message.Learn::new),
         Combinators.combine(ballots(), slots(), slots(), slots()).as(Message.Trust::new),
-        Combinators.combine(ballots(), slots(), slots(), Arbitraries.of(true, false), knowns())
-            .filter((ballot, below, round, pledged, known) -> pledged || round > 0)
+        Combinators.combine(
+                ballots(),
+                slots(),
+                slots(),
+                Arbitraries.of(true, false),
+                knowns(),
+                Arbitraries.of(true, false))
+            .filter((ballot, below, round, pledged, known, lean) -> pledged || round > 0)
             .as(Message.Ack::new),
         Combinators.combine(slots(), Arbitraries.integers(), Arbitraries.integers())
             .as(Message.Recover::new),
