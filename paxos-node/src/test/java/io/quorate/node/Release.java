@@ -14,12 +14,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** Builds the nodes of a release from the Git history. */
+/** Builds the nodes or the core of a release from the Git history. */
 final class Release {
 
   private static final Path ROOT =
       Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath().normalize();
   private static final String SERVER = "paxos-node/src/test/java/io/quorate/node/MapServer.java";
+  private static final List<String> CORE =
+      Stream.of(
+              "Replica",
+              "Bootstrap",
+              "machine/KeyValueMachine",
+              "store/LogReader",
+              "wire/Decoder",
+              "wire/Encoder")
+          .map("paxos-core/src/main/java/io/quorate/paxos/%s.java"::formatted)
+          .toList();
   private static final List<String> SOURCES =
       List.of(
           "paxos-node/src/main/java",
@@ -36,6 +46,17 @@ final class Release {
    * the test if the commit is not at hand.
    */
   static String build(String commit, Path folder) throws IOException, InterruptedException {
+    return compile(commit, folder, List.of(SERVER));
+  }
+
+  /** Compiles the release's replica, codecs and key-value machine, and returns their folder. */
+  static Path buildCore(String commit, Path folder) throws IOException, InterruptedException {
+    compile(commit, folder, CORE);
+    return folder.resolve("classes");
+  }
+
+  private static String compile(String commit, Path folder, List<String> files)
+      throws IOException, InterruptedException {
     Path archive = folder.resolve("sources.tar");
     assumeTrue(
         run(
@@ -50,17 +71,19 @@ final class Release {
             Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(Release::isLibrary));
     String sources = pathOf(SOURCES.stream().map(each -> folder.resolve(each).toString()));
-    String[] options = {
-      "-proc:none",
-      "-nowarn",
-      "-d",
-      classes,
-      "-cp",
-      libraries,
-      "-sourcepath",
-      sources,
-      folder.resolve(SERVER).toString()
-    };
+    String[] options =
+        Stream.concat(
+                Stream.of(
+                    "-proc:none",
+                    "-nowarn",
+                    "-d",
+                    classes,
+                    "-cp",
+                    libraries,
+                    "-sourcepath",
+                    sources),
+                files.stream().map(each -> folder.resolve(each).toString()))
+            .toArray(String[]::new);
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, options)).isZero();
     return pathOf(Stream.of(classes, libraries));
   }

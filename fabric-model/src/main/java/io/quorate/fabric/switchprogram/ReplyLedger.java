@@ -131,16 +131,16 @@ final class ReplyLedger {
       return Ruling.LATE;
     }
     String content = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
-    return add(senderOf[host], new Answer(session, content));
+    return add(host, new Answer(session, content));
   }
 
-  private Ruling add(int sender, Answer answer) {
+  private Ruling add(int host, Answer answer) {
     Tally tally = answers.get(answer);
     if (tally == null) {
       tally = new Tally(senders);
       answers.put(answer, tally);
     }
-    long times = ++tally.sent[sender];
+    long times = ++tally.sent[senderOf[host]];
     if (times > tally.most) {
       tally.most = times;
       count++;
