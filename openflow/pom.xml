@@ -85,14 +85,14 @@
           </archive>
         </configuration>
         <executions>
-          <!-- For the tests of ovs-bridge. -->
+          <!-- For the tests of ovs-bridge, controller and cli. -->
           <execution>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <includes>
-                <include>io/quorate/ovs/DummyOvs*</include>
+                <include>io/quorate/ovs/Dummy*</include>
               </includes>
             </configuration>
           </execution>

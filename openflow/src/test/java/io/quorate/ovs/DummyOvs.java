@@ -35,8 +35,7 @@ public final class DummyOvs implements AutoCloseable {
 
   private void begin() throws IOException {
     tool("ovsdb-tool", "create", "conf.db", "/usr/share/openvswitch/vswitch.ovsschema");
-    database = daemon("ovsdb-server", "conf.db", "--remote=punix:" + databaseSocket().getPath());
-    await(databaseSocket().getPath());
+    startDatabase();
     tool("ovs-vsctl", "--no-wait", "init");
     startVswitchd();
   }
@@ -141,7 +140,15 @@ public final class DummyOvs implements AutoCloseable {
   }
 
   private void startDatabase() throws IOException {
-    database = daemon("ovsdb-server", "conf.db", "--remote=punix:" + databaseSocket().getPath());
+    database =
+        daemon(
+            "ovsdb-server",
+            "conf.db",
+            "--remote=punix:" + databaseSocket().getPath(),
+            "--remote=db:Open_vSwitch,Open_vSwitch,manager_options",
+            "--private-key=db:Open_vSwitch,SSL,private_key",
+            "--certificate=db:Open_vSwitch,SSL,certificate",
+            "--ca-cert=db:Open_vSwitch,SSL,ca_cert");
     await(databaseSocket().getPath());
   }
 

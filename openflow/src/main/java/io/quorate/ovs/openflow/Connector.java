@@ -118,12 +118,19 @@ final class Connector {
     }
     OpenFlowConnection made = new OpenFlowConnection(settings.versions(), events::hear);
     ChannelFuture connecting =
-        Sockets.connect(to, (int) settings.timeout().toMillis(), () -> handlers(made, settings));
+        Sockets.connect(
+            to,
+            (int) settings.timeout().toMillis(),
+            settings.tls(),
+            () -> handlers(made, settings));
     var _ =
         connecting.addListener(
             done -> {
               if (!done.isSuccess()) {
                 unreachable = String.valueOf(done.cause().getMessage());
+                if (!settings.reconnects()) {
+                  first.completeExceptionally(done.cause());
+                }
                 dialLater();
               }
             });
@@ -154,7 +161,9 @@ final class Connector {
    * while it reconfigures a bridge.
    */
   private void lost(OpenFlowException why) {
-    if (why instanceof ConnectionClosedException && closures++ < EARLY_CLOSES_MAX) {
+    if (settings.reconnects()
+        && why instanceof ConnectionClosedException
+        && closures++ < EARLY_CLOSES_MAX) {
       dialLater();
       return;
     }
@@ -173,7 +182,7 @@ final class Connector {
   private void dialUnlessClosed() {
     synchronized (lock) {
       putOff = cut;
-      if (closed || cut) {
+      if (closed || cut || !settings.reconnects()) {
         return;
       }
     }

@@ -81,6 +81,7 @@ final class MessageCodec {
       }
       case OpenFlowMessage.GroupMod mod -> groupMod(out, mod);
       case OpenFlowMessage.MeterMod mod -> meterMod(out, mod);
+      case OpenFlowMessage.RoleRequest request -> roleRequest(out, request);
       case OpenFlowMessage.BarrierRequest _ -> old ? 18 : 20;
       case OpenFlowMessage.StatisticsRequest(OpenFlowMessage.Statistics of) ->
           old ? ask10(out) : ask13(out, of);
@@ -174,6 +175,20 @@ final class MessageCodec {
     return 29;
   }
 
+  private int roleRequest(ByteBuf out, OpenFlowMessage.RoleRequest request) {
+    requireNew("roles with generations");
+    ControllerRole role = request.role();
+    int number =
+        switch (role) {
+          case null -> 0;
+          case EQUAL -> 1;
+          case MASTER -> 2;
+          case SLAVE -> 3;
+        };
+    out.writeInt(number).writeZero(4).writeLong(request.generation());
+    return 24;
+  }
+
   /** Nicira's flow statistics request, the only multipart request that we use in 1.0. */
   private static int ask10(ByteBuf out) {
     out.writeShort(VENDOR_STATISTICS).writeShort(0).writeInt(ActionWriter.NICIRA).writeZero(8);
@@ -235,6 +250,10 @@ final class MessageCodec {
       case 19 -> old ? new OpenFlowMessage.BarrierReply() : statistics(in);
       case 11 -> old ? new OpenFlowMessage.Unknown(type) : flows.readRemoved(in);
       case 21 -> old ? new OpenFlowMessage.Unknown(type) : new OpenFlowMessage.BarrierReply();
+      case 25 ->
+          old
+              ? new OpenFlowMessage.Unknown(type)
+              : new OpenFlowMessage.RoleReply(in.skipBytes(8).readLong());
       default -> new OpenFlowMessage.Unknown(type);
     };
   }

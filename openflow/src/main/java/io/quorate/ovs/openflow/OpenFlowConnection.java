@@ -8,10 +8,12 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +33,14 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private final Map<Integer, PendingRequest> pending = new HashMap<>();
 
   private @Nullable Channel channel;
+  private volatile @Nullable SocketAddress peer;
   private @Nullable MessageCodec codec;
   private @Nullable OpenFlowException reason;
   private int lastXid;
+
+  /** Pending parts of bundles. They have no limit, because their caller waits for them. */
+  private int bundled;
+
   private boolean probing;
 
   /** {@code unasked} receives asynchronous messages on the connection's thread. */
@@ -54,6 +61,10 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   OpenFlowVersion version() {
     return greeted.join();
+  }
+
+  SocketAddress peer() {
+    return Objects.requireNonNull(peer);
   }
 
   void close(String why) {
@@ -118,7 +129,8 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     run(
         answer,
         () -> {
-          demandRoom(first.size() + 1);
+          demandRoom(1);
+          bundled += first.size();
           List<PendingRequest.Refusal> refusals = new ArrayList<>();
           List<Integer> xids = new ArrayList<>();
           for (int i = 0; i < first.size(); i++) {
@@ -135,6 +147,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
                   .whenComplete(
                       (later, failure) -> {
                         xids.forEach(pending::remove);
+                        bundled -= first.size();
                         if (failure == null) {
                           refusals.addAll(later);
                           answer.complete(refusals);
@@ -177,7 +190,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   /** Checked before sending, because only a barrier clears pending requests. */
   private void demandRoom(int more) {
-    if (pending.size() + more > PENDING_MAX) {
+    if (pending.size() - bundled + more > PENDING_MAX) {
       throw new OpenFlowException(
           "more than " + PENDING_MAX + " requests are waiting for the switch");
     }
@@ -209,7 +222,12 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
         out.release();
       }
     }
-    var _ = open.writeAndFlush(out);
+    var _ = open.write(out);
+    // The parts of a bundle leave together with the barrier behind them.
+    if (!(message instanceof OpenFlowMessage.BundleAdd
+        || message instanceof OpenFlowMessage.BundleControl)) {
+      open.flush();
+    }
   }
 
   // ---------------------------------------------------------------- the connection
@@ -221,6 +239,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
+    peer = context.channel().remoteAddress();
     int bitmap = 0;
     int highest = 0;
     for (OpenFlowVersion version : versions) {

@@ -1,53 +1,48 @@
 package io.quorate.ovs.openflow;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
-import io.quorate.ovs.peer.Sockets;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.quorate.ovs.peer.ListeningSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.UnixDomainSocketAddress;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The controller's side: switches connect to it, as {@code ovs-vsctl set-controller} tells them. A
- * switch that reconnects is the same {@link OpenFlowSwitch}, known by its datapath id.
+ * switch that reconnects is the same {@link OpenFlowSwitch}, known by its datapath id, unless the
+ * settings are {@link SwitchSettings#withoutReconnection}.
  */
 public final class OpenFlowListener implements AutoCloseable {
-  private static final int CONNECTIONS_MAX = 1024;
+  private static final int EARLY_EVENTS_MAX = 1024;
 
   private final SwitchSettings settings;
   private final Consumer<OpenFlowSwitch> arrivals;
   private final Events announcements = new Events("openflow controller");
-  private final AtomicInteger connections = new AtomicInteger();
+  private final ListeningSocket socket;
 
   /** A switch that is known, and what its connections are handed to. */
   private record Known(
       OpenFlowSwitch known, Connector connector, Events events, AtomicBoolean announced) {}
 
   private final Map<Long, Known> switches = new TreeMap<>();
-  private @Nullable Channel listening;
   private boolean closed;
 
   private OpenFlowListener(SwitchSettings settings, Consumer<OpenFlowSwitch> arrivals) {
     this.settings = settings;
     this.arrivals = arrivals;
+    this.socket = new ListeningSocket(settings.tls(), this::accept);
   }
 
   /**
-   * Begins to listen on a loopback address or a unix domain socket.
+   * Begins to listen on a loopback address or a unix domain socket; with TLS, on any address.
    *
    * @param arrivals is given each switch when it connects for the first time, on a thread on which
    *     it may send requests to the switch
@@ -55,12 +50,7 @@ public final class OpenFlowListener implements AutoCloseable {
    */
   public static OpenFlowListener listen(
       SocketAddress address, SwitchSettings settings, Consumer<OpenFlowSwitch> arrivals) {
-    boolean local =
-        address instanceof UnixDomainSocketAddress
-            || (address instanceof InetSocketAddress internet
-                && internet.getAddress() != null
-                && internet.getAddress().isLoopbackAddress());
-    if (!local) {
+    if (settings.tls() == null && !ListeningSocket.isLocal(address)) {
       throw new OpenFlowException(
           address
               + " is reachable from other machines; listen on a loopback address, or allow it"
@@ -70,17 +60,13 @@ public final class OpenFlowListener implements AutoCloseable {
   }
 
   /**
-   * As {@link #listen}, also on addresses that others can reach: nothing there is authenticated.
+   * As {@link #listen}, also on addresses that others can reach: without TLS nothing there is
+   * authenticated.
    */
   public static OpenFlowListener listenAnywhere(
       SocketAddress address, SwitchSettings settings, Consumer<OpenFlowSwitch> arrivals) {
     OpenFlowListener listener = new OpenFlowListener(settings, arrivals);
-    ChannelFuture bound = Sockets.listen(address, listener::accept).awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      throw new OpenFlowException(
-          "cannot listen on " + address + ": " + bound.cause().getMessage(), bound.cause());
-    }
-    listener.listening = bound.channel();
+    listener.socket.bind(address, OpenFlowException::new);
     return listener;
   }
 
@@ -90,14 +76,15 @@ public final class OpenFlowListener implements AutoCloseable {
   }
 
   public SocketAddress address() {
-    Channel channel = listening;
-    if (channel == null) {
-      throw new IllegalStateException("not listening");
-    }
-    return channel.localAddress();
+    return socket.address();
   }
 
-  private ChannelHandler[] accept() {
+  /** Tells in one line of each connection that ends during its handshake; must not block. */
+  public void onRefusal(Consumer<String> lines) {
+    socket.onRefusal(lines);
+  }
+
+  private ChannelHandler[] accept(Channel channel) {
     AtomicReference<@Nullable Known> owner = new AtomicReference<>();
     List<OpenFlowMessage> early = new ArrayList<>();
     OpenFlowConnection connection =
@@ -107,16 +94,21 @@ public final class OpenFlowListener implements AutoCloseable {
               Known known = owner.get();
               if (known != null) {
                 known.events().hear(message);
-              } else if (early.size() < CONNECTIONS_MAX) {
+              } else if (early.size() < EARLY_EVENTS_MAX) {
                 early.add(message);
               }
             });
-    var _ = connection.ended().thenAccept(why -> connections.decrementAndGet());
-    if (connections.incrementAndGet() > CONNECTIONS_MAX) {
-      var _ = connection.greeted().thenAccept(version -> connection.close("too many switches"));
-      return Connector.handlers(connection, settings);
-    }
-    var _ = connection.greeted().thenAccept(version -> introduce(connection, owner, early));
+    var _ =
+        connection
+            .greeted()
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    introduce(connection, owner, early);
+                  } else {
+                    socket.refused(channel, failure);
+                  }
+                });
     return Connector.handlers(connection, settings);
   }
 
@@ -158,7 +150,9 @@ public final class OpenFlowListener implements AutoCloseable {
     Connector connector = Connector.waiting(settings, events);
     OpenFlowSwitch arrived = new OpenFlowSwitch(settings, events, connector);
     Known made = new Known(arrived, connector, events, new AtomicBoolean());
-    switches.put(datapathId, made);
+    if (settings.reconnects()) {
+      switches.put(datapathId, made);
+    }
     return made;
   }
 
@@ -169,18 +163,7 @@ public final class OpenFlowListener implements AutoCloseable {
       closed = true;
       known = List.copyOf(switches.values());
     }
-    Channel channel = listening;
-    if (channel != null) {
-      SocketAddress address = channel.localAddress();
-      var _ = channel.close().awaitUninterruptibly();
-      if (address instanceof UnixDomainSocketAddress unix) {
-        try {
-          Files.deleteIfExists(unix.getPath());
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-      }
-    }
+    socket.close();
     known.forEach(one -> one.known().close());
     announcements.close();
   }

@@ -1,6 +1,7 @@
 package io.quorate.ovs.openflow;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The OpenFlow messages that a controller sends or receives. */
 sealed interface OpenFlowMessage {
@@ -56,6 +57,9 @@ sealed interface OpenFlowMessage {
     }
   }
 
+  /** Without a role it changes nothing, and only asks for the reply. */
+  record RoleRequest(@Nullable ControllerRole role, long generation) implements OpenFlowMessage {}
+
   record BarrierRequest() implements OpenFlowMessage {}
 
   record StatisticsRequest(Statistics of) implements OpenFlowMessage {}
@@ -103,6 +107,9 @@ sealed interface OpenFlowMessage {
   record PortStatus(SwitchListener.PortChange change, SwitchPort port) implements OpenFlowMessage {}
 
   record FlowRemovedEvent(SwitchListener.FlowRemoved removed) implements OpenFlowMessage {}
+
+  /** The generation is −1 while the switch has seen none. */
+  record RoleReply(long generation) implements OpenFlowMessage {}
 
   record BarrierReply() implements OpenFlowMessage {}
 

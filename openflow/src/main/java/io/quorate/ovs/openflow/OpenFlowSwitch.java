@@ -6,6 +6,7 @@ import io.quorate.ovs.peer.Sockets;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * configured time-out, or at once while disconnected.
  */
 public final class OpenFlowSwitch implements AutoCloseable {
+
+  private static final int ROLE_REQUEST_FAILED = 11;
+  private static final int STALE = 0;
 
   private record Wanted(SwitchTables tables, Scope scope) {}
 
@@ -78,6 +82,41 @@ public final class OpenFlowSwitch implements AutoCloseable {
    */
   public void setControllerId(int id) {
     send(new OpenFlowMessage.ControllerId(id), "a controller id");
+  }
+
+  /**
+   * Asks for a role, which lasts as long as the connection; needs OpenFlow 1.3.
+   *
+   * @param generation counts the changes of master, so that a former one cannot come back
+   * @return false if the switch has seen a later generation
+   */
+  public boolean requestRole(ControllerRole role, long generation) {
+    OpenFlowConnection connection = connector.connection();
+    List<OpenFlowMessage> request = List.of(new OpenFlowMessage.RoleRequest(role, generation));
+    List<PendingRequest.Refusal> refusals = await(connection.tell(request), "a role request");
+    if (refusals.stream()
+        .anyMatch(
+            each -> each.error().type() == ROLE_REQUEST_FAILED && each.error().code() == STALE)) {
+      return false;
+    }
+    demandNone(refusals, "a role request", connection);
+    return true;
+  }
+
+  /** The latest generation of a master or slave; empty if there was none since the switch began. */
+  public OptionalLong generation() {
+    OpenFlowMessage request = new OpenFlowMessage.RoleRequest(null, 0);
+    OpenFlowMessage answer =
+        await(connector.connection().ask("a role request", request), "a role request");
+    if (answer instanceof OpenFlowMessage.RoleReply(long generation)) {
+      return generation == -1 ? OptionalLong.empty() : OptionalLong.of(generation);
+    }
+    throw new OpenFlowException("the switch answered a role request with " + answer);
+  }
+
+  /** The switch's end of the connection. */
+  public SocketAddress peer() {
+    return connector.connection().peer();
   }
 
   public boolean isConnected() {
@@ -295,7 +334,11 @@ public final class OpenFlowSwitch implements AutoCloseable {
 
   private void send(OpenFlowMessage message, String what) {
     OpenFlowConnection connection = connector.connection();
-    List<PendingRequest.Refusal> refusals = await(connection.tell(List.of(message)), what);
+    demandNone(await(connection.tell(List.of(message)), what), what, connection);
+  }
+
+  private static void demandNone(
+      List<PendingRequest.Refusal> refusals, String what, OpenFlowConnection connection) {
     if (!refusals.isEmpty()) {
       throw new OpenFlowException(
           "the switch refused "
@@ -325,17 +368,10 @@ public final class OpenFlowSwitch implements AutoCloseable {
                 each -> new OpenFlowMessage.PacketOut(each.inPort(), each.actions(), each.frame()))
             .toList();
     try {
-      return connector
-          .connection()
+      OpenFlowConnection connection = connector.connection();
+      return connection
           .tell(messages)
-          .thenAccept(
-              refusals -> {
-                if (!refusals.isEmpty()) {
-                  throw new OpenFlowException(
-                      "the switch refused a packet-out: "
-                          + ErrorNames.text(version(), refusals.getFirst().error()));
-                }
-              });
+          .thenAccept(refusals -> demandNone(refusals, "a packet-out", connection));
     } catch (OpenFlowException gone) {
       return CompletableFuture.failedFuture(gone);
     }

@@ -1,15 +1,18 @@
 package io.quorate.ovs.ovsdb;
 
 import io.netty.channel.ChannelFuture;
+import io.quorate.ovs.openflow.SwitchSettings;
 import io.quorate.ovs.peer.BackOff;
 import io.quorate.ovs.peer.Sockets;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,53 +23,48 @@ import org.jspecify.annotations.Nullable;
 final class Follower {
   private static final String MONITOR = "quorate";
   private static final String NO_TRANSACTION = "00000000-0000-0000-0000-000000000000";
-  private static final long BACK_OFF_LEAST_MS = 50;
-  private static final long BACK_OFF_MOST_MS = 1000;
 
-  private final SocketAddress address;
-  private final Duration timeout;
-  private final Duration silence;
-  private final Consumer<View> changed;
-  private final BackOff backOff = new BackOff(BACK_OFF_LEAST_MS, BACK_OFF_MOST_MS);
+  private final @Nullable SocketAddress address;
+  private final SwitchSettings settings;
+  private final BackOff backOff;
+  private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+  /** Accessed on the connection's thread only. */
+  private final List<DatabaseWatcher> watchers = new ArrayList<>();
+
   private final Object lock = new Object();
-
-  private DatabaseCopy copy = DatabaseCopy.empty();
+  private final DatabaseCopy copy = new DatabaseCopy();
   private String lastTransaction = NO_TRANSACTION;
   private @Nullable RpcConnection connection;
   private boolean closed;
+  private volatile @Nullable SocketAddress peer;
   private volatile String trouble = "no answer";
 
-  /**
-   * @param silence after which the server is asked whether it lives
-   * @param changed is given each new state, on the connection's thread
-   */
-  Follower(SocketAddress address, Duration timeout, Duration silence, Consumer<View> changed) {
+  /** Without an address, it follows the one connection that it is given by {@link #open}. */
+  Follower(@Nullable SocketAddress address, SwitchSettings settings) {
     this.address = address;
-    this.timeout = timeout;
-    this.silence = silence;
-    this.changed = changed;
+    this.peer = address;
+    this.settings = settings;
+    this.backOff =
+        new BackOff(settings.backOffLeast().toMillis(), settings.backOffMost().toMillis());
   }
 
   // ---------------------------------------------------------------- connecting
 
   void connect() {
     synchronized (lock) {
-      if (closed) {
+      if (closed || address == null) {
         return;
       }
     }
-    var made = new RpcConnection[1];
-    RpcConnection next =
-        new RpcConnection(
-            (method, parameters) -> {
-              RpcConnection of = made[0];
-              if (of != null) {
-                notified(of, method, parameters);
-              }
-            });
-    made[0] = next;
+    RpcConnection next = open();
     ChannelFuture connecting =
-        Sockets.connect(address, (int) timeout.toMillis(), () -> next.handlers(silence));
+        Sockets.connect(
+            address,
+            (int) settings.timeout().toMillis(),
+            settings.tls(),
+            () -> next.handlers(settings.silence()));
     var _ =
         connecting.addListener(
             done -> {
@@ -74,23 +72,51 @@ final class Follower {
                 lost(next, "cannot reach it: " + done.cause().getMessage());
               }
             });
-    var _ = next.opened().thenAccept(channel -> monitor(next));
+  }
+
+  /** A connection that is monitored as soon as it has a channel. */
+  RpcConnection open() {
+    RpcConnection next = new RpcConnection(this::notified);
+    var _ =
+        next.opened()
+            .thenAccept(
+                channel -> {
+                  peer = channel.remoteAddress();
+                  monitor(next);
+                });
     var _ = next.ended().thenAccept(why -> lost(next, String.valueOf(why.getMessage())));
+    return next;
+  }
+
+  /** Completes when the copy is whole for the first time; fails if that will never be. */
+  CompletableFuture<@Nullable Void> first() {
+    return first;
   }
 
   private String notConnected() {
-    return "the database at " + address + " is not connected: " + trouble;
+    return "the database at " + peer + " is not connected: " + trouble;
   }
 
   private void lost(RpcConnection which, String why) {
     trouble = why;
+    boolean again = address != null && settings.reconnects();
+    boolean current;
     synchronized (lock) {
-      if (connection == which) {
+      current = connection == which;
+      if (current) {
         connection = null;
       }
+      closed |= !again;
       lock.notifyAll();
     }
-    var _ = Sockets.loop().schedule(this::connect, backOff.nextMs(), TimeUnit.MILLISECONDS);
+    if (current) {
+      watchers.forEach(watcher -> watcher.disconnected(why));
+    }
+    if (again) {
+      var _ = Sockets.loop().schedule(this::connect, backOff.nextMs(), TimeUnit.MILLISECONDS);
+    } else {
+      first.completeExceptionally(new OvsdbException(why));
+    }
   }
 
   /** The newest way first; older servers know RFC 7047's only. */
@@ -138,43 +164,51 @@ final class Follower {
 
   private void begin(
       RpcConnection with, boolean goesOn, @Nullable Object updates, String transaction) {
+    DatabaseCopy.Difference difference;
     synchronized (lock) {
       if (closed) {
         with.close("closed");
         return;
       }
-      copy = (goesOn ? copy : DatabaseCopy.empty()).updated(updates);
+      lastTransaction = NO_TRANSACTION; // In case the update fails half way.
+      difference = goesOn ? copy.update(updates) : copy.reload(updates);
       lastTransaction = transaction;
       connection = with;
       lock.notifyAll();
     }
     backOff.reset();
-    changed.accept(view());
+    tell(difference);
+    first.complete(null);
   }
 
   private void notified(RpcConnection from, String method, List<?> parameters) {
     synchronized (lock) {
-      boolean ours = from == connection && !parameters.isEmpty() && isOurs(parameters);
-      if (!ours) {
+      if (from != connection || parameters.isEmpty() || !isOurs(parameters)) {
         return;
       }
-      switch (method) {
-        case "update", "update2" -> copy = copy.updated(parameters.get(1));
-        case "update3" -> {
-          copy = copy.updated(parameters.get(2));
-          lastTransaction = String.valueOf(parameters.get(1));
-        }
-        case "monitor_canceled" -> {
-          from.close("the database has been taken out of service");
-          return;
-        }
-        default -> {
-          return;
-        }
-      }
+    }
+    switch (method) {
+      case "update", "update2" -> update(parameters.get(1), NO_TRANSACTION);
+      case "update3" -> update(parameters.get(2), String.valueOf(parameters.get(1)));
+      case "monitor_canceled" -> from.close("the database has been taken out of service");
+      default -> {}
+    }
+  }
+
+  private void update(@Nullable Object updates, String transaction) {
+    DatabaseCopy.Difference difference;
+    synchronized (lock) {
+      lastTransaction = NO_TRANSACTION; // In case the update fails half way.
+      difference = copy.update(updates);
+      lastTransaction = transaction;
       lock.notifyAll();
     }
-    changed.accept(view());
+    tell(difference);
+  }
+
+  private void tell(DatabaseCopy.Difference difference) {
+    listeners.forEach(Runnable::run);
+    watchers.forEach(difference::tell);
   }
 
   private static boolean isOurs(List<?> parameters) {
@@ -188,9 +222,29 @@ final class Follower {
 
   // ---------------------------------------------------------------- using
 
+  void listen(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  void watch(DatabaseWatcher watcher) {
+    Sockets.loop()
+        .execute(
+            () -> {
+              watchers.add(watcher);
+              copy.everything().tell(watcher); // Only this thread changes the copy.
+              if (!isConnected()) {
+                watcher.disconnected(trouble);
+              }
+            });
+  }
+
+  SocketAddress peer() {
+    return Objects.requireNonNull(peer);
+  }
+
   View view() {
     synchronized (lock) {
-      return new View(copy);
+      return copy.view();
     }
   }
 
@@ -204,7 +258,7 @@ final class Follower {
   boolean await(Predicate<View> wanted, Duration within) {
     long deadline = System.nanoTime() + within.toNanos();
     synchronized (lock) {
-      while (!wanted.test(new View(copy))) {
+      while (!wanted.test(copy.view())) {
         if (!sleepUntil(deadline)) {
           return false;
         }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.ovsdb;
 
+import io.quorate.ovs.openflow.SwitchSettings;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,11 +29,10 @@ public final class Ovsdb implements AutoCloseable {
 
   private final Follower follower;
   private final Duration timeout;
-  private final List<Consumer<View>> listeners = new CopyOnWriteArrayList<>();
 
-  private Ovsdb(SocketAddress address, Duration timeout, Duration silence) {
+  Ovsdb(Follower follower, Duration timeout) {
+    this.follower = follower;
     this.timeout = timeout;
-    this.follower = new Follower(address, timeout, silence, this::changed);
   }
 
   /**
@@ -52,10 +51,19 @@ public final class Ovsdb implements AutoCloseable {
    * @param silence idle time before an echo request, and again before the connection is closed
    */
   public static Ovsdb connect(SocketAddress address, Duration timeout, Duration silence) {
-    Ovsdb made = new Ovsdb(address, timeout, silence);
+    SwitchSettings usual = SwitchSettings.usual();
+    return connect(
+        address,
+        new SwitchSettings(
+            usual.versions(), timeout, silence, usual.backOffLeast(), usual.backOffMost()));
+  }
+
+  /** As {@link #connect(SocketAddress, Duration)}; with TLS, if the settings have it. */
+  public static Ovsdb connect(SocketAddress address, SwitchSettings settings) {
+    Ovsdb made = new Ovsdb(new Follower(address, settings), settings.timeout());
     made.follower.connect();
     try {
-      made.follower.awaitConnected(timeout);
+      made.awaitConnected();
     } catch (OvsdbException e) {
       made.close();
       throw e;
@@ -63,16 +71,22 @@ public final class Ovsdb implements AutoCloseable {
     return made;
   }
 
-  private void changed(View view) {
-    listeners.forEach(listener -> listener.accept(view));
-  }
-
   /**
    * Passes each new state of the view to a listener, on the connection's thread: it must not wait
-   * for the database there.
+   * for the database there. Each state costs as much as the whole view; see {@link #watch}.
    */
   public void listen(Consumer<View> listener) {
-    listeners.add(listener);
+    follower.listen(() -> listener.accept(view()));
+  }
+
+  /** Tells a watcher of all that the view holds, and then of each change. */
+  public void watch(DatabaseWatcher watcher) {
+    follower.watch(watcher);
+  }
+
+  /** The database's end of the connection. */
+  public SocketAddress peer() {
+    return follower.peer();
   }
 
   /** The bridges, ports and interfaces as last reported. */
@@ -194,6 +208,28 @@ public final class Ovsdb implements AutoCloseable {
   }
 
   /**
+   * Gives an interface another type and other external ids, unless either has changed since it was
+   * seen. Does not block; the future completes when the database has answered.
+   */
+  public CompletableFuture<Void> changeInterface(
+      OvsdbInterface seen, String type, Map<String, String> externalIds) {
+    List<Object> unchanged =
+        List.of(
+            List.of("name", "==", seen.name()),
+            List.of("type", "==", seen.type()),
+            List.of("external_ids", "==", Atoms.map(seen.externalIds())));
+    Operations operations =
+        new Operations()
+            .update(
+                "Interface",
+                unchanged,
+                Map.of("type", type, "external_ids", Atoms.map(externalIds)));
+    return follower
+        .call("transact", operations.parameters())
+        .thenAccept(answer -> results(answer, "changing interface " + seen.name()));
+  }
+
+  /**
    * Deletes a port.
    *
    * @throws OvsdbException also if there is none
@@ -261,8 +297,8 @@ public final class Ovsdb implements AutoCloseable {
     }
   }
 
-  /** The number that the last operation gave, if none of them failed. */
-  private static long numberOf(@Nullable Object answer, Operations operations, String what) {
+  /** The results of the operations, if none of them failed. */
+  private static List<?> results(@Nullable Object answer, String what) {
     if (!(answer instanceof List<?> results)) {
       throw new OvsdbException(what + ": the database answered '" + answer + "'");
     }
@@ -271,6 +307,12 @@ public final class Ovsdb implements AutoCloseable {
         throw new OvsdbException(what + " was refused: " + explained(map));
       }
     }
+    return results;
+  }
+
+  /** The number that the last operation gave. */
+  private static long numberOf(@Nullable Object answer, Operations operations, String what) {
+    List<?> results = results(answer, what);
     Object last = results.size() == operations.size() ? results.getLast() : null;
     if (last instanceof Map<?, ?> map
         && map.get("rows") instanceof List<?> rows

@@ -18,6 +18,8 @@ import java.util.OptionalInt;
  * @param error why it does not work; empty if it does
  * @param mtuBytes in use; 0 while unknown
  * @param externalIds its {@code external_ids} column
+ * @param options of its type
+ * @param ifindex the kernel's number of its device; 0 if it has none
  */
 public record OvsdbInterface(
     String name,
@@ -30,7 +32,38 @@ public record OvsdbInterface(
     boolean linkUp,
     String error,
     int mtuBytes,
-    Map<String, String> externalIds) {
+    Map<String, String> externalIds,
+    Map<String, String> options,
+    long ifindex) {
+
+  /** An interface without options and device. */
+  public OvsdbInterface(
+      String name,
+      String port,
+      String bridge,
+      String type,
+      OptionalInt ofport,
+      String mac,
+      boolean adminUp,
+      boolean linkUp,
+      String error,
+      int mtuBytes,
+      Map<String, String> externalIds) {
+    this(
+        name,
+        port,
+        bridge,
+        type,
+        ofport,
+        mac,
+        adminUp,
+        linkUp,
+        error,
+        mtuBytes,
+        externalIds,
+        Map.of(),
+        0);
+  }
 
   /** Its {@code iface-id}, if it has one. */
   public Optional<String> ifaceId() {

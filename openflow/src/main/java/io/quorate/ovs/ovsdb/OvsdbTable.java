@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The tables and columns that are monitored, and how the server reports changes to each column. */
 @SuppressWarnings("ImmutableEnumChecker") // Nobody changes the columns once they are in.
@@ -14,7 +15,8 @@ enum OvsdbTable {
       "next_cfg one",
       "cur_cfg one",
       "ovs_version one",
-      "datapath_types set"),
+      "datapath_types set",
+      "external_ids map"),
   BRIDGE(
       "Bridge",
       "name one",
@@ -36,6 +38,8 @@ enum OvsdbTable {
       "link_state one",
       "error one",
       "mtu one",
+      "ifindex one",
+      "options map",
       "external_ids map"),
   CONTROLLER("Controller", "target one", "is_connected one");
 
@@ -64,6 +68,32 @@ enum OvsdbTable {
           };
       this.columns.put(column.substring(0, space), kind);
     }
+  }
+
+  /** The column that leads from a bridge towards its interfaces; empty for other tables. */
+  String children() {
+    return switch (this) {
+      case BRIDGE -> "ports";
+      case PORT -> "interfaces";
+      case OPEN_VSWITCH, INTERFACE, CONTROLLER -> "";
+    };
+  }
+
+  /** What of a row counts for {@link DatabaseWatcher#settingsChanged}. */
+  List<?> settings(@Nullable Row row) {
+    if (row == null) {
+      return List.of();
+    }
+    return switch (this) {
+      case OPEN_VSWITCH -> List.of(row.map("external_ids"));
+      case BRIDGE ->
+          columns.keySet().stream()
+              .filter(column -> !column.equals(children()))
+              .map(column -> List.of(row.texts(column), row.map(column)))
+              .toList();
+      case CONTROLLER -> row.texts("target");
+      case PORT, INTERFACE -> List.of();
+    };
   }
 
   /** What a monitor asks for. */

@@ -1,5 +1,6 @@
 package io.quorate.ovs.ovsdb;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,41 +10,53 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A row of the copy; immutable. */
+/** A row of the copy, which updates change in place. */
 final class Row {
   private final OvsdbTable table;
-  private final Map<String, Set<Object>> values;
-  private final Map<String, Map<String, String>> maps;
+  private final Map<String, Set<Object>> values = new LinkedHashMap<>();
 
-  private Row(
-      OvsdbTable table, Map<String, Set<Object>> values, Map<String, Map<String, String>> maps) {
+  /** These maps are replaced and never changed, so records can share them. */
+  private final Map<String, Map<String, String>> maps = new LinkedHashMap<>();
+
+  private @Nullable Row frozen;
+
+  private Row(OvsdbTable table) {
     this.table = table;
-    this.values = values;
-    this.maps = maps;
   }
 
   /** With all columns that are given; others have their default, which is nothing. */
   static Row of(OvsdbTable table, Map<?, ?> columns) {
-    Row empty = new Row(table, new LinkedHashMap<>(), new LinkedHashMap<>());
-    return empty.changed(columns, false);
+    Row row = new Row(table);
+    row.change(columns, false);
+    return row;
+  }
+
+  /** A copy that nobody changes. */
+  Row frozen() {
+    if (frozen == null) {
+      Row copy = new Row(table);
+      values.forEach((name, members) -> copy.values.put(name, new LinkedHashSet<>(members)));
+      copy.maps.putAll(maps);
+      frozen = copy;
+    }
+    return frozen;
   }
 
   /**
-   * This row with other columns.
+   * Changes the given columns.
    *
    * @param differences true if sets and maps are given by what differs (RFC 7047 has them whole;
    *     ovsdb-server's {@code update2} and {@code update3} do not)
    */
-  Row changed(Map<?, ?> columns, boolean differences) {
-    Row next = new Row(table, new LinkedHashMap<>(values), new LinkedHashMap<>(maps));
+  void change(Map<?, ?> columns, boolean differences) {
+    frozen = null;
     columns.forEach(
         (name, value) -> {
           OvsdbTable.Kind kind = table.columns.get(String.valueOf(name));
           if (kind != null) {
-            next.change(String.valueOf(name), kind, value, differences);
+            change(String.valueOf(name), kind, value, differences);
           }
         });
-    return next;
   }
 
   private void change(
@@ -51,12 +64,16 @@ final class Row {
     switch (kind) {
       case ONE -> values.put(name, Atoms.members(value));
       case SET -> values.put(name, differences ? toggled(name, value) : Atoms.members(value));
-      case MAP -> maps.put(name, differences ? merged(name, value) : Atoms.entries(value));
+      case MAP ->
+          maps.put(
+              name,
+              Collections.unmodifiableMap(
+                  differences ? merged(name, value) : Atoms.entries(value)));
     }
   }
 
   private Set<Object> toggled(String name, @Nullable Object value) {
-    Set<Object> members = new LinkedHashSet<>(set(name));
+    Set<Object> members = values.computeIfAbsent(name, _ -> new LinkedHashSet<>());
     for (Object one : Atoms.members(value)) {
       if (!members.remove(one)) {
         members.add(one);

@@ -33,7 +33,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   /** Is given the server's notifications. */
   interface Notified {
-    void notified(String method, List<?> parameters);
+    void notified(RpcConnection from, String method, List<?> parameters);
   }
 
   /** The server refused a call. */
@@ -152,7 +152,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
       reply.put("error", null);
       write(channel, reply);
     } else {
-      notified.notified(method, parameters);
+      notified.notified(this, method, parameters);
     }
   }
 

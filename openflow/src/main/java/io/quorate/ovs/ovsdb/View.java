@@ -2,21 +2,31 @@ package io.quorate.ovs.ovsdb;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Bridges, ports and interfaces at one moment. Immutable. */
 public final class View {
-  private final DatabaseCopy copy;
+  private final Map<OvsdbTable, Map<String, Row>> tables;
 
-  View(DatabaseCopy copy) {
-    this.copy = copy;
+  View(Map<OvsdbTable, Map<String, Row>> tables) {
+    this.tables = tables;
+  }
+
+  /** The {@code external_ids} of the whole Open vSwitch, such as {@code system-id}. */
+  public Map<String, String> externalIds() {
+    return rows(OvsdbTable.OPEN_VSWITCH).values().stream()
+        .findFirst()
+        .map(row -> row.map("external_ids"))
+        .orElse(Map.of());
   }
 
   /** All bridges. */
   public List<OvsdbBridge> bridges() {
-    return copy.rows(OvsdbTable.BRIDGE).values().stream().map(this::bridge).toList();
+    return rows(OvsdbTable.BRIDGE).values().stream().map(this::bridge).toList();
   }
 
   /** A bridge by its name. */
@@ -38,16 +48,20 @@ public final class View {
         row.map("external_ids"));
   }
 
+  private Map<String, Row> rows(OvsdbTable table) {
+    return tables.getOrDefault(table, Map.of());
+  }
+
   /** The rows that a column names and that are there. */
-  private java.util.stream.Stream<Row> rows(Row of, String column, OvsdbTable table) {
+  private Stream<Row> rows(Row of, String column, OvsdbTable table) {
     return of.texts(column).stream()
-        .flatMap(uuid -> Optional.ofNullable(copy.row(table, uuid)).stream());
+        .flatMap(uuid -> Optional.ofNullable(rows(table).get(uuid)).stream());
   }
 
   /** The interfaces of all bridges. */
   public List<OvsdbInterface> interfaces() {
     List<OvsdbInterface> all = new ArrayList<>();
-    for (Row bridge : copy.rows(OvsdbTable.BRIDGE).values()) {
+    for (Row bridge : rows(OvsdbTable.BRIDGE).values()) {
       rows(bridge, "ports", OvsdbTable.PORT)
           .forEach(
               port ->
@@ -67,7 +81,7 @@ public final class View {
     return interfaces().stream().filter(one -> one.name().equals(name)).findFirst();
   }
 
-  private static OvsdbInterface read(Row row, Row port, Row bridge) {
+  static OvsdbInterface read(Row row, Row port, Row bridge) {
     OptionalLong ofport = row.number("ofport");
     return new OvsdbInterface(
         row.textOrEmpty("name"),
@@ -80,12 +94,14 @@ public final class View {
         row.textOrEmpty("link_state").equals("up"),
         row.textOrEmpty("error"),
         (int) row.number("mtu").orElse(0),
-        row.map("external_ids"));
+        row.map("external_ids"),
+        row.map("options"),
+        row.number("ifindex").orElse(0));
   }
 
   /** Number of the last configuration that ovs-vswitchd has carried out. */
   long carriedOut() {
-    return copy.rows(OvsdbTable.OPEN_VSWITCH).values().stream()
+    return rows(OvsdbTable.OPEN_VSWITCH).values().stream()
         .mapToLong(row -> row.number("cur_cfg").orElse(0))
         .max()
         .orElse(0);
@@ -93,9 +109,9 @@ public final class View {
 
   /** Uuid of the row with this name. */
   Optional<String> uuid(OvsdbTable table, String name) {
-    return copy.rows(table).entrySet().stream()
+    return rows(table).entrySet().stream()
         .filter(entry -> entry.getValue().textOrEmpty("name").equals(name))
-        .map(java.util.Map.Entry::getKey)
+        .map(Map.Entry::getKey)
         .findFirst();
   }
 }

@@ -160,7 +160,7 @@ class DatabaseProtocolTest {
 
   @Test
   void anEchoIsAnswered() {
-    RpcConnection connection = new RpcConnection((method, parameters) -> {});
+    RpcConnection connection = new RpcConnection((_, _, _) -> {});
     EmbeddedChannel channel = new EmbeddedChannel(connection.handlers(TIMEOUT));
     say(channel, "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[1]}");
     io.netty.buffer.ByteBuf out = channel.readOutbound();
@@ -176,7 +176,8 @@ class DatabaseProtocolTest {
     int room = (16 << 20) - frame.formatted("").length();
     List<Integer> heard = new ArrayList<>();
     RpcConnection connection =
-        new RpcConnection((_, parameters) -> heard.add(parameters.getFirst().toString().length()));
+        new RpcConnection(
+            (_, _, parameters) -> heard.add(parameters.getFirst().toString().length()));
     EmbeddedChannel channel = new EmbeddedChannel(connection.handlers(Duration.ofHours(1)));
 
     say(channel, frame.formatted("x".repeat(room)));
@@ -201,7 +202,7 @@ class DatabaseProtocolTest {
             "[".repeat(200) + "]".repeat(200),
             "{\"id\":\"" + "x".repeat(5 << 20) + "\"}");
     for (String text : bad) {
-      RpcConnection connection = new RpcConnection((method, parameters) -> {});
+      RpcConnection connection = new RpcConnection((_, _, _) -> {});
       EmbeddedChannel channel = new EmbeddedChannel(connection.handlers(TIMEOUT));
       say(channel, text + "\n!");
       channel.runPendingTasks();
@@ -221,7 +222,7 @@ class DatabaseProtocolTest {
             "{\"Bridge\":{\"u\":{\"insert\":{\"external_ids\":[\"map\",[[1]]]}}}}",
             "{\"Bridge\":{\"u\":{\"insert\":{\"name\":{}}}}}",
             "{\"Bridge\":{\"u\":{\"insert\":{\"ports\":[\"set\",7]}}}}")) {
-      assertThatThrownBy(() -> DatabaseCopy.empty().updated(JsonText.parse(text)))
+      assertThatThrownBy(() -> new DatabaseCopy().update(JsonText.parse(text)))
           .as(text)
           .isInstanceOf(OvsdbException.class);
     }

@@ -44,7 +44,7 @@ class RecordedSessionTest {
 
   @Test
   void whatTheServerToldAClientIsFollowed() throws IOException {
-    DatabaseCopy copy = DatabaseCopy.empty();
+    DatabaseCopy copy = new DatabaseCopy();
     int updates = 0;
     for (byte[] said : Shared.streams("captures/ovsdb-jsonrpc-monitor.pcap").values()) {
       for (String text : documents(said)) {
@@ -54,17 +54,17 @@ class RecordedSessionTest {
         if (document.get("result") instanceof List<?> answer
             && answer.size() == 3
             && answer.get(0) instanceof Boolean) {
-          copy = copy.updated(answer.get(2));
+          copy.update(answer.get(2));
         }
         if ("update3".equals(document.get("method"))
             && document.get("params") instanceof List<?> parameters) {
-          copy = copy.updated(parameters.get(2));
+          copy.update(parameters.get(2));
           updates++;
         }
       }
     }
     assertThat(updates).isEqualTo(2);
-    View view = new View(copy);
+    View view = copy.view();
     assertThat(view.carriedOut()).isEqualTo(20);
     assertThat(view.bridge("br0").orElseThrow().externalIds())
         .containsExactly(Map.entry("paxos", "s1"));
