@@ -6,6 +6,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.NamespaceGroup;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Path;
@@ -170,8 +171,12 @@ final class LiveVerb implements Runnable {
         console.out().print("live: no fabric is running%n".formatted());
       }
       for (String name : names) {
-        told(console, () -> LiveFabrics.describe(LiveFabrics.open(name)))
-            .forEach(line -> console.out().print(line + "\n"));
+        if (NamespaceGroup.isOne(UpOptions.defaults().runDirectory(name))) {
+          console.out().print(name + ": switches and hosts for a controller\n");
+        } else {
+          told(console, () -> LiveFabrics.describe(LiveFabrics.open(name)))
+              .forEach(line -> console.out().print(line + "\n"));
+        }
       }
       return ExitCode.FINE;
     }

@@ -61,7 +61,16 @@ public final class DhcpClients {
 
   /** Starts the clients of these hosts only. */
   public static void start(Deployment live, List<Host> hosts) {
-    Path scripts = RunFile.DHCP.in(live.runDirectory());
+    List<String> command = command(live.runDirectory());
+    command.addFirst("setsid");
+    hosts.stream()
+        .filter(Host::usesDhcp)
+        .forEach(each -> live.startOn(each.name(), "dhcp-" + each.name(), command));
+  }
+
+  /** The command line of a client; its scripts are written to the run directory. */
+  public static List<String> command(Path runDirectory) {
+    Path scripts = RunFile.DHCP.in(runDirectory);
     try {
       Files.createDirectories(scripts);
       for (Map.Entry<String, String> each : SCRIPTS.entrySet()) {
@@ -71,12 +80,10 @@ public final class DhcpClients {
       throw new TopologyException("cannot write to " + scripts + ": " + e.getMessage(), e);
     }
     // udhcpc runs "SCRIPT EVENT". With sh as the script, that also works where /run is noexec.
-    List<String> command = new ArrayList<>(List.of("setsid", "env", "-C", scripts.toString()));
+    List<String> command = new ArrayList<>(List.of("env", "-C", scripts.toString()));
     command.addAll(
         List.of(PROGRAM, "-f", "-s", "/bin/sh", "-T1", "-A1", "-i", LiveNames.HOST_INTERFACE));
-    hosts.stream()
-        .filter(Host::usesDhcp)
-        .forEach(each -> live.startOn(each.name(), "dhcp-" + each.name(), command));
+    return command;
   }
 
   /** The host's current address; empty while it has no lease. */

@@ -170,9 +170,11 @@ public final class LiveFabric implements Deployment {
     remember(state.with(process));
   }
 
-  /** True if the directory is a live fabric's, finished or not. */
+  /** True if the directory is a live fabric's, finished or not, or a {@link NamespaceGroup}'s. */
   public static boolean isOne(Path directory) {
-    return RunState.exists(directory) || Files.exists(RunFile.DESCRIPTION.in(directory));
+    return RunState.exists(directory)
+        || Files.exists(RunFile.DESCRIPTION.in(directory))
+        || NamespaceGroup.isOne(directory);
   }
 
   /** A fabric that was built before, perhaps by another process. */

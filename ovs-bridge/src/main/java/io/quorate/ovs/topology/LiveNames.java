@@ -108,7 +108,7 @@ public final class LiveNames {
   }
 
   /** Includes a checksum of the run directory if that is not the default one. */
-  private static String prefix(String fabric, Path runDirectory) {
+  static String prefix(String fabric, Path runDirectory) {
     Path usual = Path.of("/run/quorate").resolve(fabric);
     if (runDirectory.equals(usual)) {
       return Namespaces.PREFIX + fabric + "-";

@@ -44,6 +44,9 @@ public enum RunFile {
   /** The scripts of the DHCP clients. */
   DHCP("dhcp"),
 
+  /** An empty file that marks a {@link NamespaceGroup}. */
+  NAMESPACE_GROUP("namespace-group"),
+
   LAUNCH_OPTIONS("crew.json");
 
   private final String fileName;
