@@ -2,6 +2,7 @@ package io.quorate.control;
 
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
+import io.quorate.control.resource.ResourceType;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ControlModule {
 
-  /** The indexes that its resources and apps read. */
+  /** Its collections in the web API. */
+  default List<ResourceType> resources() {
+    return List.of();
+  }
+
+  /** The indexes that its resources and apps read, besides those of indexed attributes. */
   default List<Index> indexes() {
     return List.of();
   }

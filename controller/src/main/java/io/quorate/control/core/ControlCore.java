@@ -52,7 +52,9 @@ public final class ControlCore {
    */
   public ControlCore(
       String name, List<ControlModule> modules, ControlStore store, ControlLoop loop) {
-    List<ControlModule> all = Stream.concat(Stream.of(new Bindings()), modules.stream()).toList();
+    List<ControlModule> all =
+        Stream.concat(Stream.of(new Bindings(), ResourceUpkeep.of(modules)), modules.stream())
+            .toList();
     List<Index> indexes = all.stream().flatMap(module -> module.indexes().stream()).toList();
     this.name = name;
     this.loop = loop;

@@ -28,7 +28,14 @@ public final class Bindings implements ControlModule {
   private static final String PORTS = "ports/";
   private static final Index PORTS_BY_NAME = Index.of("ports", "name");
 
-  private record Wanted(@Nullable String name, @JsonKey("binding:host_id") @Nullable String host) {}
+  /** The owners of ports that exist only in flows. */
+  private static final List<String> VIRTUAL =
+      List.of("network:router_interface", "network:router_gateway", "network:floatingip");
+
+  private record Wanted(
+      @Nullable String name,
+      @JsonKey("binding:host_id") @Nullable String host,
+      @JsonKey("device_owner") @Nullable String owner) {}
 
   /** ACTIVE if the port's flows are installed and its interface is up, BUILD or DOWN otherwise. */
   public static String status(RecordSet records, String portId) {
@@ -110,6 +117,7 @@ public final class Bindings implements ControlModule {
     Binding held = edit.find(Binding.class, key).orElse(null);
     InterfaceRecord best =
         edit.find(Wanted.class, PORTS + portId)
+            .filter(port -> port.owner() == null || !VIRTUAL.contains(port.owner()))
             .flatMap(
                 port ->
                     candidates(portId, port, held, edit).stream().min(preference(port, held, edit)))

@@ -1,0 +1,96 @@
+package io.quorate.control.api;
+
+import io.quorate.base.json.JsonText;
+import io.quorate.base.text.Printable;
+import io.quorate.control.ControlModule;
+import io.quorate.control.core.ControlCore;
+import io.quorate.control.core.StoreUnavailableException;
+import io.quorate.control.core.TooLargeException;
+import io.quorate.control.resource.ApiException;
+import io.quorate.control.resource.AttributeMap;
+import io.quorate.control.resource.ResourceType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Answers requests by the routes of the modules' resources and by the controller's own. */
+public final class WebApi {
+
+  /** The collections that the controller keeps for itself. */
+  private static final List<String> RESERVED =
+      List.of("interfaces", "bindings", "owners", "gateways", "cursors", "counters");
+
+  private final List<ApiRoute> routes = new ArrayList<>();
+
+  /** Throws {@link IllegalArgumentException} if two resources have the same name. */
+  public WebApi(List<ControlModule> modules, ControlCore core) {
+    List<ResourceType> types = modules.stream().flatMap(m -> m.resources().stream()).toList();
+    routes.addAll(DiscoveryRoutes.of(types));
+    routes.addAll(new SwitchRoutes(core).routes());
+    routes.addAll(new FlowRoutes(core).routes());
+    for (ResourceType type : types) {
+      String path = ResourceRoutes.path(type);
+      if (RESERVED.contains(type.collection())
+          || routes.stream().anyMatch(route -> route.path.equals(path))) {
+        throw new IllegalArgumentException(
+            "the name " + type.collection() + " is taken; give the module's resource another");
+      }
+      routes.addAll(new ResourceRoutes(type, core).routes());
+    }
+    routes.add(
+        new ApiRoute(
+                "GET",
+                "/openapi.json",
+                "Gives this document.",
+                _ -> CompletableFuture.completedFuture(OpenApi.document(routes, types)))
+            .giving(200, AttributeMap.of("type", "object")));
+  }
+
+  /** Call it on the core's thread. The future never fails: an error is an answer too. */
+  public CompletableFuture<ApiResponse> handle(ApiRequest request) {
+    return CompletableFuture.completedFuture(request)
+        .thenCompose(this::dispatch)
+        .exceptionally(failure -> ApiResponse.of(refusal(failure)));
+  }
+
+  private CompletableFuture<ApiResponse> dispatch(ApiRequest request) {
+    List<String> segments = ApiCall.segments(request.target());
+    Set<String> allowed = new TreeSet<>();
+    for (ApiRoute route : routes) {
+      Optional<List<String>> variables = route.match(segments);
+      if (variables.isPresent() && route.method.equals(request.method())) {
+        return route
+            .handler
+            .apply(new ApiCall(request, route, variables.get()))
+            .thenApply(
+                body ->
+                    new ApiResponse(
+                        route.status, route.answer == null ? "" : JsonText.write(body), List.of()));
+      }
+      variables.ifPresent(_ -> allowed.add(route.method));
+    }
+    String path = Printable.quoted(ApiCall.path(request.target()));
+    if (allowed.isEmpty()) {
+      throw new ApiException(404, "HTTPNotFound", path + " does not exist; see /openapi.json");
+    }
+    String message = path + " takes only " + String.join(", ", allowed);
+    String body = ApiResponse.of(new ApiException(405, "HTTPMethodNotAllowed", message)).body();
+    return CompletableFuture.completedFuture(new ApiResponse(405, body, List.copyOf(allowed)));
+  }
+
+  private static ApiException refusal(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    return switch (failure) {
+      case CompletionException wrapper when wrapper.getCause() instanceof Throwable cause ->
+          refusal(cause);
+      case ApiException refusal -> refusal;
+      case TooLargeException _ -> new ApiException(413, "HTTPRequestEntityTooLarge", message);
+      case StoreUnavailableException _ -> new ApiException(503, "ServiceUnavailable", message);
+      default -> new ApiException(500, "HTTPInternalServerError", "internal error: " + failure);
+    };
+  }
+}

@@ -1,0 +1,146 @@
+package io.quorate.control.neutron;
+
+import static io.quorate.control.neutron.PortAddresses.FIXED_IPS;
+import static io.quorate.control.resource.Attribute.chosen;
+import static io.quorate.control.resource.Attribute.constant;
+import static io.quorate.control.resource.Attribute.derived;
+import static io.quorate.control.resource.Attribute.optional;
+import static io.quorate.control.resource.Attribute.required;
+import static io.quorate.control.resource.ValueType.FLAG;
+import static io.quorate.control.resource.ValueType.ID;
+import static io.quorate.control.resource.ValueType.TEXT;
+
+import io.quorate.base.json.JsonText;
+import io.quorate.control.records.Edit;
+import io.quorate.control.records.RecordSet;
+import io.quorate.control.resource.ApiException;
+import io.quorate.control.resource.AttributeMap;
+import io.quorate.control.resource.ResourceChange;
+import io.quorate.control.resource.ResourceType;
+import io.quorate.control.resource.ValueType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Routers and their gateways. {@link RouterInterfaces} and {@link ExtraRoutes} have the rest. */
+final class RouterResource {
+
+  static final String GATEWAY = "external_gateway_info";
+  private static final String EXTERNAL_IPS = "external_fixed_ips";
+
+  /** Clients remove a gateway by null or by an empty object. */
+  private static final ValueType GATEWAY_TYPE =
+      ValueType.object(
+              required("network_id", ID, "An external network."),
+              optional("enable_snat", FLAG, true, "Whether hosts go out by the gateway's address."),
+              chosen(
+                  EXTERNAL_IPS,
+                  ValueType.listOf(NeutronValues.FIXED_IP, 1),
+                  "By default the next free address."))
+          .orNull()
+          .after(given -> given instanceof Map<?, ?> map && map.isEmpty() ? null : given);
+
+  static final ResourceType TYPE =
+      ResourceType.of(
+              "router",
+              NeutronValues.NAME,
+              NeutronValues.ADMIN_STATE,
+              optional(GATEWAY, GATEWAY_TYPE, null, "Its way out; null for none.").editable(),
+              optional(ExtraRoutes.ROUTES, ExtraRoutes.LIST, List.of(), "One for a destination.")
+                  .editable(),
+              derived(
+                  "status",
+                  NeutronValues.STATUS,
+                  (_, router) -> NeutronValues.activeIf(router.flag("admin_state_up")),
+                  "Follows admin_state_up."),
+              derived(
+                  "quorate:switch",
+                  TEXT.orNull(),
+                  (records, router) -> gatewaySwitch(records, router.id()),
+                  "Where its gateway is."),
+              constant("distributed", true),
+              constant("ha", false),
+              constant("availability_zone_hints", List.of()),
+              Allocation.NUMBER)
+          .onWrite(RouterResource::write)
+          .onWrite(ExtraRoutes::check)
+          .onDelete(RouterResource::delete)
+          .with(RouterInterfaces.actions())
+          .with(ExtraRoutes.actions());
+
+  private RouterResource() {}
+
+  static @Nullable String gatewaySwitch(RecordSet records, String routerId) {
+    String json = records.get("gateways/" + routerId);
+    return json == null ? null : JsonText.object(json).text("switch");
+  }
+
+  static Optional<String> externalNetwork(AttributeMap router) {
+    return router.has(GATEWAY)
+        ? Optional.of(router.object(GATEWAY).text("network_id"))
+        : Optional.empty();
+  }
+
+  private static void write(Edit edit, ResourceChange change) {
+    Allocation.number(edit, TYPE, change);
+    AttributeMap router = change.next();
+    if (!change.changes(GATEWAY)) {
+      return;
+    }
+    Optional<String> network = externalNetwork(router);
+    if (!network.equals(externalNetwork(change.before()))) {
+      removeGateway(edit, router);
+    }
+    if (network.isPresent()) {
+      AttributeMap gateway = router.object(GATEWAY);
+      List<AttributeMap> wanted =
+          gateway.has(EXTERNAL_IPS) ? gateway.objects(EXTERNAL_IPS) : List.of();
+      AttributeMap port =
+          PortResource.of(edit, router, PortResource.GATEWAY)
+              .findFirst()
+              .map(old -> readdress(edit, old, wanted))
+              .orElseGet(() -> addGateway(edit, router, network.get(), wanted));
+      router.put(GATEWAY, gateway.with(EXTERNAL_IPS, port.get(FIXED_IPS)));
+    }
+  }
+
+  private static AttributeMap addGateway(
+      Edit edit, AttributeMap router, String network, List<AttributeMap> wanted) {
+    NetworkResource.external(edit, network);
+    RouterInterfaces.requireNoOverlap(edit, router, SubnetResource.of(edit, network));
+    return PortResource.createFor(edit, router, PortResource.GATEWAY, network, wanted);
+  }
+
+  private static AttributeMap readdress(Edit edit, AttributeMap port, List<AttributeMap> wanted) {
+    if (wanted.isEmpty()) {
+      return port;
+    }
+    AttributeMap next = AttributeMap.from(port).with(FIXED_IPS, wanted);
+    PortAddresses.assign(edit, new ResourceChange(next, port, AttributeMap.of(FIXED_IPS, wanted)));
+    if (!next.equals(port)) {
+      PortResource.TYPE.save(edit, next);
+    }
+    return next;
+  }
+
+  private static void removeGateway(Edit edit, AttributeMap router) {
+    Optional<String> floating =
+        Allocation.holder(edit, FloatingIpResource.TYPE.index("router_id"), router.id());
+    if (floating.isPresent()) {
+      throw ApiException.conflict(
+          "RouterExternalGatewayInUseByFloatingIp",
+          "floating address " + floating.get() + " needs the gateway; disassociate it first");
+    }
+    PortResource.of(edit, router, PortResource.GATEWAY)
+        .forEach(port -> edit.remove(PortResource.TYPE.key(port.id())));
+  }
+
+  private static void delete(Edit edit, AttributeMap router) {
+    if (PortResource.of(edit, router, PortResource.INTERFACE).findAny().isPresent()) {
+      throw ApiException.conflict(
+          "RouterInUse", "router " + router.id() + " still has interfaces; remove them first");
+    }
+    removeGateway(edit, router);
+  }
+}
