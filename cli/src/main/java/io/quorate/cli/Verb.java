@@ -25,6 +25,7 @@ enum Verb {
   TRUNK("Connect the UDP endpoints of several machines over TCP, or measure such a trunk."),
   NODE("Show, back up, restore or recover the groups of a node."),
   STORE("Run a member of a key-value store that etcd's clients can use."),
+  CONTROL("Run a network controller for Open vSwitch, with OpenStack Neutron's API."),
   SOAK("Run fabrics with many seeds, each with its own faults, until one fails."),
   LIVE("Build, run, break and remove a fabric on real Open vSwitch."),
   DOCTOR("Check that this machine can run live fabrics, and suggest fixes."),
@@ -66,6 +67,7 @@ enum Verb {
           case TRUNK -> TrunkVerb.commandLine(console);
           case NODE -> NodeVerb.commandLine(console);
           case STORE -> StoreVerb.commandLine(console);
+          case CONTROL -> ControlVerb.commandLine(console);
           case SOAK -> new CommandLine(new SoakVerb(console));
           case LIVE -> LiveVerb.commandLine(console);
           case DOCTOR -> new CommandLine(new DoctorVerb(console));

@@ -69,7 +69,10 @@ final class RunningStore {
               .setName(config.name(node.id()))
               .addClientURLs(endpoint)
               .build();
-      serve(self, node, nodeConfig);
+      if (!config.servesClients()) {
+        server.stopListening();
+      }
+      serve(self, node, nodeConfig, config.servesClients());
       if (tls != null) {
         keepFresh(tls);
       }
@@ -79,7 +82,7 @@ final class RunningStore {
     }
   }
 
-  private void serve(Member self, Node node, NodeConfig config) {
+  private void serve(Member self, Node node, NodeConfig config, boolean servesClients) {
     Backend backend = services.backend();
     CallCounts calls = new CallCounts();
     RpcRoutes routes =
@@ -94,7 +97,9 @@ final class RunningStore {
       backend.awaitLeadership();
     }
     services.start(self, server.loops());
-    server.serve(routes);
+    if (servesClients) {
+      server.serve(routes);
+    }
   }
 
   private Executor pool(String name, int threads, int waitingMax) {

@@ -50,6 +50,7 @@ public final class StoreConfig {
     @Nullable String name;
     Supplier<@Nullable ServerTls> tls = () -> null;
     boolean insecure;
+    boolean servesClients = true;
     long memoryBytes = Math.min(2L << 30, Runtime.getRuntime().maxMemory() / 2);
     int txnOperations = 128;
     int connections = 10_000;
@@ -200,6 +201,15 @@ public final class StoreConfig {
   public StoreConfig withProgressInterval(Duration interval) {
     positive("progress-interval in milliseconds", interval.toMillis());
     return with(next -> next.progressInterval = interval);
+  }
+
+  /** For a member that only its own program calls: it accepts no connection from a client. */
+  public StoreConfig withoutClients() {
+    return with(next -> next.servesClients = false);
+  }
+
+  boolean servesClients() {
+    return settings.servesClients;
   }
 
   private static long positive(String name, long value) {

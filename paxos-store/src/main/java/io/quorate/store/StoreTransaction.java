@@ -28,6 +28,16 @@ public final class StoreTransaction {
     return this;
   }
 
+  /** Requires that a key exists and has this value. */
+  public StoreTransaction ifValue(String key, byte[] value) {
+    request.addCompare(
+        Compare.newBuilder()
+            .setKey(ByteString.copyFromUtf8(key))
+            .setTarget(Compare.CompareTarget.VALUE)
+            .setValue(ByteString.copyFrom(value)));
+    return this;
+  }
+
   public StoreTransaction ifAbsent(String key) {
     return ifUnchanged(key, 0);
   }

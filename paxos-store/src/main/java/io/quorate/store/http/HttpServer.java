@@ -91,6 +91,11 @@ public final class HttpServer implements AutoCloseable {
     listener.config().setAutoRead(true);
   }
 
+  /** Frees the port without serving; the threads stay. */
+  public void stopListening() {
+    listener.close().awaitUninterruptibly();
+  }
+
   /** With the actual port, if port 0 was asked for. */
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.localAddress();

@@ -1,5 +1,7 @@
 package io.quorate.store.transfer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
@@ -10,9 +12,15 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.quorate.store.proto.TokenResponse;
 import io.quorate.store.proto.UserRequest;
+import io.quorate.store.proto.WatchCreateRequest;
+import io.quorate.store.proto.WatchRequest;
+import io.quorate.store.proto.WatchResponse;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.tls.PemFiles;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -59,7 +67,9 @@ public final class EtcdGateway implements AutoCloseable {
   }
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-  private static final int ANSWER_SECONDS_MAX = 120;
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(120);
+  private static final String RESULT = "{\"result\":";
+  private static final int REFUSAL_BYTES_MAX = 4096;
   private static final int QUOTED_CHARACTERS_MAX = 200;
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
   private static final JsonFormat.Printer PRINTER =
@@ -67,7 +77,7 @@ public final class EtcdGateway implements AutoCloseable {
 
   private final String url;
   private final HttpClient http;
-  private @Nullable String token;
+  private volatile @Nullable String token;
 
   /**
    * Does not connect yet. Throws IllegalArgumentException for a wrong endpoint or file.
@@ -96,32 +106,93 @@ public final class EtcdGateway implements AutoCloseable {
 
   /** Posts a request to a path below {@code /v3/}, and fills in the response. */
   <B extends Message.Builder> B call(String path, Message request, B response) throws IOException {
-    HttpRequest.Builder post =
-        HttpRequest.newBuilder(URI.create(url + "/v3/" + path))
-            .POST(HttpRequest.BodyPublishers.ofString(PRINTER.print(request)));
-    HttpResponse<String> answer = send(token == null ? post : post.header("Authorization", token));
+    return call(path, request, response, ANSWER_TIMEOUT);
+  }
+
+  public <B extends Message.Builder> B call(
+      String path, Message request, B response, Duration timeout) throws IOException {
+    HttpResponse<String> answer =
+        post(path, request, HttpResponse.BodyHandlers.ofString(), timeout);
     if (answer.statusCode() != 200) {
-      throw new IOException(reason(answer));
+      throw new IOException(reason(answer.statusCode(), answer.body()));
     }
+    return parse(answer.body(), response);
+  }
+
+  private static <B extends Message.Builder> B parse(String json, B into) throws IOException {
     try {
-      PARSER.merge(answer.body(), response);
-      return response;
+      PARSER.merge(json, into);
+      return into;
     } catch (InvalidProtocolBufferException e) {
       throw new IOException("its answer is not that of etcd's JSON gateway", e);
     }
   }
 
-  private HttpResponse<String> send(HttpRequest.Builder request) throws IOException {
+  /** Opens a watch; the timeout is for that alone. */
+  public Responses watch(WatchCreateRequest create, Duration timeout) throws IOException {
+    WatchRequest request = WatchRequest.newBuilder().setCreateRequest(create).build();
+    HttpResponse<InputStream> answer =
+        post("watch", request, HttpResponse.BodyHandlers.ofInputStream(), timeout);
+    if (answer.statusCode() != 200) {
+      try (InputStream body = answer.body()) {
+        String text = new String(body.readNBytes(REFUSAL_BYTES_MAX), UTF_8);
+        throw new IOException(reason(answer.statusCode(), text));
+      }
+    }
+    return new Responses(answer.body());
+  }
+
+  /** The answers of a watch, which the gateway sends one to a line. */
+  public static final class Responses implements AutoCloseable {
+    private final InputStream body;
+    private final BufferedReader lines;
+
+    private Responses(InputStream body) {
+      this.body = body;
+      this.lines = new BufferedReader(new InputStreamReader(body, UTF_8));
+    }
+
+    /** Waits for as long as it takes. */
+    public WatchResponse next() throws IOException {
+      String line = lines.readLine();
+      if (line == null || !line.startsWith(RESULT) || !line.endsWith("}")) {
+        throw new IOException("the watch has ended");
+      }
+      return parse(line.substring(RESULT.length(), line.length() - 1), WatchResponse.newBuilder())
+          .build();
+    }
+
+    @Override
+    public void close() {
+      try {
+        body.close();
+      } catch (IOException _) {
+        // The connection is gone already.
+      }
+    }
+  }
+
+  private <T> HttpResponse<T> post(
+      String path, Message request, HttpResponse.BodyHandler<T> body, Duration timeout)
+      throws IOException {
+    HttpRequest.Builder post =
+        HttpRequest.newBuilder(URI.create(url + "/v3/" + path))
+            .POST(HttpRequest.BodyPublishers.ofString(PRINTER.print(request)));
+    String current = token;
+    var answer =
+        http.sendAsync(
+            (current == null ? post : post.header("Authorization", current)).build(), body);
     try {
-      return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
-          .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+      return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw new IOException(reason(e.getCause()), e);
     } catch (TimeoutException e) {
-      throw new IOException("it has not answered within " + ANSWER_SECONDS_MAX + " s", e);
+      answer.cancel(true);
+      throw new IOException("it has not answered within " + timeout.toSeconds() + " s", e);
     } catch (InterruptedException e) {
+      answer.cancel(true);
       Thread.currentThread().interrupt();
-      throw new IOException("the copy was interrupted", e);
+      throw new IOException("the call was interrupted", e);
     }
   }
 
@@ -135,10 +206,10 @@ public final class EtcdGateway implements AutoCloseable {
     };
   }
 
-  private static String reason(HttpResponse<String> answer) {
+  private static String reason(int status, String body) {
     Struct.Builder error = Struct.newBuilder();
     try {
-      PARSER.merge(answer.body(), error);
+      PARSER.merge(body, error);
       Value message = error.getFieldsMap().get("message");
       if (message != null) {
         return message.getStringValue();
@@ -146,10 +217,9 @@ public final class EtcdGateway implements AutoCloseable {
     } catch (InvalidProtocolBufferException _) {
       // It is plain text.
     }
-    String text = answer.body().strip();
+    String text = body.strip();
     return "HTTP status %d: %s"
-        .formatted(
-            answer.statusCode(), text.substring(0, Math.min(text.length(), QUOTED_CHARACTERS_MAX)));
+        .formatted(status, text.substring(0, Math.min(text.length(), QUOTED_CHARACTERS_MAX)));
   }
 
   @Override

@@ -1,0 +1,110 @@
+package io.quorate.cli;
+
+import io.quorate.control.server.ControlConfig;
+import io.quorate.control.server.ControlServer;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate control}: runs one network controller. */
+@Command(
+    name = "control",
+    description = {
+      "Serves a subset of OpenStack Neutron's API and a page, and keeps the flows of the switches that have joined. Without FILE, it has a store of its own. Logs to standard error, and exits with 1 if it stops for good (docs/controller.md)."
+    },
+    footer = {
+      "  ./quorate control",
+      "  ./quorate control --data /srv/control --listen 127.0.0.1:19696",
+      "  ./quorate control c1.yaml"
+    })
+final class ControlVerb implements Callable<Integer> {
+
+  private static final Path USUAL_DATA = Path.of("control");
+
+  private final Console console;
+
+  @Parameters(paramLabel = "FILE", arity = "0..1", description = "The controller's configuration.")
+  private @Nullable Path file;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIRECTORY",
+      description = "Where its own store keeps the data. Default: ./control.")
+  private @Nullable Path data;
+
+  @Option(
+      names = "--listen",
+      paramLabel = "HOST:PORT",
+      description =
+          "Where the API and the page are served. Default: as in FILE, or 127.0.0.1:9696.")
+  private @Nullable String listen;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Stop after this time. Default: run until Ctrl-C.")
+  private long durationNs = Long.MAX_VALUE;
+
+  ControlVerb(Console console) {
+    this.console = console;
+  }
+
+  static CommandLine commandLine(Console console) {
+    return new CommandLine(new ControlVerb(console));
+  }
+
+  @Override
+  public Integer call() throws InterruptedException, ExecutionException {
+    ControlServer server;
+    try {
+      server = ControlServer.open(config().withLog(line -> console.err().print(line + "\n")));
+    } catch (ConfigException
+        | IllegalArgumentException
+        | IllegalStateException
+        | UncheckedIOException e) {
+      console.complain(String.valueOf(e.getMessage()));
+      return ExitCode.BAD_INPUT;
+    }
+    try (server;
+        ShutdownWork _ = new ShutdownWork(server::close)) {
+      var _ =
+          server
+              .ready()
+              .thenRun(
+                  () ->
+                      console
+                          .out()
+                          .print("serving the API and the page on " + server.endpoint() + "\n"));
+      String reason = server.failure().get(durationNs, TimeUnit.NANOSECONDS);
+      console.complain("the controller has stopped: " + reason);
+      return ExitCode.VIOLATION;
+    } catch (TimeoutException _) {
+      return ExitCode.FINE;
+    }
+  }
+
+  private ControlConfig config() {
+    if (file != null && data != null) {
+      throw BadFile.whole(file.toString(), "it names the store", "leave out --data");
+    }
+    ControlConfig config =
+        file != null
+            ? ControlConfig.read(file)
+            : ControlConfig.of(Objects.requireNonNullElse(data, USUAL_DATA))
+                .withListen(ControlConfig.USUAL_ADDRESS);
+    return listen == null ? config : config.withListen(Address.parse(listen));
+  }
+}

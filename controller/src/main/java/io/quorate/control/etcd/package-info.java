@@ -1,0 +1,10 @@
+/**
+ * The controller's records in Quorate's store or in etcd. {@link
+ * io.quorate.control.etcd.EtcdLayout} says which keys they have.
+ *
+ * <p>Internal: programs use {@code control.server}.
+ */
+@NullMarked
+package io.quorate.control.etcd;
+
+import org.jspecify.annotations.NullMarked;

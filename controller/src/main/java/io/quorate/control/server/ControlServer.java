@@ -1,0 +1,96 @@
+package io.quorate.control.server;
+
+import io.quorate.control.core.ControlCore;
+import io.quorate.control.records.Edit;
+import io.quorate.control.store.ControlStore;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * A running controller. Thread-safe.
+ *
+ * {@snippet :
+ * try (ControlServer server = ControlServer.open(ControlConfig.temporary())) {
+ *   server.ready().get();
+ *   String endpoint = server.endpoint();
+ * }
+ * }
+ */
+public final class ControlServer implements AutoCloseable {
+
+  private static final int RESIGN_SECONDS_MAX = 2;
+
+  private final CompletableFuture<String> failure = new CompletableFuture<>();
+  private final Deque<Runnable> closers = new ArrayDeque<>();
+  private final ThreadLoop loop;
+  private final ControlCore core;
+  private final CompletableFuture<Void> ready;
+  private final String endpoint;
+
+  private ControlServer(ControlConfig config) {
+    ControlConfig.Settings settings = config.settings();
+    loop = new ThreadLoop(settings.log, failure);
+    closers.push(loop::close);
+    try {
+      ControlStore store = config.openStore(failure);
+      closers.push(store::close);
+      core = new ControlCore(settings.name, settings.modules, store, loop);
+      closers.push(this::resign);
+      var _ = core.failure().thenAccept(failure::complete);
+      endpoint = "http://" + settings.listen;
+      ready = loop.call(core::start);
+      var _ =
+          failure.thenAccept(why -> ready.completeExceptionally(new IllegalStateException(why)));
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /**
+   * Opens the store and starts serving. If a port, a file or a directory cannot be used, it throws
+   * an unchecked exception whose message says why, and leaves nothing open.
+   */
+  public static ControlServer open(ControlConfig config) {
+    return new ControlServer(config);
+  }
+
+  /** The URL of the API and the page, such as {@code http://127.0.0.1:9696}. */
+  public String endpoint() {
+    return endpoint;
+  }
+
+  /** Completes when the whole store has been read, however long that takes to answer. */
+  public CompletableFuture<Void> ready() {
+    return ready.copy();
+  }
+
+  /** Completes with the reason if the controller stops for good; then close it. */
+  public CompletableFuture<String> failure() {
+    return failure.thenApplyAsync(Function.identity());
+  }
+
+  /** Runs a transaction on the records, as the API does. Its code must not block. */
+  public <T> CompletableFuture<T> transact(Function<Edit, T> transaction) {
+    return loop.call(() -> core.transact(transaction)).whenCompleteAsync((_, _) -> {});
+  }
+
+  private void resign() {
+    if (ready != null && ready.isDone() && !failure.isDone()) {
+      loop.call(() -> core.resign().handle((_, _) -> true))
+          .completeOnTimeout(false, RESIGN_SECONDS_MAX, TimeUnit.SECONDS)
+          .join();
+    }
+  }
+
+  /** Hands its switches over, and frees ports, threads and the store. The flows stay. */
+  @Override
+  public synchronized void close() {
+    while (!closers.isEmpty()) {
+      closers.pop().run();
+    }
+  }
+}

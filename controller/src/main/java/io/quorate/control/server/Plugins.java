@@ -1,0 +1,83 @@
+package io.quorate.control.server;
+
+import io.quorate.control.ControlModule;
+import io.quorate.control.etcd.EtcdKind;
+import io.quorate.control.store.ControlStoreKind;
+import io.quorate.trunk.config.ConfigValue;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.stream.Collectors;
+
+/** The modules and the kinds of stores that the class path and a file's jars offer. */
+final class Plugins {
+
+  private final Optional<ConfigValue> jars;
+
+  /** It stays open, because a module may load further classes at any time. */
+  private final ClassLoader loader;
+
+  Plugins(Optional<ConfigValue> jars) {
+    this.jars = jars;
+    URL[] urls =
+        jars.stream().flatMap(all -> all.list().stream()).map(Plugins::url).toArray(URL[]::new);
+    this.loader = new URLClassLoader(urls, Plugins.class.getClassLoader());
+  }
+
+  private static URL url(ConfigValue jar) {
+    if (!Files.isReadable(jar.path())) {
+      throw jar.error("cannot read " + jar.path());
+    }
+    try {
+      URL url = jar.path().toUri().toURL();
+      try (URLClassLoader alone = new URLClassLoader(new URL[] {url}, null)) {
+        if (alone.findResource(services(ControlModule.class)) == null
+            && alone.findResource(services(ControlStoreKind.class)) == null) {
+          throw jar.error(jar.path() + " has no file " + services(ControlModule.class));
+        }
+      }
+      return url;
+    } catch (IOException e) {
+      throw jar.error("cannot read " + jar.path() + ": " + e.getMessage());
+    }
+  }
+
+  private static String services(Class<?> type) {
+    return "META-INF/services/" + type.getName();
+  }
+
+  <T> List<T> load(Class<T> type) {
+    try {
+      return ServiceLoader.load(type, loader).stream().map(ServiceLoader.Provider::get).toList();
+    } catch (ServiceConfigurationError | LinkageError e) {
+      throw jars.orElseThrow(() -> e).error("a class cannot be loaded: " + e.getMessage());
+    }
+  }
+
+  /** The one that the settings name; etcd's by default. */
+  ControlStoreKind storeKind(ConfigValue settings) {
+    Optional<ConfigValue> kind = settings.find("kind");
+    String name = kind.map(ConfigValue::text).orElse("etcd");
+    List<ControlStoreKind> known = new ArrayList<>(List.of(new EtcdKind()));
+    known.addAll(load(ControlStoreKind.class));
+    return known.stream()
+        .filter(each -> each.name().equalsIgnoreCase(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                kind.orElse(settings)
+                    .error(
+                        "no store is called %s; use %s, or list its jar under jars (docs/controller.md)"
+                            .formatted(
+                                name,
+                                known.stream()
+                                    .map(ControlStoreKind::name)
+                                    .collect(Collectors.joining(" or ")))));
+  }
+}

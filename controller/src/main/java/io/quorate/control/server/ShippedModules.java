@@ -1,0 +1,14 @@
+package io.quorate.control.server;
+
+import io.quorate.control.ControlModule;
+import java.util.List;
+
+/** The modules that every controller has. */
+public final class ShippedModules {
+
+  private ShippedModules() {}
+
+  public static List<ControlModule> all() {
+    return List.of();
+  }
+}

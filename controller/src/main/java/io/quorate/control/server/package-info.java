@@ -1,0 +1,10 @@
+/**
+ * A controller in a real process: {@link io.quorate.control.server.ControlServer} gives the core a
+ * thread, a store, switches and a web server.
+ *
+ * <p>Offered to programs. See {@code docs/controller.md}.
+ */
+@NullMarked
+package io.quorate.control.server;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,19 @@
+package io.quorate.control.store;
+
+import io.quorate.trunk.config.ConfigValue;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
+
+/** A kind of store that a controller's file can name. A jar lists it for {@link ServiceLoader}. */
+public interface ControlStoreKind {
+
+  /** The value of {@code kind}. */
+  String name();
+
+  /**
+   * Checks the settings, without connecting yet.
+   *
+   * @param settings all of the file's {@code store}, with {@code kind}
+   */
+  Supplier<ControlStore> configure(ConfigValue settings);
+}
