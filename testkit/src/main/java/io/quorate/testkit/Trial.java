@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.campaign.Knobs;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.fault.Fault;
@@ -17,6 +18,7 @@ import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -129,8 +131,7 @@ public final class Trial extends TrialSettings<Trial> {
    */
   public TrialReport check() {
     OwnService application = application();
-    SoakReport report =
-        new TrialCheck(this, application, seed -> scenario(seed, application)).check();
+    SoakReport report = new TrialCheck(this, application, scenarios(application)).check();
     return new TrialReport(
         report.done(), report.total(Figure.ANSWERED), report.total(Figure.FAULTS));
   }
@@ -152,22 +153,26 @@ public final class Trial extends TrialSettings<Trial> {
         services, requests == null ? first::request : requests, specification, protocol, null);
   }
 
-  private Scenario scenario(long seed, OwnService application) {
-    Scenario drawn = draw(seed, application);
-    return givenRequests.isEmpty() ? drawn : GivenRequests.spread(givenRequests, drawn);
+  private LongFunction<Scenario> scenarios(OwnService application) {
+    long longestNs = longestRun.toNanos();
+    LongFunction<Scenario> drawn;
+    if (schedule != null && faults) {
+      FaultSchedule written = FaultFile.read(schedule, fabric);
+      drawn = seed -> new Scenario(fabric, Workload.DEFAULT, written, seed, longestNs, application);
+    } else if (faults && protocol != null && givenRequests.isEmpty()) {
+      FabricScenarios campaign =
+          new FabricScenarios(fabric, Workload.DEFAULT, longestNs, application);
+      drawn = seed -> allowed(campaign.apply(seed));
+    } else {
+      // A service sees only the order of requests, and aimed faults would miss with given ones.
+      drawn = seed -> allowed(Knobs.drawn(fabric, Workload.DEFAULT, seed, longestNs, application));
+    }
+    return givenRequests.isEmpty()
+        ? drawn
+        : seed -> GivenRequests.spread(givenRequests, drawn.apply(seed));
   }
 
-  private Scenario draw(long seed, OwnService application) {
-    if (schedule != null && faults) {
-      return new Scenario(
-          fabric,
-          Workload.DEFAULT,
-          FaultFile.read(schedule, fabric),
-          seed,
-          longestRun.toNanos(),
-          application);
-    }
-    Scenario drawn = Knobs.drawn(fabric, Workload.DEFAULT, seed, longestRun.toNanos(), application);
+  private Scenario allowed(Scenario drawn) {
     return drawn.with(
         new FaultSchedule(drawn.faults().faults().stream().filter(this::isAllowed).toList()));
   }

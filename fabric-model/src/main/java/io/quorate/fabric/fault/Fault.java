@@ -277,6 +277,36 @@ public sealed interface Fault {
     }
   }
 
+  /**
+   * Messages between members are harmed as they reach their receiver, whatever way they took. Other
+   * traffic is spared.
+   *
+   * @param harm {@code DROP}; {@code HOLD} until the fault ends; or {@code DUPLICATE}, whose copies
+   *     arrive when it ends
+   * @param count how many are harmed at each receiver, from the first on; or {@link #EVERY}
+   * @param between the members that send and receive them
+   */
+  record Messages(FrameHarm harm, int count, Partition between) implements Fault {
+    public static final int EVERY = Integer.MAX_VALUE;
+
+    public Messages {
+      if (harm == FrameHarm.DELAY || count < 1) {
+        throw new IllegalArgumentException("cannot " + harm + " " + count + " messages");
+      }
+    }
+
+    @Override
+    public String settings() {
+      return "{%s: %s, %s"
+          .formatted(harm, count == EVERY ? ALL : count, between.settings().substring(1));
+    }
+
+    @Override
+    public String target() {
+      return between.target() + " " + harm + (count == EVERY ? "" : " " + count);
+    }
+  }
+
   /** The switch loses all its flow entries at once; it has no duration. */
   record FlowWipe(String node) implements OfSwitch, AtOnce {}
 

@@ -45,7 +45,8 @@ public final class FaultKinds {
           new Kind("clock-rate", Fault.ClockRate.class, Fault.ClockRate::read),
           new Kind("clock-jump", Fault.ClockJump.class, Fault.ClockJump::read),
           ofMember("reboot", Fault.Reboot.class, Fault.Reboot::new),
-          new Kind("frames", Fault.Frames.class, FramesReader::read));
+          new Kind("frames", Fault.Frames.class, FramesReader::read),
+          new Kind("messages", Fault.Messages.class, MessagesReader::read));
 
   /** The kinds that need no Paxos group. */
   static final List<String> OF_PLAIN_NETWORKS =

@@ -153,6 +153,7 @@ public final class ProtocolProcess implements MemberProgram {
         if (!expected.contains(EtherType.of(envelope.message()))) {
           counters.count(Reason.WRONG_PROGRAM);
         } else if (member.isRunning) {
+          host.received(envelope.sender(), envelope.message());
           receive(envelope);
           member.sync();
         }
@@ -210,6 +211,7 @@ public final class ProtocolProcess implements MemberProgram {
     private boolean isOut;
     private boolean isSyncing;
     private long nextSlot;
+    private int followed;
 
     @Override
     public int id() {
@@ -311,6 +313,11 @@ public final class ProtocolProcess implements MemberProgram {
     @Override
     public void follow(int leader) {
       requireMember(leader);
+      // Followers often name their leader with each message. A leader's call also redirects others.
+      if (leader == followed && leader != id()) {
+        return;
+      }
+      followed = leader;
       act(() -> host.leaderChanged(leader, new Ballot(0, leader)));
     }
 

@@ -230,6 +230,7 @@ public final class NodeScenarios {
               && whole.phase2() == Change.DEFAULT
               && whole.acceptors().containsAll(whole.learners());
       case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
+      case Fault.Messages _ -> false;
       case Fault.ControllerDelay _, Fault.LogLost _, Fault.DiskSetBack _, Fault.Reload _ -> false;
     };
   }

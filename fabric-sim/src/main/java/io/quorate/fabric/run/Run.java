@@ -84,9 +84,7 @@ public final class Run {
 
   private void simulate() {
     NetworkChecks network = context.networkChecks;
-    context.powerOn();
-    context.faults.schedule(context.scenario.faults());
-    clients().forEach(ClientProcesses::start);
+    context.start();
     while (goesOn() && context.simulator.nowNs() < context.scenario.durationNs() && !isDone()) {
       runSlice(context.scenario.durationNs());
       if (network != null && network.roundDueNs() <= context.simulator.nowNs()) {

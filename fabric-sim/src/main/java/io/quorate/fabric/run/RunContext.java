@@ -6,6 +6,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.TimedFault;
@@ -140,12 +141,15 @@ final class RunContext {
         each -> keep(each.invariant(), each.what()));
   }
 
-  void powerOn() {
+  /** Starts the fabric, the faults and the clients. */
+  void start() {
     if (network == null) {
       fabric.powerOn();
     } else {
       network.powerOn();
     }
+    faults.schedule(scenario.faults());
+    serviceRuns.forEach(each -> each.clients.forEach(ClientProcesses::start));
   }
 
   private void watchLanes(Outputs outputs) {

@@ -54,6 +54,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   private long snapshots;
   private long faultsBegun;
 
+  /** Null unless the run is a rehearsal. */
+  @Nullable StepRecorder steps;
+
   /**
    * @param outputs get the timeline's events and what slots hold
    * @param group id of the Paxos group
@@ -129,6 +132,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   @Override
   public void received(SimulatedInstance at, int from, Message message) {
     observer.received(at.node(), from, message);
+    if (steps != null) {
+      steps.received(at.node(), from, message);
+    }
     if (message instanceof Message.Promise promise) {
       votesFound += promise.votes().size();
     }
@@ -137,6 +143,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   @Override
   public void ticked(SimulatedInstance at) {
     observer.ticked(at.node());
+    if (steps != null) {
+      steps.ticked(at.node());
+    }
     if (timeline.isOn()) {
       trace(at).ticked();
     }
@@ -152,6 +161,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
     if (journal != null && journal.deliversEarly()) {
       observer.resumed(at.node(), at.nextSlot());
     }
+    if (steps != null) {
+      steps.started(at.node());
+    }
     if (timeline.isOn()) {
       trace(at).booting();
     }
@@ -159,6 +171,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
 
   @Override
   public void written(SimulatedInstance at, long end, byte[] record) {
+    if (steps != null) {
+      steps.saved(at.node());
+    }
     if (timeline.isOn()) {
       trace(at).written(end, record);
     }
@@ -166,6 +181,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
 
   @Override
   public void synced(SimulatedInstance at, long durable) {
+    if (steps != null) {
+      steps.synced(at.node());
+    }
     if (timeline.isOn()) {
       trace(at).synced(durable);
     }
@@ -184,6 +202,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       trace(at).sent(to, message);
     }
     observer.sent(at.node(), to, message);
+    if (steps != null) {
+      steps.sent(at.node(), to);
+    }
   }
 
   @Override
@@ -198,6 +219,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       trace(at).delivered(delivery);
     }
     observer.delivered(at.node(), delivery);
+    if (steps != null) {
+      steps.decided(at.node());
+    }
   }
 
   @Override
@@ -289,6 +313,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   public void leaderChanged(SimulatedInstance at, int leader, Ballot ballot) {
     digest.add(RecordKind.LEADER, at.node(), simulator.nowNs(), leader);
     boolean elected = leaders.changed(at.node(), leader, ballot);
+    if (steps != null) {
+      steps.followed(at.node(), leader);
+    }
     if (timeline.isOn()) {
       trace(at)
           .act(
@@ -341,7 +368,11 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       case Fault.HandOver _ -> note("", TraceEvent.Kind.FAULT, "requested: " + fault.describe());
       case Fault.OfSwitch each ->
           note(each.node(), TraceEvent.Kind.FAULT, before + fault.describe());
-      case Fault.OfLink _, Fault.Partition _, Fault.DataPlaneDown _, Fault.Reload _ ->
+      case Fault.OfLink _,
+          Fault.Messages _,
+          Fault.Partition _,
+          Fault.DataPlaneDown _,
+          Fault.Reload _ ->
           note("", TraceEvent.Kind.FAULT, before + fault.describe());
     }
   }

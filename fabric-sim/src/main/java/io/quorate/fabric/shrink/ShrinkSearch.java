@@ -123,6 +123,10 @@ final class ShrinkSearch {
         || time.cancelled().getAsBoolean();
   }
 
+  boolean isHalfOver() {
+    return isOver() || leftNs() <= time.timeNs() / 2;
+  }
+
   private long leftNs() {
     return time.since(beganNs).timeNs();
   }

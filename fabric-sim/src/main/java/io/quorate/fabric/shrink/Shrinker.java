@@ -93,6 +93,7 @@ public final class Shrinker {
 
   private void shrink() {
     if (search.best().workload().listed() == null) {
+      SingleTactics.tryIn(search);
       dropFaultsAndTime();
       Scenario generated = search.best();
       RunResult itsResult = search.result();

@@ -126,12 +126,18 @@ final class SmallerFabric {
 
   /** Restricts a partition to the remaining nodes. */
   private static TimedFault keeping(TimedFault timed, List<String> nodes) {
-    return timed.fault() instanceof Fault.Partition(List<String> from, List<String> to, boolean one)
-        ? timed.with(
-            new Fault.Partition(
-                from.stream().filter(nodes::contains).toList(),
-                to.stream().filter(nodes::contains).toList(),
-                one))
-        : timed;
+    return switch (timed.fault()) {
+      case Fault.Partition sides -> timed.with(keeping(sides, nodes));
+      case Fault.Messages(var harm, int count, Fault.Partition sides) ->
+          timed.with(new Fault.Messages(harm, count, keeping(sides, nodes)));
+      default -> timed;
+    };
+  }
+
+  private static Fault.Partition keeping(Fault.Partition sides, List<String> nodes) {
+    return new Fault.Partition(
+        sides.from().stream().filter(nodes::contains).toList(),
+        sides.to().stream().filter(nodes::contains).toList(),
+        sides.oneWay());
   }
 }

@@ -162,6 +162,13 @@ public final class FaultInjection implements EventTarget {
     }
   }
 
+  /** Ends a scheduled fault at an earlier time than its own, which must be after its start. */
+  public void endAt(TimedFault timed, long endNs) {
+    entries.stream()
+        .filter(entry -> entry.timed.equals(timed))
+        .forEach(entry -> simulator.at(endNs, this, END, entry));
+  }
+
   /** Starts and ends the faults that this moment triggers. */
   private void reached(Moment moment) {
     for (Entry entry : entries) {
@@ -291,6 +298,8 @@ public final class FaultInjection implements EventTarget {
       case Fault.Delay(String link, long extraNs) ->
           impair(link, new Impairment.Delay(extraNs), on);
       case Fault.Frames frames -> impair(frames.link(), new Impairment.Chosen(frames), on);
+      case Fault.Messages messages ->
+          members(messages).forEach(member -> condition(member).harmMessages(messages, on));
       case Fault.Corruption(String link, double p) ->
           impair(link, new Impairment.Corruption(p), on);
       case Fault.ClockRate(String node, double rate) -> condition(node).drift(rate, on);
@@ -311,6 +320,10 @@ public final class FaultInjection implements EventTarget {
       case Fault.Reconfigure requested -> operator.accept(requested);
       case Fault.Reload(Fabric changed) -> reloader.accept(changed);
     }
+  }
+
+  private static Stream<String> members(Fault.Messages fault) {
+    return Stream.concat(fault.between().from().stream(), fault.between().to().stream());
   }
 
   private static void carrier(Cable cable, boolean up) {
@@ -353,6 +366,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.OfSwitch each -> condition(each.node());
       case Fault.OfLink each -> cable(each.link());
       case Fault.HandOver(String to) -> condition(to);
+      case Fault.Messages messages -> members(messages).forEach(this::condition);
       // The operator of the group knows its members.
       case Fault.Partition _, Fault.Reconfigure _, Fault.DataPlaneDown _, Fault.Reload _ -> {}
     }

@@ -31,8 +31,10 @@ final class Moments {
   /** Slots that are decided, by group. */
   private final Map<Integer, Long> decided = new LinkedHashMap<>();
 
-  private final List<Fault> begun = new ArrayList<>();
-  private final List<Fault> ended = new ArrayList<>();
+  /** The descriptions of the faults, each with a blank after it. */
+  private final List<String> begun = new ArrayList<>();
+
+  private final List<String> ended = new ArrayList<>();
 
   /** Those that are awaited, and when they came. */
   private final Map<Moment, @Nullable Long> awaited = new LinkedHashMap<>();
@@ -68,13 +70,15 @@ final class Moments {
   }
 
   void begun(Fault fault) {
-    begun.add(fault);
-    happened(new Moment.Begins(fault.describe(), count(begun, fault.describe())));
+    String words = fault.describe();
+    begun.add(words + " ");
+    happened(new Moment.Begins(words, count(begun, words)));
   }
 
   void ended(Fault fault) {
-    ended.add(fault);
-    happened(new Moment.Ends(fault.describe(), count(ended, fault.describe())));
+    String words = fault.describe();
+    ended.add(words + " ");
+    happened(new Moment.Ends(words, count(ended, words)));
   }
 
   /** Those that came, in their order. */
@@ -110,7 +114,8 @@ final class Moments {
     };
   }
 
-  private static int count(List<Fault> faults, String words) {
-    return (int) faults.stream().filter(fault -> Moment.isOf(words, fault)).count();
+  private static int count(List<String> faults, String words) {
+    String start = words + " ";
+    return (int) faults.stream().filter(fault -> fault.startsWith(start)).count();
   }
 }

@@ -28,6 +28,8 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** What a switch does for one service. The setup's disk, if any, is a {@link SimulatedDisk}. */
   record Assignment(int serviceIndex, SwitchInstance.Setup setup, SwitchWatcher watcher) {}
 
+  final Inbox inbox;
+
   private final SwitchNode at;
   private final ControlPlane control;
   private final Assignment assignment;
@@ -47,6 +49,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     this.assignment = assignment;
     this.watcher = assignment.watcher();
     SwitchInstance.Setup setup = assignment.setup();
+    this.inbox = new Inbox(simulator, at, setup.directory().fabric().group().members());
     Registers registers = Registers.inMemory(Registers.Places.count(setup.directory()));
     this.logic = new SwitchInstance(setup, registers, this);
     this.member =

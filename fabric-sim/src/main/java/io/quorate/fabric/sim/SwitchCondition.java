@@ -1,5 +1,7 @@
 package io.quorate.fabric.sim;
 
+import io.quorate.fabric.fault.Fault;
+
 /**
  * Combines overlapping faults of one switch: it is down during any crash, else paused during any
  * pause.
@@ -91,6 +93,10 @@ final class SwitchCondition {
     if (on ? images++ == 0 : --images == 0) {
       faults.setDiskBack(on);
     }
+  }
+
+  void harmMessages(Fault.Messages fault, boolean on) {
+    faults.harmMessages(fault, on);
   }
 
   void cutController(boolean on) {

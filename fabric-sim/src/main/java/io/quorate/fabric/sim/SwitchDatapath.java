@@ -97,7 +97,10 @@ final class SwitchDatapath implements Datapath {
     if (program == Programs.PROXY_ARP) {
       return answerArp(frame);
     }
-    return instances.get(classifier.serviceIndexOf(frame.bytes())).programs().run(program, frame);
+    SimulatedInstance instance = instances.get(classifier.serviceIndexOf(frame.bytes()));
+    return instance.inbox.admits(inPort, frame.bytes())
+        ? instance.programs().run(program, frame)
+        : Verdict.STOP;
   }
 
   /** Asks each service until one knows the address. */

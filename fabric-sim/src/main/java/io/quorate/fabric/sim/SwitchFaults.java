@@ -1,5 +1,7 @@
 package io.quorate.fabric.sim;
 
+import io.quorate.fabric.fault.Fault;
+
 /**
  * The effects of faults on a switch. The caller counts overlapping faults and reports only changes
  * of state. A crash ends a pause.
@@ -62,6 +64,11 @@ public interface SwitchFaults {
    */
   default void setDiskBack(boolean on) {
     throw new UnsupportedOperationException("this switch has no disks");
+  }
+
+  /** Begins or ends a fault of the messages that its members receive. */
+  default void harmMessages(Fault.Messages fault, boolean on) {
+    throw new UnsupportedOperationException("this switch has no members");
   }
 
   void cutController(boolean on);

@@ -2,6 +2,7 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.flow.Pipeline;
 import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.flow.VxlanPort;
@@ -356,6 +357,11 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     if (isRunning()) {
       members.forEach(SimulatedMember::restart);
     }
+  }
+
+  @Override
+  public void harmMessages(Fault.Messages fault, boolean on) {
+    instances.forEach(instance -> instance.inbox.harm(fault, on));
   }
 
   @Override

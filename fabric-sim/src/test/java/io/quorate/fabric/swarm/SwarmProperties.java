@@ -337,6 +337,7 @@ class SwarmProperties {
       case Fault.Reordering(String link, double _, long _) -> List.of(link);
       case Fault.Delay(String link, long _) -> List.of(link);
       case Fault.Corruption(String link, double _) -> List.of(link);
+      case Fault.Messages messages -> messages.between().from();
       case Fault.Frames frames -> List.of(frames.link());
       case Fault.Partition(List<String> from, List<String> to, boolean _) -> {
         List<String> both = new ArrayList<>(from);

@@ -1,0 +1,112 @@
+package io.quorate.fabric.nemesis;
+
+import io.quorate.fabric.run.MemberStep;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Guesses who bids for the lead and who has it, from the shapes of steps. A wrong guess only wastes
+ * a fault.
+ */
+final class RoleTracker {
+  private static final int REPEATS_MAX = 3;
+
+  /** Those of a broadcast: a majority with the sender, so that members without a vote may lack. */
+  private final int manyReceivers;
+
+  /** By node id: the bids since its timeout, or 0; and whether it last named itself as leader. */
+  private final int[] bids;
+
+  private final boolean[] followsItself;
+  private final Map<Situation, Integer> seen = new LinkedHashMap<>();
+  private int leader;
+
+  /** A protocol need not name its leader; it may forward the requests instead. */
+  private boolean namesLeaders;
+
+  private int bidsToWin = 1;
+  private int wins;
+
+  RoleTracker(int members, int firstLeader) {
+    this.manyReceivers = Math.min(2, members - 1);
+    this.bids = new int[members + 1];
+    this.followsItself = new boolean[members + 1];
+    this.leader = firstLeader;
+  }
+
+  /** The member that won last, or else the fabric's first leader. */
+  int leader() {
+    return leader;
+  }
+
+  /** How many bids the last winner made. */
+  int bidsToWin() {
+    return bidsToWin;
+  }
+
+  /** True if any member has ever won. */
+  boolean hasElections() {
+    return wins > 0;
+  }
+
+  Sighting see(MemberStep step) {
+    int member = step.member();
+    boolean won = wins(step);
+    int bid = won ? 0 : bid(step);
+    if (won) {
+      bidsToWin = Math.clamp(bids[member], 1, 2);
+      leader = member;
+      wins++;
+      seen.clear();
+    }
+    if (step.cause() == MemberStep.Cause.START) {
+      followsItself[member] = false;
+      bids[member] = 0;
+    } else if (bid > 0) {
+      followsItself[member] = false;
+      bids[member] = bid;
+    } else if (won || step.decides() || step.follows() > 0) {
+      followsItself[member] =
+          won || (step.follows() <= 0 ? followsItself[member] : step.follows() == member);
+      bids[member] = 0;
+    }
+    Sighting.Role role =
+        bids[member] > 0
+            ? Sighting.Role.CANDIDATE
+            : member == leader ? Sighting.Role.LEADER : Sighting.Role.FOLLOWER;
+    int repeats = seen.merge(Situation.of(step, role, 0), 1, Integer::sum) - 1;
+    return new Sighting(step, role, bid, won, Math.min(repeats, REPEATS_MAX));
+  }
+
+  private boolean wins(MemberStep step) {
+    int member = step.member();
+    boolean isAnswer = step.cause() == MemberStep.Cause.MESSAGE;
+    if (step.follows() == member && step.cause() != MemberStep.Cause.START) {
+      namesLeaders = true;
+      return !followsItself[member] || (isAnswer && member != leader);
+    }
+    return !namesLeaders && isAnswer && bids[member] > 0 && isBroadcast(step);
+  }
+
+  private int bid(MemberStep step) {
+    int member = step.member();
+    if (!isBroadcast(step)) {
+      return 0;
+    }
+    return switch (step.cause()) {
+      // A leader's heartbeat is not saved first.
+      case TIMER -> step.wasSynced() || !(followsItself[member] || isFirstLeader(member)) ? 1 : 0;
+      case MESSAGE -> bids[member] == 1 ? 2 : 0;
+      case START, REQUEST, OTHER -> 0;
+    };
+  }
+
+  /** It may lead without an election. */
+  private boolean isFirstLeader(int member) {
+    return wins == 0 && member == leader;
+  }
+
+  private boolean isBroadcast(MemberStep step) {
+    return step.sends() && step.receivers().size() >= manyReceivers;
+  }
+}

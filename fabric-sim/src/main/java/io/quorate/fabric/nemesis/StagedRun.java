@@ -1,0 +1,241 @@
+package io.quorate.fabric.nemesis;
+
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FrameHarm;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.run.MemberStep;
+import io.quorate.fabric.run.Rehearsal;
+import io.quorate.fabric.run.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What tactics are written with: waiting for moments of a rehearsal, and faults of members by their
+ * node ids. Every wait has a limit, and returns null at once when the run is over.
+ */
+final class StagedRun {
+  static final long MS = 1_000_000;
+
+  /** A hurried member times out after about this long: many round trips, and a few requests. */
+  private static final long HURRIED_NS = 20 * MS;
+
+  /** Long enough for released messages to arrive, and too short for an answer. */
+  private static final long INSTANT_NS = 5_000;
+
+  private static final int TIMEOUTS_TO_WAIT = 5;
+  private static final double CHANCE_OF_A_MOMENT = 0.12;
+
+  final SeededRandom random;
+  final RoleTracker roles;
+
+  private final Rehearsal rehearsal;
+  private final Coverage coverage;
+  private final PaxosGroup group;
+  private final long durationNs;
+  private final boolean mayHurry;
+  private final List<TimedFault> active = new ArrayList<>();
+  private List<TimedFault> hurries = List.of();
+
+  /** The shortest time after which a member has timed out; 0 while that is unknown. */
+  private long timeoutNs;
+
+  StagedRun(Scenario scenario, SeededRandom random, Coverage coverage) {
+    this.random = random;
+    this.coverage = coverage;
+    this.group = scenario.fabric().group();
+    this.durationNs = scenario.durationNs();
+    this.roles = new RoleTracker(group.members().size(), group.node(group.leader()));
+    this.mayHurry =
+        scenario.fabric().services().stream()
+            .noneMatch(each -> each.group().reads().lease().isOn());
+    this.rehearsal = new Rehearsal(scenario);
+    if (scenario.application().protocol() == null) {
+      timeoutNs = group.electionTicksMin() * group.tickNs();
+    }
+  }
+
+  boolean isOver() {
+    return rehearsal.isOver();
+  }
+
+  Scenario result() {
+    return rehearsal.result();
+  }
+
+  // ---------------------------------------------------------------- members
+
+  List<Integer> members() {
+    return IntStream.rangeClosed(1, group.members().size()).boxed().toList();
+  }
+
+  /** The other members, in random order. */
+  List<Integer> except(List<Integer> some) {
+    List<Integer> others = new ArrayList<>();
+    for (int member : members()) {
+      if (!some.contains(member)) {
+        others.add(random.nextInt(others.size() + 1), member);
+      }
+    }
+    return others;
+  }
+
+  List<Integer> except(int member) {
+    return except(List.of(member));
+  }
+
+  /** The member, and at times as many others as a majority can do without. */
+  List<Integer> minorityWith(int member) {
+    int companions = random.nextInt(Math.max(1, (group.acceptors().size() - 1) / 2));
+    return Stream.concat(Stream.of(member), except(member).stream().limit(companions)).toList();
+  }
+
+  private String name(int member) {
+    return group.members().get(member - 1);
+  }
+
+  private List<String> names(List<Integer> members) {
+    return members.stream().sorted().map(this::name).toList();
+  }
+
+  // ---------------------------------------------------------------- waiting
+
+  /** The time that a member waits for its leader, or a share of the run while that is unknown. */
+  long timeoutNs() {
+    return timeoutNs > 0 ? timeoutNs : durationNs / (2 * TIMEOUTS_TO_WAIT);
+  }
+
+  /** Learns the timeout from the next bid, if it is unknown; nobody hears a leader meanwhile. */
+  void measureTimeout(Predicate<Sighting> orUntil) {
+    long beganNs = rehearsal.nowNs();
+    if (timeoutNs == 0) {
+      Sighting first = await(orUntil.or(Sighting::bids));
+      long waitedNs = rehearsal.nowNs() - beganNs;
+      timeoutNs = first != null && first.bids() && waitedNs > HURRIED_NS / 2 ? waitedNs : 0;
+    }
+  }
+
+  /** Waits for a few election timeouts. */
+  @Nullable Sighting await(Predicate<Sighting> wanted) {
+    return await(wanted, TIMEOUTS_TO_WAIT * timeoutNs());
+  }
+
+  @Nullable Sighting await(Predicate<Sighting> wanted, long limitNs) {
+    long untilNs = rehearsal.nowNs() + limitNs;
+    for (MemberStep step = rehearsal.next(untilNs); step != null; step = rehearsal.next(untilNs)) {
+      Sighting sighting = roles.see(step);
+      if (wanted.test(sighting)) {
+        return sighting;
+      }
+    }
+    return null;
+  }
+
+  /** Waits, while a leader is in office, until the condition has held so many times. */
+  @Nullable Sighting awaitTimes(int times, Predicate<Sighting> wanted) {
+    int[] left = {times};
+    return await(each -> wanted.test(each) && --left[0] == 0, timeoutNs());
+  }
+
+  /** Waits for a moment to make a move, and prefers situations that have seldom had it. */
+  @Nullable Sighting awaitThin(Coverage.Move move, Predicate<Sighting> possible) {
+    return await(
+        each ->
+            possible.test(each)
+                && coverage.takes(move, each.situation(), CHANCE_OF_A_MOMENT, random),
+        timeoutNs());
+  }
+
+  void pass(long timeNs) {
+    await(_ -> false, timeNs);
+  }
+
+  // ---------------------------------------------------------------- faults
+
+  TimedFault begin(Fault fault) {
+    TimedFault timed = rehearsal.begin(fault);
+    if (!fault.isInstant()) {
+      active.add(timed);
+    }
+    return timed;
+  }
+
+  void end(@Nullable TimedFault timed) {
+    if (timed != null && active.remove(timed)) {
+      rehearsal.end(timed);
+    }
+  }
+
+  /** Ends a fault, and lets the first messages arrive that it kept. */
+  void release(@Nullable TimedFault timed) {
+    end(timed);
+    pass(INSTANT_NS);
+  }
+
+  void heal() {
+    List.copyOf(active).forEach(this::end);
+  }
+
+  /** Drops or holds all messages between two sides; null if one is empty. */
+  @Nullable TimedFault cut(FrameHarm harm, List<Integer> one, List<Integer> other) {
+    return harm(harm, Fault.Messages.EVERY, one, other, false);
+  }
+
+  @Nullable TimedFault cutOneWay(FrameHarm harm, List<Integer> from, List<Integer> to) {
+    return harm(harm, Fault.Messages.EVERY, from, to, true);
+  }
+
+  @Nullable TimedFault harm(
+      FrameHarm harm, int count, List<Integer> from, List<Integer> to, boolean oneWay) {
+    return from.isEmpty() || to.isEmpty()
+        ? null
+        : begin(
+            new Fault.Messages(harm, count, new Fault.Partition(names(from), names(to), oneWay)));
+  }
+
+  @Nullable TimedFault isolate(FrameHarm harm, List<Integer> side) {
+    return cut(harm, side, except(side));
+  }
+
+  /** Mostly a drop, since what is held comes all at once and takes a while to digest. */
+  FrameHarm dropOrHold() {
+    return random.nextInt(4) == 0 ? FrameHarm.HOLD : FrameHarm.DROP;
+  }
+
+  /** Cuts the member's power and starts it again at once. */
+  void restart(int member) {
+    begin(new Fault.Reboot(name(member)));
+  }
+
+  /**
+   * Lets the clocks of these members, and of no others, run so fast that they soon time out. A run
+   * then has many elections, however long the protocol's timeouts are.
+   */
+  void hurry(List<Integer> members) {
+    hurries.forEach(this::end);
+    double rate = Math.min(Fault.ClockRate.MOST, Math.floor((double) timeoutNs / HURRIED_NS));
+    hurries =
+        mayHurry && rate >= 2
+            ? members.stream().map(each -> begin(new Fault.ClockRate(name(each), rate))).toList()
+            : List.of();
+  }
+
+  /** Hurries these members until the next step that is wanted. */
+  @Nullable Sighting hurryUntil(List<Integer> members, Predicate<Sighting> wanted) {
+    hurry(members);
+    Sighting sighting = await(wanted);
+    hurry(List.of());
+    return sighting;
+  }
+
+  /** Waits until one of these members has won, whom no leader may reach. */
+  @Nullable Sighting elect(List<Integer> members) {
+    measureTimeout(Sighting::wins);
+    return hurryUntil(members, each -> each.wins() && members.contains(each.member()));
+  }
+}

@@ -1,0 +1,40 @@
+package io.quorate.fabric.run;
+
+import java.util.List;
+
+/**
+ * What a member did in answer to one event, as far as that shows without knowing its protocol. What
+ * waits for the disk is a step of its own, with the cause of the step that saved.
+ *
+ * @param member its node id
+ * @param message the type of the Paxos message that it received, if any; all frames of a user's
+ *     protocol have the same
+ * @param wasSynced true if the step waited for the disk
+ * @param receivers the other members to which it sent
+ * @param follows the leader that it named, 0 for none, or {@link #UNCHANGED}
+ */
+public record MemberStep(
+    int member,
+    Cause cause,
+    String message,
+    boolean wasSynced,
+    boolean saves,
+    List<Integer> receivers,
+    boolean decides,
+    int follows) {
+  public static final int UNCHANGED = -1;
+
+  /** What a step answers. */
+  public enum Cause {
+    START,
+    TIMER,
+    MESSAGE,
+    REQUEST,
+    /** A link that changed, or an operator. */
+    OTHER
+  }
+
+  public boolean sends() {
+    return !receivers.isEmpty();
+  }
+}

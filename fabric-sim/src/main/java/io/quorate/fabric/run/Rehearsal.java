@@ -1,0 +1,98 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a scenario step by step, so that its caller can add faults in answer to what the members of
+ * the first group do. The result is an ordinary scenario with those faults at fixed times, whose
+ * run takes the same course.
+ */
+public final class Rehearsal {
+  private final Scenario scenario;
+  private final RunContext context;
+  private final StepRecorder steps;
+  private final List<TimedFault> added = new ArrayList<>();
+
+  /** When an added fault last began or ended. No two share a time, which fixes their order. */
+  private long changedNs;
+
+  /** Starts the fabric, the clients and the scenario's own faults. */
+  public Rehearsal(Scenario scenario) {
+    this.scenario = scenario;
+    this.context = new RunContext(scenario, Outputs.NONE);
+    this.steps = new StepRecorder(scenario.fabric().group().members().size());
+    context.serviceRuns.getFirst().watch.steps = steps;
+    Run.reportingExceptions(context::start, context::violated);
+  }
+
+  public long nowNs() {
+    return context.simulator.nowNs();
+  }
+
+  /** True after a violation, and at the end of the scenario's duration. */
+  public boolean isOver() {
+    return !context.violations.isEmpty() || nowNs() >= scenario.durationNs();
+  }
+
+  /** Runs until a member has taken a step; null if that time comes first, or the run is over. */
+  public @Nullable MemberStep next(long untilNs) {
+    if (!isOver()) {
+      Run.reportingExceptions(
+          () ->
+              context.simulator.runUntil(
+                  () -> steps.hasFinished() || !context.violations.isEmpty(),
+                  Math.min(untilNs, scenario.durationNs())),
+          context::violated);
+    }
+    return isOver() ? null : steps.take();
+  }
+
+  /** Begins a fault just after the present event. It lasts until {@link #end}, or healing. */
+  public TimedFault begin(Fault fault) {
+    TimedFault timed =
+        new TimedFault(nextChangeNs(), fault.isInstant() ? 0 : TimedFault.UNTIL_HEALED, fault);
+    if (!isOver()) {
+      added.add(timed);
+      context.faults.schedule(new FaultSchedule(List.of(timed)));
+    }
+    return timed;
+  }
+
+  /** Ends what {@link #begin} returned, just after the present event, unless it has ended. */
+  public void end(TimedFault timed) {
+    int index = added.lastIndexOf(timed);
+    if (index >= 0 && !isOver()) {
+      long endNs = nextChangeNs();
+      added.set(index, timed.lasting(endNs - timed.atNs()));
+      context.faults.endAt(timed, endNs);
+    }
+  }
+
+  private long nextChangeNs() {
+    changedNs = Math.max(changedNs, nowNs()) + 1;
+    return changedNs;
+  }
+
+  /** The scenario with the added faults, which heals at the next millisecond. */
+  public Scenario result() {
+    long ms = 1_000_000;
+    long endNs = Math.min(scenario.durationNs(), (nextChangeNs() / ms + 1) * ms);
+    List<TimedFault> faults =
+        Stream.concat(scenario.faults().faults().stream(), added.stream())
+            .filter(each -> each.atNs() < endNs)
+            .toList();
+    return new Scenario(
+        scenario.fabric(),
+        scenario.workload(),
+        FaultSchedule.inOrder(faults),
+        scenario.seed(),
+        endNs,
+        scenario.application());
+  }
+}

@@ -1,0 +1,125 @@
+package io.quorate.fabric.run;
+
+import io.quorate.paxos.message.Message;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the events of a group's members together into {@link MemberStep}s. */
+final class StepRecorder {
+  private record Origin(MemberStep.Cause cause, String message) {}
+
+  private static final Origin START = new Origin(MemberStep.Cause.START, "");
+  private static final Origin TIMER = new Origin(MemberStep.Cause.TIMER, "");
+  private static final Origin OTHER = new Origin(MemberStep.Cause.OTHER, "");
+
+  private final int members;
+  private final ArrayDeque<MemberStep> finished = new ArrayDeque<>();
+
+  /** By node id, the origin of the first step that has saved since the last sync. */
+  private final @Nullable Origin[] unsynced;
+
+  // The step under way.
+  private int member;
+  private Origin origin = OTHER;
+  private boolean wasSynced;
+  private boolean saves;
+  private final BitSet receivers = new BitSet();
+  private boolean decides;
+  private int follows = MemberStep.UNCHANGED;
+
+  StepRecorder(int members) {
+    this.members = members;
+    this.unsynced = new Origin[members + 1];
+  }
+
+  /** True if there is a step to take. Call between the simulator's events. */
+  boolean hasFinished() {
+    begin(0, OTHER);
+    return !finished.isEmpty();
+  }
+
+  /** The oldest step that was not taken yet, or null. */
+  @Nullable MemberStep take() {
+    return finished.poll();
+  }
+
+  void started(int node) {
+    unsynced[node] = null;
+    begin(node, START);
+  }
+
+  void ticked(int node) {
+    begin(node, TIMER);
+  }
+
+  void received(int node, int from, Message message) {
+    boolean isRequest = from == 0 || message instanceof Message.Client;
+    begin(
+        node,
+        new Origin(
+            isRequest ? MemberStep.Cause.REQUEST : MemberStep.Cause.MESSAGE,
+            message.getClass().getSimpleName()));
+  }
+
+  void synced(int node) {
+    begin(node, Objects.requireNonNullElse(unsynced[node], OTHER));
+    unsynced[node] = null;
+    wasSynced = true;
+  }
+
+  void saved(int node) {
+    continueWith(node);
+    saves = true;
+    if (unsynced[node] == null) {
+      unsynced[node] = origin;
+    }
+  }
+
+  /** A receiver of 0 stands for all. */
+  void sent(int node, int to) {
+    continueWith(node);
+    receivers.set(Math.max(to, 1), (to == 0 ? members : to) + 1);
+    receivers.clear(node);
+  }
+
+  void decided(int node) {
+    continueWith(node);
+    decides = true;
+  }
+
+  void followed(int node, int leader) {
+    continueWith(node);
+    follows = leader;
+  }
+
+  private void continueWith(int node) {
+    if (node != member) {
+      begin(node, OTHER);
+    }
+  }
+
+  /** Finishes the step under way, and keeps it if it has done anything. */
+  private void begin(int node, Origin next) {
+    if (saves || decides || !receivers.isEmpty() || follows != MemberStep.UNCHANGED) {
+      finished.add(
+          new MemberStep(
+              member,
+              origin.cause(),
+              origin.message(),
+              wasSynced,
+              saves,
+              receivers.stream().boxed().toList(),
+              decides,
+              follows));
+    }
+    member = node;
+    origin = next;
+    wasSynced = false;
+    saves = false;
+    receivers.clear();
+    decides = false;
+    follows = MemberStep.UNCHANGED;
+  }
+}
