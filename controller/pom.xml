@@ -94,6 +94,13 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>openflow</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>paxos-store</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.control.ovs.DriverConfig;
 import io.quorate.control.server.ControlConfig;
 import io.quorate.control.server.ControlServer;
 import io.quorate.fabric.file.BadFile;
@@ -27,7 +28,9 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  ./quorate control",
       "  ./quorate control --data /srv/control --listen 127.0.0.1:19696",
-      "  ./quorate control c1.yaml"
+      "  ./quorate control c1.yaml",
+      "  sudo ./quorate control join",
+      "  sudo ./quorate control demo"
     })
 final class ControlVerb implements Callable<Integer> {
 
@@ -52,6 +55,20 @@ final class ControlVerb implements Callable<Integer> {
   private @Nullable String listen;
 
   @Option(
+      names = "--openflow",
+      paramLabel = "HOST:PORT",
+      description =
+          "Without FILE, where bridges connect. Default: " + DriverConfig.USUAL_OPENFLOW + ".")
+  private @Nullable String openFlow;
+
+  @Option(
+      names = "--ovsdb",
+      paramLabel = "HOST:PORT",
+      description =
+          "Without FILE, where their databases connect. Default: " + DriverConfig.USUAL_OVSDB + ".")
+  private @Nullable String ovsdb;
+
+  @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = TimeConverter.class,
@@ -63,7 +80,9 @@ final class ControlVerb implements Callable<Integer> {
   }
 
   static CommandLine commandLine(Console console) {
-    return new CommandLine(new ControlVerb(console));
+    return new CommandLine(new ControlVerb(console))
+        .addSubcommand(new ControlJoinVerb(console))
+        .addSubcommand(new ControlDemoVerb(console));
   }
 
   @Override
@@ -104,7 +123,19 @@ final class ControlVerb implements Callable<Integer> {
         file != null
             ? ControlConfig.read(file)
             : ControlConfig.of(Objects.requireNonNullElse(data, USUAL_DATA))
-                .withListen(ControlConfig.USUAL_ADDRESS);
+                .withListen(ControlConfig.USUAL_ADDRESS)
+                .withUsualSwitchPorts();
+    if (openFlow != null || ovsdb != null) {
+      if (file != null) {
+        throw BadFile.whole(
+            file.toString(), "it says where switches connect", "leave out --openflow and --ovsdb");
+      }
+      config =
+          config.withSwitchPorts(
+              DriverConfig.address(
+                  Objects.requireNonNullElse(openFlow, DriverConfig.USUAL_OPENFLOW)),
+              DriverConfig.address(Objects.requireNonNullElse(ovsdb, DriverConfig.USUAL_OVSDB)));
+    }
     return listen == null ? config : config.withListen(Address.parse(listen));
   }
 }

@@ -4,6 +4,7 @@ import io.quorate.control.ControlModule;
 import io.quorate.control.etcd.EmbeddedEtcd;
 import io.quorate.control.etcd.EtcdLayout;
 import io.quorate.control.etcd.EtcdStore;
+import io.quorate.control.ovs.DriverConfig;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.StoreSettings;
 import io.quorate.store.Store;
@@ -12,6 +13,7 @@ import io.quorate.store.http.ServerTls;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ public final class ControlConfig {
   public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 9696);
 
   private static final List<String> KEYS =
-      List.of("name", "listen", "tls", "tokens-file", "data", "store", "jars");
+      List.of("name", "listen", "tls", "tokens-file", "data", "store", "jars", "switches");
 
   /** Changed only before a configuration is made from it. */
   static final class Settings implements Cloneable {
@@ -40,6 +42,7 @@ public final class ControlConfig {
     List<String> tokens = List.of();
     List<ControlModule> modules = ShippedModules.all();
     Consumer<String> log = _ -> {};
+    DriverConfig switches = DriverConfig.NONE;
 
     Settings copy() {
       try {
@@ -96,7 +99,8 @@ public final class ControlConfig {
   public static ControlConfig read(Path file) {
     ConfigValue root = ConfigValue.read(file).allowKeys(KEYS);
     Plugins plugins = new Plugins(root.find("jars"));
-    ControlConfig config = withStore(root, plugins).withListen(USUAL_ADDRESS);
+    ControlConfig config =
+        withStore(root, plugins).withListen(USUAL_ADDRESS).withUsualSwitchPorts();
     for (ControlModule module : plugins.load(ControlModule.class)) {
       config = config.withModule(module);
     }
@@ -134,6 +138,7 @@ public final class ControlConfig {
       case "tokens-file" ->
           withTokens(
               StoreSettings.lines(value).stream().filter(line -> !line.startsWith("#")).toList());
+      case "switches" -> with(next -> next.switches = DriverConfig.read(value));
       default -> this;
     };
   }
@@ -163,6 +168,31 @@ public final class ControlConfig {
     }
     List<String> copy = List.copyOf(tokens);
     return with(next -> next.tokens = copy);
+  }
+
+  /** Switches connect to 127.0.0.1:6653 and 127.0.0.1:6640, unless another program has them. */
+  public ControlConfig withUsualSwitchPorts() {
+    return with(next -> next.switches = next.switches.listeningAsUsual());
+  }
+
+  /**
+   * Where bridges and their databases connect; beyond loopback only with {@link #withSwitchTls}.
+   */
+  public ControlConfig withSwitchPorts(SocketAddress openFlow, SocketAddress ovsdb) {
+    return with(next -> next.switches = next.switches.listening(openFlow, ovsdb));
+  }
+
+  /** Adds a switch that waits to be dialled, by the address of its database. */
+  public ControlConfig withDialledSwitch(SocketAddress database) {
+    return with(next -> next.switches = next.switches.dialling(database));
+  }
+
+  /** PEM files for all TCP connections to switches; {@code trust} signs their certificates. */
+  public ControlConfig withSwitchTls(Path certificate, Path key, Path trust) {
+    return with(
+        next ->
+            next.switches =
+                next.switches.secured(new DriverConfig.PemPaths(certificate, key, trust)));
   }
 
   /** Adds a module after those so far. */

@@ -1,6 +1,7 @@
 package io.quorate.control.server;
 
 import io.quorate.control.core.ControlCore;
+import io.quorate.control.ovs.SwitchDriver;
 import io.quorate.control.records.Edit;
 import io.quorate.control.store.ControlStore;
 import java.util.ArrayDeque;
@@ -39,9 +40,11 @@ public final class ControlServer implements AutoCloseable {
       closers.push(store::close);
       core = new ControlCore(settings.name, settings.modules, store, loop);
       closers.push(this::resign);
+      SwitchDriver switches = SwitchDriver.open(settings.switches, settings.name, core, loop);
+      closers.push(switches::close);
       var _ = core.failure().thenAccept(failure::complete);
       endpoint = "http://" + settings.listen;
-      ready = loop.call(core::start);
+      ready = loop.call(core::start).thenRun(switches::admit);
       var _ =
           failure.thenAccept(why -> ready.completeExceptionally(new IllegalStateException(why)));
     } catch (RuntimeException e) {

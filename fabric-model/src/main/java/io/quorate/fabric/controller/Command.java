@@ -1,8 +1,12 @@
 package io.quorate.fabric.controller;
 
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Field;
+import io.quorate.fabric.flow.Ports;
 import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.switchapp.Packet;
+import java.util.List;
 
 /** What a switch must do after the updates of an event; see {@link Controller#enableCommands}. */
 public sealed interface Command {
@@ -22,6 +26,22 @@ public sealed interface Command {
               : Ethernet.pushTag(packet.frame(), Ethernet.TYPE_VLAN, packet.vlan());
       return new Resubmit(
           packet.port().switchName(), packet.port().number(), packet.tunnel(), table, frame);
+    }
+
+    /** For a packet-out of OpenFlow 1.3, which has no tunnel fields, so that these set them. */
+    public List<Action> actions() {
+      Action resubmit = new Action.Resubmit(Ports.IN_PORT, table);
+      return tunnel.equals(TunnelKey.NONE)
+          ? List.of(resubmit)
+          : List.of(
+              set(Field.TUN_ID, tunnel.id()),
+              set(Field.TUN_SRC, tunnel.source()),
+              set(Field.TUN_DST, tunnel.destination()),
+              resubmit);
+    }
+
+    private static Action set(Field field, long value) {
+      return new Action.SetField(field, value & field.ones(), field.ones());
     }
   }
 

@@ -6,9 +6,7 @@ import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.controller.Update;
 import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.flow.Action;
-import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.Ports;
-import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.ovs.openflow.Bytes;
 import io.quorate.ovs.openflow.Change;
 import io.quorate.ovs.openflow.FlowSync;
@@ -186,26 +184,9 @@ final class ManagedSwitch implements SwitchListener {
 
   void send(Command command) {
     switch (command) {
-      case Command.Resubmit(String _, int inPort, TunnelKey tunnel, int table, byte[] frame) ->
-          packetOut(inPort, resubmit(tunnel, table), frame);
+      case Command.Resubmit again -> packetOut(again.inPort(), again.actions(), again.frame());
       case Command.FlushZone(String _, int zone) -> submit(() -> connection.flushConnections(zone));
     }
-  }
-
-  /** A packet-out of OpenFlow 1.3 has no tunnel fields, so its actions set them. */
-  private static List<Action> resubmit(TunnelKey tunnel, int table) {
-    Action resubmit = new Action.Resubmit(Ports.IN_PORT, table);
-    return tunnel.equals(TunnelKey.NONE)
-        ? List.of(resubmit)
-        : List.of(
-            set(Field.TUN_ID, tunnel.id()),
-            set(Field.TUN_SRC, tunnel.source()),
-            set(Field.TUN_DST, tunnel.destination()),
-            resubmit);
-  }
-
-  private static Action set(Field field, long value) {
-    return new Action.SetField(field, value & field.ones(), field.ones());
   }
 
   private void packetOut(int inPort, List<Action> actions, byte[] frame) {

@@ -17,33 +17,12 @@ public final class LabSwitch {
 
   private static final String DAEMON = "--pidfile --detach --no-chdir -vconsole:off -vsyslog:off";
 
-  /** The userspace datapath does not finish the checksums that the kernel leaves to a device. */
-  private static final String WIRES =
-      """
-      for network in underlay control outside; do
-        ip link add %1$s-$network master $network up type veth peer name $network netns %2$s
-        ip -n %2$s link set $network up
-      done
-      ethtool -K %1$s-outside tx off
-      ip -n %2$s link set underlay arp off
-      ip -n %2$s address add 192.168.76.%3$d/24 dev control
-      """;
-
   private static final String DATABASE =
       """
       ovsdb-server "$OVS_DBDIR/conf.db" --remote="punix:$OVS_RUNDIR/db.sock" \
         --remote=db:Open_vSwitch,Open_vSwitch,manager_options \
         --private-key=db:Open_vSwitch,SSL,private_key --certificate=db:Open_vSwitch,SSL,certificate \
         --ca-cert=db:Open_vSwitch,SSL,ca_cert""";
-
-  /** With an address of its own, the kernel does not see the tunnels' frames on the device. */
-  private static final String UNDERLAY =
-      """
-      ovs-vsctl add-br br-phy -- set bridge br-phy datapath_type=netdev \
-        other_config:hwaddr=02:00:00:00:77:%02x -- add-port br-phy underlay
-      ip address add %s/24 dev br-phy
-      ip link set br-phy up
-      """;
 
   private final NamespaceGroup group;
   private final int number;
@@ -55,12 +34,40 @@ public final class LabSwitch {
     this.number = number;
     this.dummyPorts = dummyPorts;
     this.namespace = group.add(name());
-    group.run(hub, WIRES.formatted(name(), namespace, number));
+    wire(hub);
     run("mkdir -p \"$OVS_RUNDIR\"; ovsdb-tool create \"$OVS_DBDIR/conf.db\"");
     startDatabase();
     run("ovs-vsctl --no-wait init");
     startSwitchDaemon();
-    run(UNDERLAY.formatted(number, tunnelIp()));
+    addUnderlayBridge();
+  }
+
+  /** The userspace datapath does not finish the checksums that the kernel leaves to a device. */
+  private void wire(String hub) {
+    group.run(
+        hub,
+        """
+      for network in underlay control outside; do
+        ip link add %1$s-$network master $network up type veth peer name $network netns %2$s
+        ip -n %2$s link set $network up
+      done
+      ethtool -K %1$s-outside tx off
+      ip -n %2$s link set underlay arp off
+      ip -n %2$s address add 192.168.76.%3$d/24 dev control
+      """
+            .formatted(name(), namespace, number));
+  }
+
+  /** With a MAC address of its own, the kernel does not see the tunnels' frames on the device. */
+  private void addUnderlayBridge() {
+    run(
+        """
+      ovs-vsctl add-br br-phy -- set bridge br-phy datapath_type=netdev \
+        other_config:hwaddr=02:00:00:00:77:%02x -- add-port br-phy underlay
+      ip address add %s/24 dev br-phy
+      ip link set br-phy up
+      """
+            .formatted(number, tunnelIp()));
   }
 
   public String name() {

@@ -1,0 +1,217 @@
+package io.quorate.control.ovs;
+
+import io.quorate.control.core.ControlCore;
+import io.quorate.control.core.ControlLoop;
+import io.quorate.control.core.SwitchConnection;
+import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.SwitchRecord;
+import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.controller.Command;
+import io.quorate.fabric.controller.PacketOut;
+import io.quorate.fabric.controller.Update;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Field;
+import io.quorate.fabric.flow.Ports;
+import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.plan.FlowBook.Entries;
+import io.quorate.ovs.openflow.SwitchListener;
+import io.quorate.ovs.ovsdb.OvsdbInterface;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The two connections of a switch, for as long as both last. */
+final class JoinedSwitch implements SwitchConnection {
+
+  /** No message tells of a flow that somebody has added or modified, so tables are compared. */
+  private static final int AUDIT_TICKS = 60;
+
+  /** Far less than the 15 minutes for which a switch remembers a neighbour. */
+  private static final int GREETING_TICKS = 60;
+
+  private static final int FRAME_BYTES_MIN = 60;
+
+  private final String controller;
+  private final ControlCore core;
+  private final ControlLoop loop;
+  private final DatabaseSide database;
+  private final BridgeSide bridge;
+  private final SwitchIdentity identity;
+  private final PortJoin ports;
+
+  /** For each tunnel address, the tick at which it was last greeted. */
+  private final Map<String, Long> greeted = new HashMap<>();
+
+  private long ticks;
+  private long auditTick = AUDIT_TICKS;
+  private boolean isOpen = true;
+
+  JoinedSwitch(
+      String controller,
+      ControlCore core,
+      ControlLoop loop,
+      DatabaseSide database,
+      BridgeSide bridge) {
+    this.controller = controller;
+    this.core = core;
+    this.loop = loop;
+    this.database = database;
+    this.bridge = bridge;
+    this.identity = database.identity();
+    this.ports = new PortJoin(identity, bridge::port);
+  }
+
+  void start() {
+    database.joined = this;
+    bridge.joined = this;
+    for (OvsdbInterface each : database.interfaces.values()) {
+      ports.interfaceChanged(each.name(), each, (_, _) -> {});
+      DeviceRepair.advance(identity, each, database.database);
+    }
+    core.connected(this, identity.described(), ports.records());
+  }
+
+  String name() {
+    return identity.name();
+  }
+
+  boolean isOpen() {
+    return isOpen;
+  }
+
+  void interfaceChanged(String name, @Nullable OvsdbInterface now) {
+    ports.interfaceChanged(name, now, this::report);
+    if (now != null) {
+      DeviceRepair.advance(identity, now, database.database);
+    }
+  }
+
+  void portChanged(int number) {
+    ports.portChanged(number, this::report);
+  }
+
+  private void report(String name, @Nullable InterfaceRecord now) {
+    core.interfaceChanged(this, name, now);
+  }
+
+  void packetIn(SwitchListener.PacketIn packet) {
+    core.packetIn(this, packet.inPort(), packet.tunnel(), packet.table(), packet.frame().toArray());
+  }
+
+  void tick() {
+    ticks++;
+    if (isInCharge()) {
+      greetPeers();
+      if (ticks >= auditTick) {
+        audit();
+      }
+    }
+  }
+
+  private boolean isInCharge() {
+    return isOpen
+        && core.records()
+            .find(Ownership.class, Ownership.key(name()))
+            .filter(owner -> owner.synced() && owner.controller().equals(controller))
+            .isPresent();
+  }
+
+  /** Audits at once, or at most once a second if somebody keeps deleting flows. */
+  void auditSoon() {
+    if (auditTick - AUDIT_TICKS < ticks && isInCharge()) {
+      audit();
+    } else {
+      auditTick = ticks;
+    }
+  }
+
+  /** The core is told only of a real difference, because its ports are not active meanwhile. */
+  private void audit() {
+    auditTick = ticks + AUDIT_TICKS;
+    try {
+      loop.await(
+          bridge.tables.holds(core.desired(name())),
+          holds -> {
+            if (!holds && isOpen) {
+              loop.report("somebody else has changed the flows of switch " + name());
+              core.tablesChanged(this);
+            }
+          },
+          _ -> core.tablesChanged(this));
+    } catch (BadFile _) {
+      // The core reports an app that fails.
+    }
+  }
+
+  /**
+   * The userspace datapath drops a frame while it looks for the MAC address of a tunnel's other
+   * end. An empty frame in no network is dropped in place of a tenant's.
+   */
+  private void greetPeers() {
+    int tunnel = ports.tunnel();
+    if (!identity.userspace() || tunnel == 0) {
+      return;
+    }
+    for (String json : core.records().under(SwitchRecord.PREFIX).values()) {
+      SwitchRecord peer = RecordSet.parse(SwitchRecord.class, json);
+      String address = peer.tunnelIp();
+      if (!address.isEmpty()
+          && !peer.name().equals(name())
+          && ticks - greeted.getOrDefault(address, (long) -GREETING_TICKS) >= GREETING_TICKS) {
+        greeted.put(address, ticks);
+        long destination = Integer.toUnsignedLong(Ipv4Address.parse(address));
+        Action aim = new Action.SetField(Field.TUN_DST, destination, Field.TUN_DST.ones());
+        bridge.tables.send(
+            Ports.NONE, List.of(aim, new Action.Output(tunnel)), new byte[FRAME_BYTES_MIN]);
+      }
+    }
+  }
+
+  @Override
+  public CompletableFuture<Long> generation() {
+    return bridge.tables.standBy();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> becomeMaster(long generation) {
+    return bridge.tables.becomeMaster(generation);
+  }
+
+  @Override
+  public CompletableFuture<Entries> read() {
+    return bridge.tables.read();
+  }
+
+  @Override
+  public CompletableFuture<Void> apply(Update update) {
+    return bridge.tables.apply(update);
+  }
+
+  @Override
+  public void send(PacketOut packet) {
+    bridge.tables.send(Ports.NONE, List.of(new Action.Output(packet.port())), packet.frame());
+  }
+
+  @Override
+  public void run(Command command) {
+    switch (command) {
+      case Command.Resubmit again ->
+          bridge.tables.send(again.inPort(), again.actions(), again.frame());
+      case Command.FlushZone flush -> bridge.tables.flush(flush.zone());
+    }
+  }
+
+  @Override
+  public void close() {
+    if (isOpen) {
+      isOpen = false;
+      database.database.close();
+      bridge.close();
+      core.disconnected(this);
+    }
+  }
+}
