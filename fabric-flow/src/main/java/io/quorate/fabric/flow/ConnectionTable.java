@@ -66,6 +66,9 @@ final class ConnectionTable {
       state |= translate(frame, key, found, reply, state);
     }
     key.setTracked(state | ConnectionState.TRACKED, zone, found);
+    if (found == null && state == ConnectionState.NEW) {
+      key.setOriginal(seen);
+    }
   }
 
   /**

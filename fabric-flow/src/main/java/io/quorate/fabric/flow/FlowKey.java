@@ -77,6 +77,9 @@ final class FlowKey implements Prerequisite.Header {
   private int trackedZone;
   private @Nullable TrackedConnection connection;
 
+  /** The original direction of that connection, or of the one that the frame would begin. */
+  private @Nullable ConnectionKey original;
+
   /** Takes a new frame: header fields from the bytes, registers and metadata zero. */
   void begin(byte[] frame, int inPort) {
     System.arraycopy(ZEROS, 0, words, 0, WORDS);
@@ -109,6 +112,7 @@ final class FlowKey implements Prerequisite.Header {
     trackedState = other.trackedState;
     trackedZone = other.trackedZone;
     connection = other.connection;
+    original = other.original;
   }
 
   int trackedState() {
@@ -127,18 +131,26 @@ final class FlowKey implements Prerequisite.Header {
     trackedState = state;
     trackedZone = zone;
     connection = found;
+    original = found == null ? null : found.forward;
+  }
+
+  /** For a new connection that is not committed. */
+  void setOriginal(ConnectionKey seen) {
+    original = seen;
   }
 
   /** Makes the tracking state visible to flows. */
   void showTracked() {
     put(Field.CT_STATE, trackedState);
     put(Field.CT_ZONE, trackedZone);
-    if (connection == null) {
+    if (connection != null) {
+      put(Field.CT_MARK, connection.mark);
+      put(Field.CT_LABEL, connection.label);
+    }
+    ConnectionKey first = original;
+    if (first == null) {
       return;
     }
-    put(Field.CT_MARK, connection.mark);
-    put(Field.CT_LABEL, connection.label);
-    ConnectionKey first = connection.forward;
     boolean v6 = first.etherType() == Prerequisite.IPV6_TYPE;
     put(v6 ? Field.CT_IPV6_SRC : Field.CT_NW_SRC, first.source());
     put(v6 ? Field.CT_IPV6_DST : Field.CT_NW_DST, first.destination());

@@ -58,6 +58,7 @@ public final class Dhcp {
   private static final int ETHERNET = 0x0106;
   private static final int MAGIC = 0x63825363;
   private static final int BROADCAST_FLAG = 0x8000;
+  private static final int BROADCAST_IP = -1;
 
   /** RFC 1542 2.1: receivers may drop a shorter message. */
   private static final int BYTES_MIN = 300;
@@ -223,6 +224,52 @@ public final class Dhcp {
     byte[] bytes = new byte[values.length * Integer.BYTES];
     ByteBuffer.wrap(bytes).asIntBuffer().put(values);
     return withBytes(code, bytes);
+  }
+
+  /** T1 and T2 are the defaults of RFC 2131 4.4.5. */
+  public Dhcp withLease(int ip, int seconds) {
+    return withYourIp(ip)
+        .with(LEASE_TIME, seconds)
+        .with(RENEWAL_TIME, seconds / 2)
+        .with(REBINDING_TIME, seconds * 7 / 8);
+  }
+
+  public Dhcp withMtu(int bytes) {
+    return withBytes(MTU, new byte[] {(byte) (bytes >> Byte.SIZE), (byte) bytes});
+  }
+
+  /** Appends one of the {@link #ROUTES}. A client that takes these ignores {@link #ROUTER}. */
+  public Dhcp withRoute(int subnet, int prefixLength, int via) {
+    byte[] before = bytes(ROUTES);
+    int significant = Math.ceilDiv(prefixLength, Byte.SIZE);
+    ByteBuffer routes = ByteBuffer.allocate(before.length + 1 + significant + Integer.BYTES);
+    routes.put(before).put((byte) prefixLength).putInt(subnet);
+    routes.putInt(routes.capacity() - Integer.BYTES, via);
+    return withBytes(ROUTES, routes.array());
+  }
+
+  /** The start of a reply to this request (RFC 2131 table 3; RFC 6842 adds the client's id). */
+  public Dhcp reply(int type, int serverIp) {
+    return of(type, xid(), clientMac())
+        .withBroadcast(broadcast())
+        .withClientIp(type == ACK ? clientIp() : 0)
+        .with(SERVER_ID, serverIp)
+        .withBytes(CLIENT_ID, bytes(CLIENT_ID));
+  }
+
+  /** This reply as a frame from its server. RFC 2131 4.1 says which replies are broadcast. */
+  public byte[] frameFor(Dhcp request, long serverMac) {
+    boolean configured = request.clientIp() != 0;
+    boolean broadcast = type() == NAK || (request.broadcast() && !configured);
+    int unicast = configured ? request.clientIp() : yourIp();
+    return Udp.frame(
+        broadcast ? MacAddress.BROADCAST : request.clientMac(),
+        serverMac,
+        option(SERVER_ID),
+        broadcast ? BROADCAST_IP : unicast,
+        SERVER_PORT,
+        CLIENT_PORT,
+        orderedFor(request).encode());
   }
 
   public Dhcp withBytes(int code, byte[] value) {

@@ -164,12 +164,53 @@ public final class Icmp {
    * @param packet a frame in which {@code ip} is the offset of a valid IPv4 header
    */
   public static byte[] routerError(byte[] packet, int ip, int routerIp, int type, int code) {
+    return routerError(packet, ip, routerIp, type, code, 0);
+  }
+
+  /** A router's "fragmentation needed", with the MTU of the next hop (RFC 1191). */
+  public static byte[] fragmentationNeeded(byte[] packet, int ip, int routerIp, int mtuBytes) {
+    return routerError(
+        packet, ip, routerIp, DESTINATION_UNREACHABLE, CODE_FRAGMENTATION_NEEDED, mtuBytes);
+  }
+
+  /**
+   * Replaces an address of the packet that an error quotes, as a NAT must (RFC 5508 4.2). Returns
+   * false if the message is damaged or quotes no IPv4 header.
+   *
+   * @param source true for the quoted source, false for the quoted destination
+   */
+  public static boolean translateQuote(byte[] frame, int ip, int at, boolean source, int address) {
+    int quoted = at + BYTES;
+    int end = Ipv4.end(frame, ip);
+    if (end - quoted < Ipv4.HEADER_BYTES || !checksumVerifies(frame, ip, at)) {
+      return false;
+    }
+    // The quote is usually cut short, so the change is made in a packet of the stated length.
+    int quoteBytes = end - quoted;
+    byte[] whole = new byte[Math.max(quoteBytes, Ipv4.totalBytes(frame, quoted))];
+    System.arraycopy(frame, quoted, whole, 0, quoteBytes);
+    if (!Ipv4.isValid(whole, 0)) {
+      return false;
+    }
+    if (source) {
+      Ipv4.setSource(whole, 0, address);
+    } else {
+      Ipv4.setDestination(whole, 0, address);
+    }
+    System.arraycopy(whole, 0, frame, quoted, quoteBytes);
+    BigEndian.put16(frame, at + CHECKSUM, 0);
+    BigEndian.put16(frame, at + CHECKSUM, InternetChecksum.of(frame, at, end));
+    return true;
+  }
+
+  private static byte[] routerError(
+      byte[] packet, int ip, int routerIp, int type, int code, int rest) {
     byte[] quote =
         Arrays.copyOfRange(packet, ip, Math.min(ip + QUOTE_BYTES_MAX, Ipv4.end(packet, ip)));
     byte[] message = answer(packet, ip, quote.length);
     Ipv4.setSource(message, HEADER_BYTES, routerIp);
     Ipv4.setTos(message, HEADER_BYTES, INTERNETWORK_CONTROL | (Ipv4.tos(packet, ip) & TOS_BITS));
-    putMessage(message, type, code, 0, quote);
+    putMessage(message, type, code, rest, quote);
     return message;
   }
 

@@ -1,5 +1,9 @@
 package io.quorate.fabric.packet;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * The IPv4 header (RFC 791). Accessors take the offset of a header that {@link #at} found or {@link
  * #isValid} accepted. The setters keep the header checksum right, and the address setters the UDP
@@ -29,6 +33,7 @@ public final class Ipv4 {
   private static final int DONT_FRAGMENT = 0x4000;
   private static final int MORE_FRAGMENTS = 0x2000;
   private static final int OFFSET_MASK = 0x1fff;
+  private static final int OFFSET_UNIT_BYTES = 8;
 
   private Ipv4() {}
 
@@ -145,6 +150,30 @@ public final class Ipv4 {
     BigEndian.put16(frame, at + IDENTIFICATION, identification);
     BigEndian.put16(frame, at + FRAGMENT, dontFragment ? DONT_FRAGMENT : 0);
     fillChecksum(frame, at);
+  }
+
+  /**
+   * Cuts a packet, or a fragment, into frames whose packets fit an MTU of at least 68 bytes (RFC
+   * 791). Each repeats the whole header.
+   */
+  public static List<byte[]> fragments(byte[] frame, int at, int mtuBytes) {
+    int payload = payloadAt(frame, at);
+    int end = end(frame, at);
+    int step = (mtuBytes - headerBytes(frame, at)) & -OFFSET_UNIT_BYTES;
+    int flags = BigEndian.u16(frame, at + FRAGMENT);
+    List<byte[]> fragments = new ArrayList<>();
+    for (int from = payload; from < end; from += step) {
+      int bytes = Math.min(step, end - from);
+      byte[] fragment = Arrays.copyOf(frame, payload + bytes);
+      System.arraycopy(frame, from, fragment, payload, bytes);
+      int more = from + bytes < end ? MORE_FRAGMENTS : 0;
+      BigEndian.put16(fragment, at + TOTAL, fragment.length - at);
+      BigEndian.put16(
+          fragment, at + FRAGMENT, (flags + (from - payload) / OFFSET_UNIT_BYTES) | more);
+      fillChecksum(fragment, at);
+      fragments.add(fragment);
+    }
+    return fragments;
   }
 
   /** Recomputes the header checksum. */

@@ -1,8 +1,6 @@
 package io.quorate.fabric.apps;
 
 import io.quorate.fabric.packet.Dhcp;
-import io.quorate.fabric.packet.MacAddress;
-import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Packet;
@@ -13,7 +11,6 @@ import java.util.Optional;
 /** The server's answer to one DHCP message, by RFC 2131 4.3. */
 final class DhcpExchange {
 
-  private static final int BROADCAST_IP = -1;
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
   private final Reaction reaction = new Reaction();
@@ -83,43 +80,19 @@ final class DhcpExchange {
     }
   }
 
-  /** RFC 2131 table 3; RFC 6842 adds the client identifier. */
   private Dhcp reply(int type) {
-    return Dhcp.of(type, request.xid(), request.clientMac())
-        .withBroadcast(request.broadcast())
-        .withClientIp(type == Dhcp.ACK ? request.clientIp() : 0)
-        .with(Dhcp.SERVER_ID, pool.server().ip().bits())
-        .withBytes(Dhcp.CLIENT_ID, request.bytes(Dhcp.CLIENT_ID));
+    return request.reply(type, pool.server().ip().bits());
   }
 
-  /** T1 and T2 are the defaults of RFC 2131 4.4.5. */
   private Dhcp withLease(Dhcp reply, Ip ip) {
-    int seconds = Math.toIntExact(config.lease().toSeconds());
-    return withParameters(reply)
-        .withYourIp(ip.bits())
-        .with(Dhcp.LEASE_TIME, seconds)
-        .with(Dhcp.RENEWAL_TIME, seconds / 2)
-        .with(Dhcp.REBINDING_TIME, seconds * 7 / 8);
+    return withParameters(reply).withLease(ip.bits(), Math.toIntExact(config.lease().toSeconds()));
   }
 
   private Dhcp withParameters(Dhcp reply) {
     return DhcpOptions.addTo(reply, now, config, pool);
   }
 
-  /** RFC 2131 4.1 says which replies are broadcast. */
   private void send(Dhcp reply) {
-    boolean configured = request.clientIp() != 0;
-    boolean broadcast = reply.type() == Dhcp.NAK || (request.broadcast() && !configured);
-    int unicast = configured ? request.clientIp() : reply.yourIp();
-    reaction.reply(
-        packet,
-        Udp.frame(
-            broadcast ? MacAddress.BROADCAST : request.clientMac(),
-            FabricView.MAC.bits(),
-            pool.server().ip().bits(),
-            broadcast ? BROADCAST_IP : unicast,
-            Dhcp.SERVER_PORT,
-            Dhcp.CLIENT_PORT,
-            reply.orderedFor(request).encode()));
+    reaction.reply(packet, reply.frameFor(request, FabricView.MAC.bits()));
   }
 }

@@ -6,10 +6,8 @@ import io.quorate.fabric.packet.Dhcp;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Prefix;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,8 +19,6 @@ final class DhcpOptions {
   private static final int DNS_MAX = 8;
   private static final int ROUTES_MAX = 16;
   private static final Pattern DOMAIN = Pattern.compile("(?=.{1,63}$)[\\w-]+(\\.[\\w-]+)*\\.?");
-
-  private static final int ROUTE_BYTES_MAX = 9;
 
   private DhcpOptions() {}
 
@@ -55,32 +51,26 @@ final class DhcpOptions {
                         .filter(pool.server()::contains)
                         .findFirst());
     String domain = pool.domain().or(config::domain).orElse("");
-    return reply
-        .with(Dhcp.SUBNET_MASK, pool.server().mask())
-        .with(Dhcp.ROUTER, router.stream().mapToInt(Ip::bits).toArray())
-        .with(Dhcp.DNS, nameServers(config, pool).stream().mapToInt(Ip::bits).toArray())
-        .withBytes(Dhcp.DOMAIN, domain.getBytes(StandardCharsets.US_ASCII))
-        .withBytes(Dhcp.MTU, pool.mtu().map(DhcpOptions::twoBytes).orElse(new byte[0]))
-        .withBytes(Dhcp.ROUTES, routes(pool.routes(), router));
-  }
-
-  private static byte[] twoBytes(int value) {
-    return new byte[] {(byte) (value >> Byte.SIZE), (byte) value};
+    Dhcp basic =
+        reply
+            .with(Dhcp.SUBNET_MASK, pool.server().mask())
+            .with(Dhcp.ROUTER, router.stream().mapToInt(Ip::bits).toArray())
+            .with(Dhcp.DNS, nameServers(config, pool).stream().mapToInt(Ip::bits).toArray())
+            .withBytes(Dhcp.DOMAIN, domain.getBytes(StandardCharsets.US_ASCII));
+    return withRoutes(pool.mtu().map(basic::withMtu).orElse(basic), pool.routes(), router);
   }
 
   /** RFC 3442: a client that takes these ignores the router option, so the default is added. */
-  private static byte[] routes(List<Route> given, Optional<Ip> router) {
+  private static Dhcp withRoutes(Dhcp reply, List<Route> given, Optional<Ip> router) {
     List<Route> routes = new ArrayList<>(given);
     if (!given.isEmpty() && given.stream().allMatch(route -> route.to().length() > 0)) {
       router.ifPresent(via -> routes.add(new Route(new Prefix(new Ip(0), 0), via)));
     }
-    ByteBuffer bytes = ByteBuffer.allocate(routes.size() * ROUTE_BYTES_MAX);
+    Dhcp routed = reply;
     for (Route route : routes) {
       Prefix to = route.to().subnet();
-      bytes.put((byte) to.length()).putInt(to.ip().bits());
-      bytes.position(bytes.position() - Integer.BYTES + Math.ceilDiv(to.length(), Byte.SIZE));
-      bytes.putInt(route.via().bits());
+      routed = routed.withRoute(to.ip().bits(), to.length(), route.via().bits());
     }
-    return Arrays.copyOf(bytes.array(), bytes.position());
+    return routed;
   }
 }

@@ -19,6 +19,7 @@ import io.quorate.fabric.switchapp.Table;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +58,7 @@ final class DesiredSwitch {
   /** For the keys that have changed since the last update, what the switch held then. */
   private Map<Object, @Nullable Installed> sent = new LinkedHashMap<>();
 
+  private Set<Installed.Announcement> unannounced = new LinkedHashSet<>();
   private @Nullable Entries entries;
 
   DesiredSwitch(String name, int position, Names names, Entries written, SamplerTables samplers) {
@@ -193,6 +195,19 @@ final class DesiredSwitch {
     if (!sent.containsKey(key)) {
       sent.put(key, before);
     }
+    if (key instanceof Installed.Announcement announcement && !Objects.equals(before, thing)) {
+      var _ = thing == null ? unannounced.remove(announcement) : unannounced.add(announcement);
+    }
+  }
+
+  /** The announcements that are new since the last call. */
+  List<PacketOut> takeAnnouncements() {
+    List<PacketOut> frames =
+        unannounced.stream()
+            .map(each -> new PacketOut(name, each.port(), HexFormat.of().parseHex(each.frame())))
+            .toList();
+    unannounced = new LinkedHashSet<>();
+    return frames;
   }
 
   Update takeUpdate() {
@@ -251,7 +266,7 @@ final class DesiredSwitch {
         case Installed.OfGroup(Group group) -> groups.add(group);
         case Installed.OfFlow(Flow flow) -> flows.add(flow);
         case Installed.OfMeter(Meter meter) -> meters.add(meter);
-        case Installed.Learned _ -> {}
+        case Installed.Learned _, Installed.Announcement _ -> {}
       }
     }
     return new Entries(groups, flows, meters);

@@ -172,6 +172,11 @@ public final class SharedPlan {
     return changed.stream().map(DesiredSwitch::takeUpdate).filter(each -> !each.isEmpty()).toList();
   }
 
+  /** What an added switch must send after the updates so far; each frame is returned once. */
+  public List<PacketOut> takeAnnouncements(String switchName) {
+    return Objects.requireNonNull(switches.get(switchName)).takeAnnouncements();
+  }
+
   /** True if a table of the switch is out of date, because its app has failed. */
   public boolean isFailing(String switchName) {
     return failingSwitches.contains(switchName);

@@ -23,6 +23,7 @@ public final class AppTable {
   private final EntryParser parser;
   private final Set<AppTable> changedTables;
   private final Contents contents = new Contents();
+  private final SharedPieces sharedPieces = new SharedPieces();
   private final Map<Piece, BadFile> failures = new LinkedHashMap<>();
   private final Table writer;
   private final Piece root;
@@ -59,6 +60,7 @@ public final class AppTable {
     AppErrors.guard(
         app,
         () -> {
+          sharedPieces.sweep();
           contents.parse(parser);
           requireFilled();
           contents.check();
@@ -90,12 +92,13 @@ public final class AppTable {
   /** Ends the table: its code does not run again. */
   public void release() {
     root.release();
+    sharedPieces.sweep();
     changedTables.remove(this);
   }
 
   /** Visits the keys in the order in which a computation from nothing adds them. */
   public void forEachKey(Consumer<Object> visitor) {
-    root.visit(
+    visit(
         slot -> {
           Installed parsed = slot.parsed();
           if (parsed != null) {
@@ -116,6 +119,7 @@ public final class AppTable {
         case Installed.OfGroup(Group group) -> groups.add(group);
         case Installed.OfMeter(Meter meter) -> meters.add(meter);
         case Installed.Learned(long cookie) -> cookies.add(cookie);
+        case Installed.Announcement _ -> {}
         case null -> throw new AssertionError("a checked table is parsed");
       }
     }
@@ -133,8 +137,13 @@ public final class AppTable {
 
   private Set<Contents.Slot> inOrder() {
     Set<Contents.Slot> slots = new LinkedHashSet<>();
-    root.visit(slots::add);
+    visit(slots::add);
     return slots;
+  }
+
+  private void visit(Consumer<Contents.Slot> visitor) {
+    root.visit(visitor);
+    sharedPieces.visit(visitor);
   }
 
   Table writer() {
@@ -170,6 +179,10 @@ public final class AppTable {
   }
 
   // For Piece.
+
+  SharedPieces sharedPieces() {
+    return sharedPieces;
+  }
 
   Dependencies.Computation runAgain(Dependencies.Computation piece) {
     return indivisible ? root : piece;

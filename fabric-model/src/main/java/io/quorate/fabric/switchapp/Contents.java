@@ -176,7 +176,8 @@ final class Contents {
       case Installed.OfGroup each ->
           AppErrors.refusal(
               "group " + each.group().id() + " is defined twice", "choose another id");
-      case Installed.Learned _ -> throw new AssertionError("equal cookies are the same thing");
+      case Installed.Learned _, Installed.Announcement _ ->
+          throw new AssertionError("equal keys are the same thing");
     };
   }
 

@@ -17,7 +17,7 @@ public sealed class FabricView permits SwitchView {
   /** The Ethernet address with which every switch acts as gateway and as server. */
   public static final Mac MAC = new Mac(0x027b_0000_0001L);
 
-  private record Call(String app, Object function, @Nullable Object argument) {}
+  private record Call(String store, Object function, @Nullable Object argument) {}
 
   private final Snapshot snapshot;
   private final Scene scene;
@@ -93,6 +93,11 @@ public sealed class FabricView permits SwitchView {
     return snapshot.store(app);
   }
 
+  /** The stored values whose keys have a prefix. The caller does not depend on the others. */
+  public SortedMap<String, String> stored(String prefix) {
+    return snapshot.store(app).under(prefix);
+  }
+
   /** The values of the app's running timers. Read-only; entries must not depend on them. */
   public SortedMap<String, String> timers() {
     return snapshot.timers(app);
@@ -120,7 +125,7 @@ public sealed class FabricView permits SwitchView {
    */
   public <A, T> T shared(BiFunction<FabricView, A, T> function, A argument) {
     return scene.memo(
-        new Call(app, function, argument),
+        new Call(snapshot.storeName(app), function, argument),
         () -> function.apply(new FabricView(snapshot, scene, app), argument));
   }
 }

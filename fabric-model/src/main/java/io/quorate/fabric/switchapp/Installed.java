@@ -49,6 +49,14 @@ public sealed interface Installed {
     }
   }
 
+  /** A frame, in hexadecimal, that the switch sends when this is new. */
+  record Announcement(int port, String frame) implements Installed {
+    @Override
+    public Object key() {
+      return this;
+    }
+  }
+
   /** The entries that the switch has learned with this cookie. */
   record Learned(long cookie) implements Installed {
     @Override

@@ -98,6 +98,10 @@ final class Piece extends Dependencies.Computation implements Part {
     piece.refresh();
   }
 
+  void addSharedPiece(String key, Runnable inner) {
+    parts.add(table.sharedPieces().use(key, () -> new Piece(dependencies, table, rank + 1, inner)));
+  }
+
   <T> void addPieces(Items<T> items, Consumer<T> inner) {
     Each<T> each = new Each<>(items, inner);
     parts.add(each);

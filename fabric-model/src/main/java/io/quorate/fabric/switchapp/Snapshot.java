@@ -271,6 +271,10 @@ public final class Snapshot {
     return scene;
   }
 
+  String storeName(String app) {
+    return state.storeName(app);
+  }
+
   StoreView store(String app) {
     return stores.computeIfAbsent(
         state.storeName(app), name -> new StoreView(dependencies, name, state.store(app)));

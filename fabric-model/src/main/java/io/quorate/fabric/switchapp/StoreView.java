@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,15 @@ final class StoreView extends AbstractMap<String, String> implements SortedMap<S
         String.class,
         () -> values.tailMap(prefix).keySet().stream().takeWhile(key -> key.startsWith(prefix)),
         values::containsKey);
+  }
+
+  /** A copy, whose reader depends on the keys with this prefix. */
+  SortedMap<String, String> under(String prefix) {
+    Items<String> keys = keys(prefix);
+    dependencies.read(keys.input());
+    SortedMap<String, String> found = new TreeMap<>();
+    keys.all().get().forEach(key -> found.put(key, values.get(key)));
+    return found;
   }
 
   private SortedMap<String, String> whole() {

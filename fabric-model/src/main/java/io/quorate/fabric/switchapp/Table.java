@@ -5,6 +5,7 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Meter;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.random.TextDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -82,6 +83,15 @@ public final class Table {
     table.running().addPiece(entries);
   }
 
+  /**
+   * A piece that the table has once, for as long as any other piece asks for it by this key. It
+   * does not run again with the code around it, so the key must stand for all that it captures. It
+   * must not ask for itself, directly or through others.
+   */
+  public void sharedPiece(String key, Runnable entries) {
+    table.running().addSharedPiece(key, entries);
+  }
+
   /** A {@link #piece} for each port of this switch. The caller does not depend on the ports. */
   public void forEachPort(Consumer<Port> entries) {
     Scene scene = snapshot.scene();
@@ -115,6 +125,14 @@ public final class Table {
     table.add(new Contents.GroupText(group));
   }
 
+  /**
+   * Sends a frame, such as a gratuitous ARP, out of a port when the table begins to ask for it, and
+   * again after each connection to the switch. Only {@code quorate control} sends these.
+   */
+  public void announce(int port, byte[] frame) {
+    table.add(new Installed.Announcement(port, HexFormat.of().formatHex(frame)));
+  }
+
   /** Joins conditions or actions with commas, skipping the empty ones. */
   public static String join(String... parts) {
     StringJoiner joined = new StringJoiner(",");
@@ -134,6 +152,11 @@ public final class Table {
   /** Continues in an app under {@code goto:}, given by name or kind. Must be the last action. */
   public String goTo(String name) {
     return "goto_table:" + target(app.gotos(), name, "goto").table();
+  }
+
+  /** As {@link #goTo}, but comes back; so it may be followed by actions, or be in a clone. */
+  public String call(String name) {
+    return "resubmit(," + target(app.gotos(), name, "goto").table() + ")";
   }
 
   /** True if {@link #goTo} accepts the name. */
