@@ -102,6 +102,10 @@ final class AppRunner {
     return plan == null ? List.of() : plan.refresh();
   }
 
+  List<PacketOut> takeAnnouncements(String switchName) {
+    return plan().takeAnnouncements(switchName);
+  }
+
   boolean isFailing(String switchName) {
     return plan().isFailing(switchName);
   }

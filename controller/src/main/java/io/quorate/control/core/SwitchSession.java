@@ -190,6 +190,7 @@ final class SwitchSession {
     if (!isDriving()) {
       return;
     }
+    parts.tables().takeAnnouncements(name).forEach(connection::send);
     if (parts.tables().isFailing(name)) {
       await(lastUpdate, _ -> setSynced(false));
       return;

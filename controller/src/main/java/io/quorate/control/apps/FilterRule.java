@@ -1,0 +1,94 @@
+package io.quorate.control.apps;
+
+import static io.quorate.control.apps.Bits.ADDRESS;
+import static io.quorate.control.apps.Bits.INBOUND;
+import static io.quorate.control.apps.Bits.SERVICE_PORT;
+import static io.quorate.control.apps.Bits.SERVICE_PROTOCOL;
+import static io.quorate.control.apps.Bits.SERVICE_TYPE;
+import static io.quorate.fabric.switchapp.Table.join;
+
+import io.quorate.base.json.JsonKey;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.switchapp.FabricView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A rule of a security group. For ICMP, the two ends of its range are a type and a code. */
+record FilterRule(
+    String direction,
+    String ethertype,
+    @Nullable String protocol,
+    @JsonKey("port_range_min") @Nullable Integer min,
+    @JsonKey("port_range_max") @Nullable Integer max,
+    @JsonKey("remote_ip_prefix") @Nullable String remotePrefix,
+    @JsonKey("remote_group_id") @Nullable String remoteGroup) {
+
+  /** Empty for a rule of IPv6. */
+  static Optional<FilterRule> of(FabricView now, String ruleId) {
+    return now.shared(
+        (view, id) ->
+            Stored.in(view)
+                .find(FilterRule.class, Stored.RULES + id)
+                .filter(rule -> rule.ethertype.equalsIgnoreCase("IPv4")),
+        ruleId);
+  }
+
+  /** A connection that fits any of these is allowed, if it fits the remote group. */
+  List<String> matches() {
+    String ends =
+        join(
+            INBOUND.is(direction.equals("ingress") ? 1 : 0),
+            remotePrefix == null ? "" : ADDRESS.isIn(Stored.prefixOf(remotePrefix)));
+    return services().stream().map(service -> join(ends, service)).toList();
+  }
+
+  private List<String> services() {
+    int number = protocol == null ? 0 : numberOf(protocol);
+    if (number <= 0) {
+      return number == 0 ? List.of("") : List.of();
+    }
+    String match = SERVICE_PROTOCOL.is(number);
+    if (min == null) {
+      return List.of(match);
+    }
+    if (number == Ipv4.PROTOCOL_ICMP) {
+      return List.of(join(match, SERVICE_TYPE.is(min), max == null ? "" : SERVICE_PORT.is(max)));
+    }
+    List<String> blocks = new ArrayList<>();
+    int last = Objects.requireNonNullElse(max, min);
+    for (int port = min, size; port <= last; port += size) {
+      size = Integer.lowestOneBit(port | Integer.highestOneBit(last - port + 1));
+      blocks.add(join(match, SERVICE_PORT.is(port, -size)));
+    }
+    return blocks;
+  }
+
+  /** 0 for any protocol, and -1 for one that IPv4 does not carry. */
+  private static int numberOf(String protocol) {
+    return switch (protocol.toLowerCase(Locale.ROOT)) {
+      case "any", "ip" -> 0;
+      case "icmp" -> Ipv4.PROTOCOL_ICMP;
+      case "igmp" -> 2;
+      case "ipip" -> 4;
+      case "tcp" -> Ipv4.PROTOCOL_TCP;
+      case "egp" -> 8;
+      case "udp" -> Ipv4.PROTOCOL_UDP;
+      case "dccp" -> 33;
+      case "ipv6-encap" -> 41;
+      case "rsvp" -> 46;
+      case "gre" -> 47;
+      case "esp" -> 50;
+      case "ah" -> 51;
+      case "ospf" -> 89;
+      case "vrrp" -> 112;
+      case "pgm" -> 113;
+      case "sctp" -> 132;
+      case "udplite" -> 136;
+      default -> protocol.matches("\\d{1,3}") ? Integer.parseInt(protocol) : -1;
+    };
+  }
+}

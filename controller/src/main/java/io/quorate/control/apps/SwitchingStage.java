@@ -1,0 +1,112 @@
+package io.quorate.control.apps;
+
+import static io.quorate.control.apps.Bits.FROM_OUTSIDE;
+import static io.quorate.control.apps.Bits.REMOTE;
+import static io.quorate.control.apps.Bits.ROUTER;
+import static io.quorate.fabric.switchapp.Table.join;
+
+import io.quorate.fabric.switchapp.Mac;
+import io.quorate.fabric.switchapp.SwitchView;
+import io.quorate.fabric.switchapp.Table;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Sends a frame to the port or router of its network that has its Ethernet destination.
+ *
+ * <p>A network has one uplink on a switch, and no frame leaves by the port that it came in by
+ * unless a router has handled it. So only routing can repeat, and the TTL ends that, whatever
+ * revisions the switches hold.
+ */
+final class SwitchingStage extends LogicalStage {
+
+  @Override
+  void fill(Table own, SwitchView now) {
+    Needs.forEachNetwork(
+        own,
+        now,
+        network -> {
+          LogicalPort.forEach(own, now, network, port -> addPort(own, now, network, port));
+          LogicalRouter.forEach(own, now, network, router -> addRouter(own, now, network, router));
+          own.piece(() -> addFlooding(own, now, network));
+        });
+  }
+
+  private static void addPort(Table own, SwitchView now, TenantNetwork network, LogicalPort port) {
+    String match = join(network.is(), "dl_dst=" + port.mac());
+    if (port.switchName().equals(now.name())) {
+      LocalPort.of(now, port.id())
+          .ifPresent(
+              local ->
+                  own.add(200, match, local.select(), own.goTo(LogicalPipeline.INGRESS_FIREWALL)));
+    } else {
+      own.add(200, match, Uplinks.sendTo(own, now, port.switchName()));
+    }
+  }
+
+  private static void addRouter(Table own, SwitchView now, TenantNetwork network, LogicalRouter router) {
+    boolean isGateway = router.hasGatewayOn(now);
+    for (LogicalRouter.Leg leg : router.legsIn(network.number())) {
+      String match = join(network.is(), "dl_dst=" + leg.mac());
+      if (leg.external() && !isGateway) {
+        own.add(300, match, Uplinks.sendTo(own, now, router.gatewaySwitch()));
+        continue;
+      }
+      own.add(300, match, "drop");
+      own.add(
+          310,
+          join(match, "ip", isGateway ? "" : REMOTE.is(0)),
+          ROUTER.set(router.number()),
+          FROM_OUTSIDE.set(leg.external() ? 1 : 0),
+          own.goTo(LogicalPipeline.ROUTER_INPUT));
+      // The router may have asked on any switch.
+      own.add(
+          310,
+          join(match, "arp,arp_op=2"),
+          toUplink(own),
+          ROUTER.set(router.number()),
+          Pass.RESOLVED.ask(own));
+    }
+  }
+
+  /** An unknown destination may be outside, or behind a port that has no port security. */
+  private static void addFlooding(Table own, SwitchView now, TenantNetwork network) {
+    List<LocalPort> ports =
+        LogicalPort.all(now, network.id())
+            .flatMap(port -> LocalPort.of(now, port.id()).stream())
+            .toList();
+    Predicate<LogicalPort> open = port -> !port.secured();
+    own.add(120, join(network.is(), "dl_dst=" + MULTICAST), flood(own, ports, _ -> true));
+    own.add(100, network.is(), flood(own, ports, open));
+    ports.stream()
+        .flatMap(port -> furtherMacs(port.logical()))
+        .distinct()
+        .forEach(
+            mac ->
+                own.add(
+                    110,
+                    join(network.is(), "dl_dst=" + mac),
+                    flood(own, ports, open.or(port -> furtherMacs(port).anyMatch(mac::equals)))));
+  }
+
+  private static Stream<Mac> furtherMacs(LogicalPort port) {
+    return port.pairs().stream().map(LogicalPort.Pair::mac).filter(mac -> !mac.equals(port.mac()));
+  }
+
+  private static String flood(Table own, List<LocalPort> ports, Predicate<LogicalPort> receives) {
+    String deliver = own.call(LogicalPipeline.INGRESS_FIREWALL);
+    StringJoiner actions = new StringJoiner(",").add(toUplink(own));
+    for (LocalPort port : ports) {
+      if (receives.test(port.logical())) {
+        actions.add("clone(" + join(port.select(), deliver) + ")");
+      }
+    }
+    return actions.toString();
+  }
+
+  private static String toUplink(Table own) {
+    return "clone(" + join(Pass.FLOOD.set(), own.call(LogicalPipeline.UPLINK)) + ")";
+  }
+}

@@ -1,0 +1,204 @@
+package io.quorate.control.apps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.packet.Arp;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Icmp;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.switchapp.Ip;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class GatewayTest extends CloudScenarios {
+
+  private static final String FLOATING = "203.0.113.50";
+
+  private final Machine outside = outside();
+
+  private Machine outside() {
+    cloud.network("public", "flat", "203.0.113.0/24");
+    cloud.group("g");
+    cloud.rule("in", "g", "ingress", "protocol", "udp", "port_range_min", 9, "port_range_max", 9);
+    return cloud.machine("outside", "public", 1);
+  }
+
+  /** Its port is not on the gateway switch, which is s1. */
+  private Machine tenant(String id, int gatewayHost) {
+    cloud.network(id, "vxlan", "10.0.0.0/24");
+    cloud.router(id, id);
+    cloud.store("gateways/" + id, new GatewayChoice("s1"));
+    cloud.gateway(id, "public", gatewayHost);
+    return cloud.vm(id, id, 2, "s2", "g");
+  }
+
+  @Test
+  void twoTenantsWithOneCidrGetOutAndGetTheirOwnAnswers() {
+    Machine blue = tenant("blue", 10);
+    Machine red = tenant("red", 11);
+    assertThat(blue.udp("8.8.8.8", 7, 53))
+        .containsExactly("outside: udp 203.0.113.10:7 > 8.8.8.8:53");
+    assertThat(blue.udp(outside.ip(), 7, 53)).hasSize(1);
+    assertThat(red.udp(outside.ip(), 7, 53))
+        .containsExactly("outside: udp 203.0.113.11:7 > 203.0.113.1:53");
+    assertThat(outside.answer()).containsExactly("red: udp 203.0.113.1:53 > 10.0.0.2:7");
+    assertThat(outside.udp("203.0.113.10", 53, 7))
+        .containsExactly("blue: udp 203.0.113.1:53 > 10.0.0.2:7");
+    assertThat(outside.udp("203.0.113.10", 53, 9)).isEmpty();
+    assertThat(red.syn(outside.ip(), 80)).hasSize(1);
+    assertThat(outside.answer()).containsExactly("red: tcp 203.0.113.1:80 > 10.0.0.2:40000");
+    assertThat(red.ping(outside.ip())).hasSize(1);
+    assertThat(outside.answer()).containsExactly("red: icmp 0/0 203.0.113.1 > 10.0.0.2");
+  }
+
+  @Test
+  void privateAddressesAreReachedFromOutsideOnlyWithoutSourceNat() {
+    Machine blue = tenant("blue", 10);
+    byte[] frame = outside.datagram(blue.ip(), 7, 9, 100);
+    Ethernet.setDestination(frame, outside.resolve("203.0.113.10").getFirst().bits());
+    assertThat(cloud.send(outside, frame)).isEmpty();
+    cloud.put("routers/blue", "external_gateway_info", Cloud.fields("enable_snat", false));
+    assertThat(cloud.send(outside, frame)).containsExactly("blue: udp 203.0.113.1:7 > 10.0.0.2:9");
+    assertThat(blue.answer()).containsExactly("outside: udp 10.0.0.2:9 > 203.0.113.1:7");
+  }
+
+  @Test
+  void aSteadyStreamFollowsAFloatingAddressThatMovedWhileNoControllerRan() {
+    Machine first = tenant("blue", 10);
+    Machine second = cloud.vm("second", "blue", 3, "s3", "g");
+    cloud.floating(FLOATING, "blue", first);
+    assertThat(outside.udp(FLOATING, 7, 9)).containsExactly("blue: udp 203.0.113.1:7 > 10.0.0.2:9");
+    assertThat(first.answer()).containsExactly("outside: udp 203.0.113.50:9 > 203.0.113.1:7");
+    cloud.stopController();
+    cloud.floating(FLOATING, "blue", second);
+    cloud.startController();
+    assertThat(outside.udp(FLOATING, 7, 9))
+        .containsExactly("second: udp 203.0.113.1:7 > 10.0.0.3:9");
+    assertThat(second.answer()).containsExactly("outside: udp 203.0.113.50:9 > 203.0.113.1:7");
+    assertThat(first.udp(outside.ip(), 9, 7))
+        .containsExactly("outside: udp 203.0.113.10:9 > 203.0.113.1:7");
+  }
+
+  @Test
+  void aFloatingAddressIsReachedFromItsOwnNetworkAndFromAnotherTenant() {
+    Machine server = tenant("blue", 10);
+    cloud.floating(FLOATING, "blue", server);
+    Machine near = cloud.vm("near", "blue", 3, "s1", "g");
+    assertThat(near.udp(FLOATING, 7, 9)).containsExactly("blue: udp 203.0.113.10:7 > 10.0.0.2:9");
+    assertThat(server.answer()).containsExactly("near: udp 203.0.113.50:9 > 10.0.0.3:7");
+    assertThat(server.udp(FLOATING, 7, 9)).containsExactly("blue: udp 203.0.113.50:7 > 10.0.0.2:9");
+    assertThat(tenant("red", 11).udp(FLOATING, 7, 9))
+        .containsExactly("blue: udp 203.0.113.11:7 > 10.0.0.2:9");
+    assertThat(server.answer()).containsExactly("red: udp 203.0.113.50:9 > 10.0.0.2:7");
+  }
+
+  private static String quoted(byte[] error) {
+    int quote = Icmp.at(error) + Icmp.BYTES;
+    assertThat(Icmp.checksumVerifies(error, Ipv4.at(error), Icmp.at(error))).isTrue();
+    assertThat(Ipv4.checksumVerifies(error, quote)).isTrue();
+    return new Ip(Ipv4.source(error, quote)) + " > " + new Ip(Ipv4.destination(error, quote));
+  }
+
+  @Test
+  void aPacketFromOutsideThatIsTooBigGetsAnErrorOrIsFragmented() {
+    Machine blue = tenant("blue", 10);
+    assertThat(blue.udp(outside.ip(), 9, 7)).hasSize(1);
+    cloud.floating(FLOATING, "blue", cloud.vm("open", "blue", 3, "s2"));
+    for (String address : List.of(FLOATING, "203.0.113.10")) {
+      assertThat(outside.route(outside.datagram(address, 7, 9, 1450)))
+          .singleElement()
+          .asString()
+          .contains("udp");
+      assertThat(outside.route(outside.datagram(address, 7, 9, 1451)))
+          .containsExactly("outside: icmp 3/4 203.0.113.10 > 203.0.113.1");
+      assertThat(Icmp.sequence(outside.last(), Icmp.at(outside.last()))).as("MTU").isEqualTo(1450);
+      assertThat(quoted(outside.last())).isEqualTo("203.0.113.1 > " + address);
+    }
+    byte[] divisible = outside.datagram(FLOATING, 7, 9, 1500);
+    Ipv4.setIdentification(divisible, Ipv4.at(divisible), 5, false);
+    assertThat(outside.route(divisible))
+        .containsExactly(
+            "open: fragment of 1444 203.0.113.1 > 10.0.0.3",
+            "open: fragment of 76 203.0.113.1 > 10.0.0.3");
+  }
+
+  @Test
+  void errorsAboutAFloatingAddressQuoteWhatTheirReceiverSent() {
+    Machine blue = tenant("blue", 10);
+    cloud.floating(FLOATING, "blue", blue);
+    blue.udp(outside.ip(), 7, 53);
+    assertThat(outside.route(Icmp.portUnreachable(outside.last(), Ethernet.HEADER_BYTES)))
+        .containsExactly("blue: icmp 3/3 203.0.113.1 > 10.0.0.2");
+    assertThat(quoted(blue.last())).isEqualTo("10.0.0.2 > 203.0.113.1");
+    outside.udp(FLOATING, 7, 9);
+    assertThat(blue.route(Icmp.portUnreachable(blue.last(), Ethernet.HEADER_BYTES)))
+        .containsExactly("outside: icmp 3/3 203.0.113.50 > 203.0.113.1");
+    assertThat(quoted(outside.last())).isEqualTo("203.0.113.1 > 203.0.113.50");
+  }
+
+  @Test
+  void theGatewayMovesWhenItsSwitchIsLostAndStaysWhenThatReturns() {
+    Machine blue = tenant("blue", 10);
+    cloud.floating(FLOATING, "blue", blue);
+    outside.received.clear();
+    cloud.wires.box("s1").dead = true;
+    cloud.put("switches/s1", "lost", true);
+    String moved = cloud.gatewaySwitch("blue");
+    assertThat(moved).isIn("s2", "s3");
+    assertThat(outside.received)
+        .extracting(frame -> new Ip(Arp.senderIp(frame, Arp.at(frame))).toString())
+        .containsExactlyInAnyOrder("203.0.113.10", FLOATING);
+    assertThat(outside.udp(FLOATING, 7, 9)).hasSize(1);
+    assertThat(blue.answer()).hasSize(1);
+    cloud.put("switches/s1", "lost", false);
+    assertThat(cloud.gatewaySwitch("blue")).isEqualTo(moved);
+    cloud.put("interfaces/" + moved + "/eth1", "up", false);
+    assertThat(cloud.gatewaySwitch("blue")).isNotEqualTo(moved);
+    cloud.remove("ports/blue-gateway");
+    assertThat(cloud.gatewaySwitch("blue")).isEmpty();
+  }
+
+  @Test
+  void aLearnedNextHopOutlastsTheControllersAndIsAskedForAgain() {
+    Machine blue = tenant("blue", 10);
+    assertThat(blue.udp("8.8.8.8", 7, 53)).hasSize(1);
+    cloud.stopController();
+    cloud.advance(Duration.ofMinutes(30));
+    assertThat(blue.udp("8.8.8.8", 7, 53)).hasSize(1);
+    cloud.startController();
+    Machine replacement = cloud.machine("outside", "public", 2);
+    replacement.furtherIps.add(outside.address.ip());
+    assertThat(blue.udp("8.8.8.8", 7, 53)).isEmpty();
+    assertThat(blue.udp("8.8.8.8", 7, 53)).hasSize(1);
+  }
+
+  @Test
+  void aRouterInheritsNoConnectionsWithItsZone() {
+    Machine blue = tenant("blue", 10);
+    assertThat(blue.udp(outside.ip(), 9, 7)).hasSize(1);
+    int number =
+        cloud
+            .controller
+            .records()
+            .find(Stored.RouterFields.class, "routers/blue")
+            .orElseThrow()
+            .number();
+    List.of("ports/blue-gateway", "ports/blue-blue", "routers/blue").forEach(cloud::remove);
+    Machine red = tenant("red", 10);
+    cloud.put("routers/red", "quorate:number", number);
+    assertThat(outside.udp("203.0.113.10", 7, 9)).isEmpty();
+    assertThat(red.udp(outside.ip(), 9, 7)).hasSize(1);
+    assertThat(outside.answer()).containsExactly("red: udp 203.0.113.1:7 > 10.0.0.2:9");
+  }
+
+  @Test
+  void metersLimitWhatAFloodSendsToTheController() {
+    Machine blue = tenant("blue", 10);
+    for (int i = 0; i < 300; i++) {
+      blue.udp("10.0.0.1", 7, 9);
+    }
+    assertThat(cloud.packetIns).isEqualTo(100);
+    assertThat(blue.udp("8.8.8.8", 7, 53)).as("ARP has its own meter").hasSize(1);
+  }
+}
