@@ -35,7 +35,8 @@ final class DhcpStage extends LogicalStage {
         now,
         port -> {
           String id = port.network().id();
-          own.sharedPiece(id, () -> TenantNetwork.of(now, id).ifPresent(it -> intercept(own, now, it)));
+          own.sharedPiece(
+              id, () -> TenantNetwork.of(now, id).ifPresent(it -> intercept(own, now, it)));
         });
   }
 

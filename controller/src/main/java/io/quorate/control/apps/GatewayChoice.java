@@ -87,7 +87,9 @@ record GatewayChoice(@JsonKey("switch") String switchName) {
     List<Stored.PortFields> ports =
         Stored.ports(edit, Stored.ROUTER_PORTS_BY_ROUTER, routerId).toList();
     List<TenantNetwork> networks =
-        ports.stream().flatMap(port -> TenantNetwork.read(edit, port.networkId()).stream()).toList();
+        ports.stream()
+            .flatMap(port -> TenantNetwork.read(edit, port.networkId()).stream())
+            .toList();
     boolean needed =
         ports.stream().anyMatch(Stored.PortFields::isGateway)
             || networks.stream().anyMatch(TenantNetwork::isPhysical);

@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 record KnownAddress(Ip ip, Mac mac, String switchName, boolean ofRouter) {
 
   /** Pieces for those of bound ports and of routers, floating addresses included. */
-  static void forEach(Table own, FabricView now, TenantNetwork network, Consumer<KnownAddress> entries) {
+  static void forEach(
+      Table own, FabricView now, TenantNetwork network, Consumer<KnownAddress> entries) {
     LogicalPort.forEach(
         own,
         now,

@@ -29,7 +29,8 @@ record LocalPort(LogicalPort logical, TenantNetwork network, int ofport) {
         records.find(Binding.class, Binding.key(id)).map(it -> it.ofport(records::get)).orElse(0);
     return port == null || !Uplinks.isUnique(records, port.switchName(), ofport)
         ? Optional.empty()
-        : TenantNetwork.of(now, port.networkId()).map(network -> new LocalPort(port, network, ofport));
+        : TenantNetwork.of(now, port.networkId())
+            .map(network -> new LocalPort(port, network, ofport));
   }
 
   /** The port from which a packet came. */

@@ -65,7 +65,8 @@ record LogicalPort(
   }
 
   /** A piece for each such port of a network. */
-  static void forEach(Table own, FabricView now, TenantNetwork network, Consumer<LogicalPort> entries) {
+  static void forEach(
+      Table own, FabricView now, TenantNetwork network, Consumer<LogicalPort> entries) {
     own.forEachStored(
         Stored.PORTS_BY_NETWORK.prefix(network.id()), (_, id) -> of(now, id).ifPresent(entries));
   }

@@ -59,7 +59,8 @@ record LogicalRouter(
   }
 
   /** A piece for each router with a port in a network. */
-  static void forEach(Table own, FabricView now, TenantNetwork network, Consumer<LogicalRouter> entries) {
+  static void forEach(
+      Table own, FabricView now, TenantNetwork network, Consumer<LogicalRouter> entries) {
     own.forEachStored(
         Stored.ROUTER_PORTS_BY_NETWORK.prefix(network.id()),
         (_, portId) ->

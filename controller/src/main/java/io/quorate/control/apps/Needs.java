@@ -26,7 +26,10 @@ final class Needs {
   private final Consumer<LogicalRouter> routers;
 
   private Needs(
-      Table own, SwitchView now, Consumer<TenantNetwork> networks, Consumer<LogicalRouter> routers) {
+      Table own,
+      SwitchView now,
+      Consumer<TenantNetwork> networks,
+      Consumer<LogicalRouter> routers) {
     this.own = own;
     this.now = now;
     this.networks = networks;

@@ -30,7 +30,8 @@ final class NeighbourStage extends LogicalStage {
             String id = leg.network().id();
             if (!leg.isCentral() || router.hasGatewayOn(now)) {
               own.sharedPiece(
-                  "neighbours " + id, () -> TenantNetwork.of(now, id).ifPresent(it -> add(own, now, it)));
+                  "neighbours " + id,
+                  () -> TenantNetwork.of(now, id).ifPresent(it -> add(own, now, it)));
             }
           }
         });

@@ -46,7 +46,8 @@ final class SwitchingStage extends LogicalStage {
     }
   }
 
-  private static void addRouter(Table own, SwitchView now, TenantNetwork network, LogicalRouter router) {
+  private static void addRouter(
+      Table own, SwitchView now, TenantNetwork network, LogicalRouter router) {
     boolean isGateway = router.hasGatewayOn(now);
     for (LogicalRouter.Leg leg : router.legsIn(network.number())) {
       String match = join(network.is(), "dl_dst=" + leg.mac());

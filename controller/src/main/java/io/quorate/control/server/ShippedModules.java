@@ -1,6 +1,7 @@
 package io.quorate.control.server;
 
 import io.quorate.control.ControlModule;
+import io.quorate.control.apps.LogicalNetworks;
 import java.util.List;
 
 /** The modules that every controller has. */
@@ -9,6 +10,6 @@ public final class ShippedModules {
   private ShippedModules() {}
 
   public static List<ControlModule> all() {
-    return List.of();
+    return List.of(new LogicalNetworks());
   }
 }
