@@ -47,7 +47,10 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   /** Null while the entries are withdrawn. */
   private volatile @Nullable Source source;
 
-  /** Tells whether there was a withdrawal while the tables were read. */
+  /** True once a check has found that the tables of the source are the wanted ones. */
+private boolean confirmed;
+
+/** Tells whether there was a withdrawal while the tables were read. */
   private long withdrawals;
 
   private long version;
@@ -72,20 +75,13 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
 
   @Override
   public List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
-    if (source != null && !read(connection, wanted).equals(source)) {
-      withdraw();
-    }
-    List<Change> changes = connection.synchronise(wanted, scope);
-    if (!changes.isEmpty()) {
-      withdraw();
-      forgetCountsOfAdded(changes);
-    }
-    if (source == null) {
-      install(connection, wanted);
-    }
-    saveCounts();
-    return changes;
-  }
+    Source before = source;
+if (before != null && !read(connection, wanted).equals(before)) { withdraw(); }
+List<Change> changes = source != null && confirmed ? List.of() : connection.synchronise(wanted, scope);
+if (!changes.isEmpty()) { withdraw(); forgetCountsOfAdded(changes); }
+confirmed = source != null;
+if (!confirmed) { install(connection, wanted); }
+saveCounts(); return changes; }
 
   private static Source read(OpenFlowSwitch connection, SwitchTables wanted) {
     return new Source(wanted, connection.readTables(), connection.ports());
