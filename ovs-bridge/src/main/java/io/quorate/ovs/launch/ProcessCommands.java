@@ -34,7 +34,10 @@ public final class ProcessCommands {
   public static List<String> switchJvm(Class<?> main, int switches, boolean crowded) {
     // A checkpoint of a full window of packets is some 100 MB, and there thrice.
     String heap = "-Xmx" + switches + "g";
-    return crowded ? JavaCommand.quick(main, heap) : JavaCommand.thorough(main, heap);
+    if (!crowded) {
+      return JavaCommand.thorough(main, heap);
+    }
+    return switches > 1 ? JavaCommand.patient(main, heap) : JavaCommand.quick(main, heap);
   }
 
   /** A process in a session of its own, so that it outlives the terminal that started it. */

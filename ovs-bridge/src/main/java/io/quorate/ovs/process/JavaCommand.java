@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds commands that run another main class with this JVM and class path. */
 public final class JavaCommand {
@@ -11,22 +12,42 @@ public final class JavaCommand {
   /** Options of this process that its children have too: assertions, and a quicker start. */
   private static final List<String> INHERITED = List.of("-ea", "-XX:AOTCache=", "-Xlog:");
 
-  /**
-   * C1 only, without replayed training: with many processes on few processors, compiling costs more
-   * than it saves. Other JDKs may lack the last two options.
-   */
-  private static final List<String> QUICK =
+  /** Replayed training would compile much at the start. Other JDKs may lack the option. */
+  private static final List<String> UNTRAINED =
       List.of(
-          "-XX:TieredStopAtLevel=1",
           "-XX:+IgnoreUnrecognizedVMOptions",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-AOTReplayTraining");
 
+  /**
+   * Several times the defaults, so that C2 compiles only what runs for every frame of a long load.
+   */
+  private static final List<String> LATE_C2 =
+      List.of(
+          "-XX:Tier4InvocationThreshold=30000",
+          "-XX:Tier4MinInvocationThreshold=10000",
+          "-XX:Tier4CompileThreshold=60000",
+          "-XX:Tier4BackEdgeThreshold=200000");
+
   private JavaCommand() {}
 
-  /** For a process that has little to do, or is one of many on few processors. */
+  /**
+   * For a process that has little to do, or is one of many on few processors, where C2 costs more
+   * than it saves.
+   */
   public static List<String> quick(Class<?> main, String heap) {
-    return of(main, heap, QUICK);
+    return of(main, heap, untrained(List.of("-XX:TieredStopAtLevel=1")));
+  }
+
+  /**
+   * For a process on few processors that does the work of many, so that compiling pays under load.
+   */
+  public static List<String> patient(Class<?> main, String heap) {
+    return of(main, heap, untrained(LATE_C2));
+  }
+
+  private static List<String> untrained(List<String> compilers) {
+    return Stream.concat(compilers.stream(), UNTRAINED.stream()).toList();
   }
 
   /** For a process that has a processor to itself, and is to become as fast as it can. */

@@ -24,14 +24,15 @@ final class DesiredTables {
 
   private static final int PRIORITY_MAX = 65_535;
 
-  private record Computed(FlowUpdate.Synchronise wanted, SamplerTables samplers, SwitchTables tables) {}
+  private record Computed(
+      FlowUpdate.Synchronise wanted, SamplerTables samplers, SwitchTables tables) {}
 
-private final Switch of;
+  private final Switch of;
   private final FlowBook book;
   private final Detours detours;
   private final CurrentSamplers samplers;
   private final @Nullable AttachedFlows guest;
-private @Nullable Computed last;
+  private @Nullable Computed last;
 
   /** Numbers all possible detours up front, so that tags agree across restarts and processes. */
   DesiredTables(Deployment live, Switch of, FlowBook book, Detours detours) {
@@ -79,15 +80,15 @@ private @Nullable Computed last;
   }
 
   /** Most checks find nothing new, and get the tables of the one before. */
-SwitchTables all(FlowUpdate.Synchronise wanted) {
-  SamplerTables sampling = samplers.get();
-  if (last == null || !last.wanted().equals(wanted) || !last.samplers().equals(sampling)) {
-    last = new Computed(wanted, sampling, compute(wanted));
+  SwitchTables all(FlowUpdate.Synchronise wanted) {
+    SamplerTables sampling = samplers.get();
+    if (last == null || !last.wanted().equals(wanted) || !last.samplers().equals(sampling)) {
+      last = new Computed(wanted, sampling, compute(wanted));
+    }
+    return last.tables();
   }
-  return last.tables();
-}
 
-private SwitchTables compute(FlowUpdate.Synchronise wanted) {
+  private SwitchTables compute(FlowUpdate.Synchronise wanted) {
     SwitchTables tables =
         adapt(book.all(of, wanted.leaders(), wanted.routes(), wanted.participants()));
     return new SwitchTables(

@@ -48,9 +48,9 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   private volatile @Nullable Source source;
 
   /** True once a check has found that the tables of the source are the wanted ones. */
-private boolean confirmed;
+  private boolean confirmed;
 
-/** Tells whether there was a withdrawal while the tables were read. */
+  /** Tells whether there was a withdrawal while the tables were read. */
   private long withdrawals;
 
   private long version;
@@ -76,12 +76,22 @@ private boolean confirmed;
   @Override
   public List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
     Source before = source;
-if (before != null && !read(connection, wanted).equals(before)) { withdraw(); }
-List<Change> changes = source != null && confirmed ? List.of() : connection.synchronise(wanted, scope);
-if (!changes.isEmpty()) { withdraw(); forgetCountsOfAdded(changes); }
-confirmed = source != null;
-if (!confirmed) { install(connection, wanted); }
-saveCounts(); return changes; }
+    if (before != null && !read(connection, wanted).equals(before)) {
+      withdraw();
+    }
+    List<Change> changes =
+        source != null && confirmed ? List.of() : connection.synchronise(wanted, scope);
+    if (!changes.isEmpty()) {
+      withdraw();
+      forgetCountsOfAdded(changes);
+    }
+    confirmed = source != null;
+    if (!confirmed) {
+      install(connection, wanted);
+    }
+    saveCounts();
+    return changes;
+  }
 
   private static Source read(OpenFlowSwitch connection, SwitchTables wanted) {
     return new Source(wanted, connection.readTables(), connection.ports());
