@@ -3,6 +3,7 @@ package io.quorate.bench;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +55,13 @@ public final class Samples {
   public void add(String row, double... columns) {
     System.err.println(row + ": " + Arrays.toString(columns));
     rows.computeIfAbsent(row, _ -> new ArrayList<>()).add(columns);
+  }
+
+  /** The same rows in another order. */
+  public Samples sorted(Comparator<String> order) {
+    Samples sorted = new Samples();
+    rows.keySet().stream().sorted(order).forEach(row -> sorted.rows.put(row, rows.get(row)));
+    return sorted;
   }
 
   public Set<String> rows() {

@@ -130,6 +130,7 @@ final class LiveRunVerb implements Callable<Integer> {
       try (LiveFabric.RunLock _ = live.take();
           LiveRunDirectory directory = hold.begin(() -> LiveRunDirectory.create(wanted))) {
         Consumer<String> progress = json ? _ -> {} : hold::say;
+        progress.accept(LiveFabrics.describeDatapath(live));
         return console.print(
             LiveRun.execute(live, scenario, directory, options.budget(), progress), json);
       } finally {

@@ -106,6 +106,7 @@ final class LiveVerb implements Runnable {
                 console,
                 () -> building.up(fabric, Path.of(fabricName), FaultSchedule.NONE, "", hold));
       }
+      console.complain(LiveFabrics.describeDatapath(live));
       console
           .out()
           .print(

@@ -18,12 +18,12 @@ import java.util.Map;
  */
 final class LiveContenders implements AutoCloseable {
 
-  private static final long WARM_UP_MS = Long.getLong("bench.warm-up.ms", 5_000);
+  private static final long WARM_UP_MS = Long.getLong("bench.warm-up.ms", 8_000);
   private static final long MEASURE_MS = Long.getLong("bench.ms", 1_000);
   private static final long SETTLE_MS = 300;
   private static final long DRAIN_MS = 50;
   private static final long TIMEOUT_NS = 500_000_000;
-  private static final int WARM_UP_CLIENTS = 16;
+  private static final int WARM_UP_CLIENTS = 64;
 
   /** A shipped fabric, and the durability that it is given. */
   enum Setup {

@@ -7,7 +7,7 @@ import io.quorate.bench.live.LiveContenders.Setup;
 import io.quorate.ovs.topology.UpOptions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +24,12 @@ public final class LiveTable {
   private static final int CLIENTS = 64;
   private static final List<Integer> CURVE = List.of(1, 4, 16, CLIENTS, 256);
   private static final String RELEASE = ReleasedCommand.COMMIT;
+
+  /** By service, and then by the number of clients. */
+  private static final Comparator<String> ROW_ORDER =
+      Comparator.<String, String>comparing(row -> row.replaceFirst("\\d+$", ""))
+          .thenComparingInt(String::length)
+          .thenComparing(row -> row);
 
   private final LiveContenders contenders;
   private final Samples ratios = new Samples();
@@ -47,10 +53,14 @@ public final class LiveTable {
 
   /** Arguments: the number of rounds, the rows or "all", the number of leaders to kill. */
   public static void main(String[] args) throws IOException {
+    boolean known = true;
     if (Integer.parseInt(args[0]) > 0) {
       try (LiveContenders contenders = new LiveContenders(ROOT, FOLDER)) {
-        new LiveTable(contenders).run(args[0], args[1]);
+        known = new LiveTable(contenders).run(args[0], args[1]);
       }
+    }
+    if (!known) {
+      System.exit(2);
     }
     int kills = Integer.parseInt(args[2]);
     if (kills > 0) {
@@ -62,12 +72,13 @@ public final class LiveTable {
     }
   }
 
-  private void run(String rounds, String names) {
+  /** False if a row is unknown. */
+  private boolean run(String rounds, String names) {
     List<String> chosen =
         names.equals("all") ? List.copyOf(rows.keySet()) : List.of(names.split(",", -1));
     if (!rows.keySet().containsAll(chosen)) {
       System.err.println("benchmarks/run: --rows takes some of " + String.join(",", rows.keySet()));
-      return;
+      return false;
     }
     Samples.repeat(
         rounds,
@@ -77,11 +88,14 @@ public final class LiveTable {
         });
     ratios.print(2, "ratio", "median (min – max)");
     System.out.println();
-    readings.print(0, "service, clients", "commits/s", "p50, µs", "p99, µs", "CPU, µs a commit");
+    readings
+        .sorted(ROW_ORDER)
+        .print(0, "service, clients", "commits/s", "p50, µs", "p99, µs", "CPU, µs a commit");
     if (!syncs.rows().isEmpty()) {
       System.out.println();
       syncs.print(0, "the disk alone", "p50, µs");
     }
+    return true;
   }
 
   private Reading read(Entrant entrant, int clients) {
@@ -138,8 +152,11 @@ public final class LiveTable {
 
   /** Latency over load. */
   private void curve() {
-    List<Entrant> entrants = new ArrayList<>(List.of(contenders.today(Setup.VOLATILE)));
-    List.of(EndHosts.values()).forEach(kind -> entrants.add(contenders.onHosts(kind)));
+    List<Entrant> entrants =
+        List.of(
+            contenders.today(Setup.VOLATILE),
+            contenders.onHosts(EndHosts.UDP_SOCKETS),
+            contenders.onHosts(EndHosts.UNREPLICATED));
     entrants.forEach(entrant -> CURVE.forEach(clients -> read(entrant, clients)));
   }
 }

@@ -13,6 +13,7 @@ import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.UserFlowCheck;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
@@ -111,7 +112,7 @@ public final class LiveFabrics {
   public static void start(
       LiveFabric live, LaunchOptions launch, FaultSchedule faults, Consumer<String> logger) {
     live.warnings().forEach(each -> logger.accept("warning: " + each));
-    logger.accept("forwarding with " + live.datapath().description());
+
     if (live.fabric().hasPaxos()) {
       startPaxos(live, launch, faults, logger);
     }
@@ -129,6 +130,17 @@ public final class LiveFabrics {
     } catch (TopologyException e) {
       throw new TopologyException(e.getMessage() + "; quorate live down removes the fabric", e);
     }
+  }
+
+  /** Says what forwards the frames and, if that is the slowest way, what prevents a faster one. */
+  public static String describeDatapath(LiveFabric live) {
+    String obstacle =
+        live.datapath() == DatapathKind.USERSPACE
+            ? DatapathKind.XDP.obstacle(live.fabric(), live.portType())
+            : "";
+    return "forwarding with "
+        + live.datapath().description()
+        + (obstacle.isEmpty() ? "" : " (" + obstacle + ")");
   }
 
   /** A heading, then a line for each switch, and for each ordinary host. */

@@ -10,10 +10,12 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Lets other processes withdraw a switch's cache before they change its tables, whether its owner
@@ -47,22 +49,30 @@ public final class CacheLease {
   CacheLease(Path file) {
     try (FileChannel channel =
         FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            LinkOption.NOFOLLOW_LINKS)) {
+            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       shared = channel.map(FileChannel.MapMode.READ_WRITE, 0, FILE_BYTES, Arena.ofAuto());
     } catch (IOException e) {
       throw new TopologyException("cannot open " + file + ": " + e.getMessage(), e);
     }
   }
 
-  /** Runs a change of a switch's tables while its cache, if it has one, is withdrawn. */
+  /** For root: runs a change of a switch's tables while its cache, if it has one, is withdrawn. */
   public static void change(Deployment live, String switchName, Runnable change) {
+    change(live, switchName, open -> Privileges.withTheirFiles(live, open), change);
+  }
+
+  /** The same for the process of another switch. */
+  static void changeAsPeer(Deployment live, String switchName, Runnable change) {
+    change(live, switchName, Runnable::run, change);
+  }
+
+  private static void change(
+      Deployment live, String switchName, Executor asOwner, Runnable change) {
     Path file = new SwitchFiles(live, switchName).cacheLease();
     if (Files.exists(file)) {
-      new CacheLease(file).change(change);
+      AtomicReference<CacheLease> lease = new AtomicReference<>();
+      asOwner.execute(() -> lease.set(new CacheLease(file)));
+      Objects.requireNonNull(lease.get()).change(change);
     } else {
       change.run();
     }

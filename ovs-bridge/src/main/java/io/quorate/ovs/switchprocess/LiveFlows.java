@@ -119,10 +119,10 @@ final class LiveFlows implements AutoCloseable {
 
   /** Cuts or restores the OpenFlow connection; installed flows stay, but not their cache. */
   void cut(boolean on) {
+    connection().cut(on);
     if (on) {
       cache.withdraw();
     }
-    connection().cut(on);
   }
 
   /** How often flows had to be changed. */
@@ -220,7 +220,7 @@ final class LiveFlows implements AutoCloseable {
     try {
       OpenFlowSwitch other = links.connection(redirect.switchName());
       SwitchTables entries = tables.leaderEntries(redirect);
-      CacheLease.change(
+      CacheLease.changeAsPeer(
           live, redirect.switchName(), () -> other.synchroniseOnce(entries, DELETE_NOTHING));
     } catch (OpenFlowException unreachable) {
       synchronized (reconciler) {

@@ -55,7 +55,7 @@ public enum DatapathKind {
   /** Why a fabric with such ports cannot have it on this machine; empty if it can. */
   public String obstacle(Fabric fabric, PortType ports) {
     if ((this == XDP || this == KERNEL) && ports != PortType.SYSTEM) {
-      return description + " needs ports of type system";
+      return (this == XDP ? "the XDP cache" : description) + " needs ports of type system";
     }
     if (this == XDP && (!fabric.hasPaxos() || new FlowBook(fabric).hasOtherApps())) {
       return "the XDP cache does not support switch apps";

@@ -277,6 +277,10 @@ public final class LiveFabric implements Deployment {
     return state.links();
   }
 
+  public PortType portType() {
+    return state.portType();
+  }
+
   /** Never {@link DatapathKind#AUTO}. */
   public DatapathKind datapath() {
     return state.datapath();

@@ -63,22 +63,20 @@ public final class XdpCache implements AutoCloseable {
   private final Map<CacheKey, Entry> entries = new HashMap<>();
   private final List<CountedFlow> counted = new ArrayList<>();
 
-  private XdpCache(Bpf bpf, Interfaces interfaces, List<String> names) {
+  private XdpCache(Bpf bpf, List<String> names) {
     this.bpf = bpf;
-    this.interfaces = interfaces;
     this.map =
         bpf.createHashMap(
             CacheProgram.KEY_BYTES, CacheProgram.VALUE_BYTES, CacheEntries.ENTRIES_MAX);
     int variable = bpf.createVariable(Long.BYTES);
     this.deadline = bpf.share(variable, Long.BYTES);
     int program = bpf.loadXdp("quorate_cache", CacheProgram.instructions(map, variable));
-    for (String name : names) {
-      int index = interfaces.index(name);
-      if (index != 0) {
-        bpf.attachXdp(program, index, name);
-        attached.put(name, index);
-      }
+    try (Interfaces present = new Interfaces()) {
+      names.forEach(name -> attached.put(name, present.index(name)));
     }
+    attached.values().removeIf(index -> index == 0);
+    attached.forEach((name, index) -> bpf.attachXdp(program, index, name));
+    this.interfaces = new Interfaces();
   }
 
   /**
@@ -88,17 +86,11 @@ public final class XdpCache implements AutoCloseable {
    * @throws PortException if the kernel refuses
    */
   public static XdpCache load(List<String> interfaceNames) {
-    Interfaces interfaces = new Interfaces();
+    Bpf bpf = new Bpf();
     try {
-      Bpf bpf = new Bpf();
-      try {
-        return new XdpCache(bpf, interfaces, interfaceNames);
-      } catch (PortException e) {
-        bpf.close();
-        throw e;
-      }
+      return new XdpCache(bpf, interfaceNames);
     } catch (PortException e) {
-      interfaces.close();
+      bpf.close();
       throw e;
     }
   }
