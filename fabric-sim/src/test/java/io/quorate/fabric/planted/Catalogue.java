@@ -20,7 +20,8 @@ final class Catalogue {
               ChangeBugs.ALL,
               MemoryLossBugs.ALL,
               DiskBugs.ALL,
-              TellingBugs.ALL)
+              TellingBugs.ALL,
+              ShortcutBugs.ALL)
           .flatMap(List::stream)
           .toList();
 
