@@ -33,6 +33,8 @@
     <module>openflow</module>
     <module>ovs-bridge</module>
     <module>controller</module>
+    <module>controller-redis</module>
+    <module>controller-zookeeper</module>
     <module>cli</module>
     <module>examples</module>
     <module>benchmarks</module>
@@ -63,6 +65,7 @@
                            build. JNA is forced to a version that JDK 25 loads without complaint.
       openflowj            tests only: a second opinion on our OpenFlow codec, without what it drags along.
                            Its Netty is replaced by ours; Guava is what its classes touch.
+      Jedis, ZooKeeper     the usual clients of Redis and ZooKeeper, each in an optional jar of the controller.
       jetcd                tests only: a real client of the store.
       JMH, HdrHistogram    benchmarks and latency percentiles.
       MicroRaft            benchmarks only: the peer beside the core's figure.
@@ -99,6 +102,8 @@
     <jna.version>5.19.1</jna.version>
     <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <jedis.version>8.0.2</jedis.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <jetcd.version>0.8.7</jetcd.version>
     <gson.version>2.15.0</gson.version>
     <lz4.version>1.14.1</lz4.version>

@@ -1,5 +1,7 @@
 package io.quorate.control.store;
 
+import io.quorate.base.json.JsonText;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +23,23 @@ public interface ControlStore extends AutoCloseable {
    * @param revision that the store has after it
    * @param writes null removes a key
    */
-  record Commit(long revision, Map<String, @Nullable String> writes) {}
+  record Commit(long revision, Map<String, @Nullable String> writes) {
+
+    /** The writes as a JSON object of strings and nulls, for a store that keeps a log. */
+    public String json() {
+      return JsonText.write(writes);
+    }
+
+    /** Reads what {@link #json} has written. */
+    public static Commit parse(long revision, String json) {
+      if (!(JsonText.parse(json) instanceof Map<?, ?> fields)) {
+        throw new IllegalArgumentException("commit " + revision + " is not a JSON object");
+      }
+      Map<String, @Nullable String> writes = new LinkedHashMap<>();
+      fields.forEach((key, value) -> writes.put((String) key, (String) value));
+      return new Commit(revision, writes);
+    }
+  }
 
   /** The most writes in a commit. */
   int WRITES_MAX = 4_000;

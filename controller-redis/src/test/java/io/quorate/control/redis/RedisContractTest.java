@@ -1,0 +1,68 @@
+package io.quorate.control.redis;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import io.quorate.control.store.ControlStore;
+import io.quorate.control.store.ControlStoreContract;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.quorate.control.store.ServerProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+/** Debian's Redis. */
+@Tag("long")
+final class RedisContractTest extends ControlStoreContract {
+
+  private final String address = ServerProcess.freeAddress();
+  private @Nullable ServerProcess server;
+  private Path password;
+
+  @BeforeAll
+  void start(@TempDir Path folder) throws IOException {
+    password = Files.writeString(folder.resolve("password"), "for tests\r\n");
+    server =
+        new ServerProcess(
+            folder,
+            List.of(
+                ServerProcess.require("/usr/bin/redis-server", "redis-server"),
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                address.split(":", 2)[1],
+                "--dir",
+                folder.toString(),
+                "--requirepass",
+                "for tests",
+                "--appendonly",
+                "yes",
+                "--appendfsync",
+                "always"));
+  }
+
+  @AfterAll
+  void stop() {
+    Optional.ofNullable(server).ifPresent(ServerProcess::close);
+  }
+
+  @Override
+  protected ControlStore connect(String name) {
+    return configured(
+        new RedisKind(),
+        "{endpoints: ['%s'], prefix: '%s:', password-file: '%s'}".formatted(address, name, password));
+  }
+
+  @Override
+  protected void restartServer() {
+    Objects.requireNonNull(server).killAndRestart();
+  }
+
+  @Override
+  protected int commitsUntilCompacted() {
+    return 1_001;
+  }
+}

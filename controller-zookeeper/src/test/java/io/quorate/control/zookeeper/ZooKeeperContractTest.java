@@ -1,0 +1,73 @@
+package io.quorate.control.zookeeper;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import io.quorate.control.store.ControlStore;
+import io.quorate.control.store.ControlStoreContract;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.quorate.control.store.ServerProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+/** Debian's ZooKeeper. */
+@Tag("long")
+final class ZooKeeperContractTest extends ControlStoreContract {
+
+  private final String address = ServerProcess.freeAddress();
+  private @Nullable ServerProcess server;
+  private Path password;
+
+  @BeforeAll
+  void start(@TempDir Path folder) throws IOException {
+    password = Files.writeString(folder.resolve("password"), "for tests\n");
+    Path settings =
+        Files.writeString(
+            folder.resolve("zoo.cfg"),
+            """
+            tickTime=1000
+            dataDir=%s
+            clientPortAddress=127.0.0.1
+            clientPort=%s
+            admin.enableServer=false
+            """
+                .formatted(folder, address.split(":", 2)[1]));
+    server =
+        new ServerProcess(
+            folder,
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                ServerProcess.require("/usr/share/java/zookeeper.jar", "libzookeeper-java"),
+                "org.apache.zookeeper.server.ZooKeeperServerMain",
+                settings.toString()));
+  }
+
+  @AfterAll
+  void stop() {
+    Optional.ofNullable(server).ifPresent(ServerProcess::close);
+  }
+
+  @Override
+  protected ControlStore connect(String name) {
+    return configured(
+        new ZooKeeperKind(),
+        "{endpoints: ['%s'], prefix: /%s, user: control, password-file: '%s'}"
+            .formatted(address, name, password));
+  }
+
+  @Override
+  protected void restartServer() {
+    Objects.requireNonNull(server).killAndRestart();
+  }
+
+  @Override
+  protected int commitsUntilCompacted() {
+    return 1_010;
+  }
+}

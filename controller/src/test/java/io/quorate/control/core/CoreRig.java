@@ -1,0 +1,234 @@
+package io.quorate.control.core;
+
+import java.util.ArrayList;
+import io.quorate.control.inventory.Binding;
+import io.quorate.control.inventory.Bindings;
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import io.quorate.control.ControlModule;
+import io.quorate.control.store.ControlStore;
+import java.time.Duration;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.random.RandomGenerator;
+import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.control.Stage;
+import java.util.function.Supplier;
+import io.quorate.fabric.switchapp.SwitchApp;
+import io.quorate.fabric.switchapp.SwitchView;
+import io.quorate.fabric.switchapp.Table;
+import java.util.TreeMap;
+import io.quorate.control.store.ControlStore.Commit;
+import io.quorate.control.store.ControlStore.Contents;
+
+/** Controllers on one store in memory, in virtual time. Each call to the store takes 1 ms. */
+final class CoreRig {
+
+  private record Task(long atNs, long order, Runnable run) {}
+
+  /** Gives each bound port one flow. */
+  record PortFlows() implements ControlModule, SwitchApp<SwitchApp.NoConfig> {
+    @Override
+    public List<Stage> stages() {
+      return List.of(Stage.of("ports", this));
+    }
+
+    @Override
+    public void entries(Table own, SwitchView now, NoConfig config) {
+      own.forEachStored(
+          Binding.BY_SWITCH.prefix(now.name()),
+          (_, id) -> {
+            if (now.store().containsKey("poison/" + id)) {
+              throw new IllegalArgumentException("port " + id + " is poisoned; cure it");
+            }
+            String json = now.store().get(Binding.key(id));
+            int ofport =
+                json == null ? 0 : RecordSet.parse(Binding.class, json).ofport(now.store()::get);
+            if (ofport > 0) {
+              own.add(100, "in_port=" + ofport, "drop");
+            }
+          });
+    }
+  }
+
+  private final Queue<Task> tasks =
+      new PriorityQueue<>(Comparator.comparingLong(Task::atNs).thenComparingLong(Task::order));
+  private final SeededRandom random = new SeededRandom(1);
+  final Map<String, String> values = new TreeMap<>();
+  final List<Commit> commits = new ArrayList<>();
+
+  /** Watches cannot start before this revision. */
+  long compacted;
+
+  private long nowNs;
+  private long order;
+
+  void run(Duration time) {
+    long endNs = nowNs + time.toNanos();
+    while (!tasks.isEmpty() && tasks.element().atNs() <= endNs) {
+      Task next = tasks.remove();
+      nowNs = next.atNs();
+      next.run().run();
+    }
+    nowNs = endNs;
+  }
+
+  void runSeconds(int seconds) {
+    run(Duration.ofSeconds(seconds));
+  }
+
+  /** Long enough for anything that waits for no timer. */
+  void settle() {
+    run(Duration.ofMillis(100));
+  }
+
+  void later(Duration delay, Runnable task) {
+    tasks.add(new Task(nowNs + delay.toNanos(), order++, task));
+  }
+
+  Member start(String name) {
+    Member member = new Member(name);
+    var _ = member.core.start();
+    settle();
+    return member;
+  }
+
+  /** One controller, with its thread and its connection to the store. */
+  final class Member implements ControlLoop, ControlStore {
+    final ControlCore core;
+    final List<String> log = new ArrayList<>();
+    boolean isDead;
+    boolean isCutOff;
+    boolean losesAnswers;
+    boolean isWatchSilent;
+    int reads;
+    private CompletableFuture<List<Commit>> watch = new CompletableFuture<>();
+
+    private Member(String name) {
+      core = new ControlCore(name, List.of(new PortFlows()), this, this);
+    }
+
+    CompletableFuture<Boolean> put(String key, String field, Object value) {
+      return core.transact(
+          edit -> {
+            edit.put(key, Map.of(field, value));
+            return true;
+          });
+    }
+
+    CompletableFuture<Boolean> remove(String key) {
+      return core.transact(
+          edit -> {
+            edit.remove(key);
+            return true;
+          });
+    }
+
+    String status(String portId) {
+      return Bindings.status(core.records(), portId);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      after(Duration.ZERO, task);
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+      later(
+          delay,
+          () -> {
+            if (!isDead) {
+              task.run();
+            }
+          });
+    }
+
+    @Override
+    public long nowNs() {
+      return nowNs;
+    }
+
+    @Override
+    public long nowMs() {
+      return nowNs / 1_000_000;
+    }
+
+    @Override
+    public RandomGenerator random() {
+      return random;
+    }
+
+    @Override
+    public void report(String line) {
+      log.add(line);
+    }
+
+    private <T> CompletableFuture<T> call(Supplier<T> atStore) {
+      CompletableFuture<T> answer = new CompletableFuture<>();
+      later(
+          Duration.ofMillis(1),
+          () -> {
+            T value = isCutOff ? null : atStore.get();
+            if (value == null || losesAnswers) {
+              answer.completeExceptionally(new IOException("no route"));
+            } else {
+              answer.complete(value);
+            }
+          });
+      return answer;
+    }
+
+    @Override
+    public CompletableFuture<Contents> read() {
+      reads++;
+      return call(() -> new Contents(commits.size(), new TreeMap<>(values)));
+    }
+
+    @Override
+    public CompletableFuture<Long> revision() {
+      return call(() -> (long) commits.size());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> commit(Commit commit) {
+      return call(
+          () -> {
+            if (commit.revision() != commits.size() + 1) {
+              return false;
+            }
+            commit.writes().forEach((key, value) -> values.compute(key, (_, _) -> value));
+            return commits.add(commit);
+          });
+    }
+
+    @Override
+    public CompletableFuture<List<Commit>> watch(long after) {
+      watch = new CompletableFuture<>();
+      poll(watch, after);
+      return watch;
+    }
+
+    private void poll(CompletableFuture<List<Commit>> asked, long revision) {
+      after(
+          Duration.ofMillis(1),
+          () -> {
+            if (!isCutOff && !isWatchSilent && revision < commits.size()) {
+              asked.complete(
+                  revision < compacted
+                      ? List.of()
+                      : List.copyOf(commits.subList((int) revision, commits.size())));
+            } else if (asked.equals(watch)) {
+              poll(asked, revision);
+            }
+          });
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,61 @@
+package io.quorate.control.etcd;
+
+import io.quorate.store.transfer.EtcdGateway;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import io.quorate.control.store.ControlStore;
+import io.quorate.control.store.ControlStoreContract;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.quorate.control.store.ServerProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+/** Debian's etcd, with its default limits. */
+@Tag("long")
+final class EtcdContractTest extends ControlStoreContract {
+
+  private final String address = ServerProcess.freeAddress();
+  private @Nullable ServerProcess server;
+
+  @BeforeAll
+  void start(@TempDir Path folder) {
+    String peers = "http://" + ServerProcess.freeAddress();
+    server =
+        new ServerProcess(
+            folder,
+            List.of(
+                ServerProcess.require("/usr/bin/etcd", "etcd-server"),
+                "--data-dir=" + folder.resolve("data"),
+                "--listen-client-urls=http://" + address,
+                "--advertise-client-urls=http://" + address,
+                "--listen-peer-urls=" + peers,
+                "--initial-advertise-peer-urls=" + peers,
+                "--initial-cluster=default=" + peers));
+  }
+
+  @AfterAll
+  void stop() {
+    Optional.ofNullable(server).ifPresent(ServerProcess::close);
+  }
+
+  @Override
+  protected ControlStore connect(String name) {
+    return new EtcdStore(
+        new RemoteEtcd(List.of(address), new EtcdGateway.Tls(null, null, null), null),
+        new EtcdLayout("/" + name + "/"),
+        50);
+  }
+
+  @Override
+  protected void restartServer() {
+    Objects.requireNonNull(server).killAndRestart();
+  }
+
+  @Override
+  protected int commitsUntilCompacted() {
+    return 100;
+  }
+}

@@ -1,0 +1,76 @@
+package io.quorate.control.server;
+
+import io.quorate.trunk.config.ConfigException;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+/** A controller's file. */
+final class ControlFileTest {
+
+  @TempDir private Path folder;
+
+  private Path file(String text) throws IOException {
+    return Files.writeString(folder.resolve("c1.yaml"), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {name: c1}                                                  | give either data
+          {data: d, store: {endpoints: [a:1]}}                        | give either data
+          {store: {endpoints: ['127.0.0.1:1']}}                       | name
+          {name: a/b, data: d}                                        | a name has
+          {data: d, lisen: 9696}                                      | listen
+          {name: c1, store: {endpoints: []}}                          | at least one address
+          {name: c1, store: {kind: redis}}                            | list its jar under jars
+          {name: c1, store: {endpoints: ['127.0.0.1:1'], prefix: /q}} | end with a slash
+          {name: c1, store: {endpoints: ['127.0.0.1:1'], user: u}}    | password-file
+          {data: d, jars: [missing.jar]}                              | cannot read
+          {data: d, jars: [c1.yaml]}                                  | has no file META-INF
+          {data: d, tokens-file: missing}                             | missing
+          """)
+  void aMistakeIsNamedWithItsPlace(String text, String cause) throws IOException {
+    Path file = file(text);
+
+    assertThatThrownBy(() -> ControlConfig.read(file))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("c1.yaml", cause)
+        .message()
+        .hasLineCount(1);
+  }
+
+  @Test
+  void tokensSurviveAnEditorOnWindows() throws IOException {
+    Files.writeString(folder.resolve("tokens"), "\uFEFF# the team\r\nfirst \r\n\r\nsecond");
+
+    assertThat(ControlConfig.read(file("data: d\ntokens-file: tokens\n")).settings().tokens)
+        .containsExactly("first", "second");
+  }
+
+  @Test
+  void recordsOutliveTheProcess() throws Exception {
+    ControlConfig config = ControlConfig.of(folder.resolve("data"));
+    try (ControlServer server = ControlServer.open(config)) {
+      server
+          .transact(
+              edit -> {
+                edit.put("things/a", Map.of("n", 1));
+                return true;
+              })
+          .get();
+      assertThatThrownBy(() -> ControlServer.open(config)).hasMessageContaining("data");
+    }
+    try (ControlServer server = ControlServer.open(config)) {
+      assertThat(server.transact(edit -> edit.get("things/a")).get()).isEqualTo("{\"n\":1}");
+    }
+  }
+}

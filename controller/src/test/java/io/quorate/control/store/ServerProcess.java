@@ -1,0 +1,58 @@
+package io.quorate.control.store;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.nio.file.Path;
+import java.net.ServerSocket;
+import java.io.UncheckedIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+/** A server that a test starts on loopback, kills and starts again. */
+public final class ServerProcess implements AutoCloseable {
+
+  private final List<String> command;
+  private final Path log;
+  private Process process;
+
+  public ServerProcess(Path folder, List<String> command) {
+    this.command = command;
+    this.log = folder.resolve("server.log");
+    this.process = launch();
+  }
+
+  /** Skips the test unless a file exists. */
+  public static String require(String file, String debianPackage) {
+    assumeTrue(Files.exists(Path.of(file)), "needs " + file + ", from " + debianPackage);
+    return file;
+  }
+
+  public static String freeAddress() {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return "127.0.0.1:" + socket.getLocalPort();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Process launch() {
+    try {
+      return new ProcessBuilder(command)
+          .redirectErrorStream(true)
+          .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+          .start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public void killAndRestart() {
+    close();
+    process = launch();
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+  }
+}
