@@ -71,6 +71,14 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- The contract of stores, for the optional jars. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -85,6 +93,13 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>checkers</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
           <artifactId>fabric-model</artifactId>

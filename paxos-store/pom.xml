@@ -124,6 +124,14 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- Three local members, for the controller's tests. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -24,7 +24,14 @@ final class LibrariesTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
   private static final List<String> NO_LIBRARIES =
-      List.of("cli", "store-sim", "examples", "benchmarks", "bom");
+      List.of(
+          "cli",
+          "store-sim",
+          "controller-redis",
+          "controller-zookeeper",
+          "examples",
+          "benchmarks",
+          "bom");
 
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
   private static final Pattern DEPENDENCY =

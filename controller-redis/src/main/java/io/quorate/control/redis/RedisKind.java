@@ -1,11 +1,11 @@
 package io.quorate.control.redis;
 
-import io.quorate.trunk.config.Address;
-import io.quorate.trunk.config.ConfigValue;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreKind;
-import java.util.List;
 import io.quorate.control.store.StoreSettings;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigValue;
+import java.util.List;
 import java.util.function.Supplier;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;

@@ -26,7 +26,8 @@ final class RedisStore extends BlockingStore {
 
   /**
    * The arguments are the revision before, the one after, the writes as JSON, and the history's
-   * length. A script is not undone, so the one call that may fail, for lack of memory, is the first.
+   * length. A script is not undone, so the one call that may fail, for lack of memory, is the
+   * first.
    */
   private static final String COMMIT =
       """
@@ -89,7 +90,8 @@ final class RedisStore extends BlockingStore {
     while (!Thread.interrupted()) {
       var streams = redis.xread(blocking, Map.of(streamKey, new StreamEntryID(after, 0)));
       if (streams != null && !streams.isEmpty()) {
-        List<Commit> commits = streams.getFirst().getValue().stream().map(RedisStore::commit).toList();
+        List<Commit> commits =
+            streams.getFirst().getValue().stream().map(RedisStore::commit).toList();
         return commits.getFirst().revision() == after + 1 ? commits : List.of();
       }
     }

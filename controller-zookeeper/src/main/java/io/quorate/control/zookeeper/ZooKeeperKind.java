@@ -1,12 +1,13 @@
 package io.quorate.control.zookeeper;
 
-import io.quorate.trunk.config.Address;
-import io.quorate.trunk.config.ConfigValue;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreKind;
-import java.util.List;
 import io.quorate.control.store.StoreSettings;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigValue;
+import java.util.List;
 import java.util.function.Supplier;
+
 /** A ZooKeeper ensemble, by its own client. */
 public final class ZooKeeperKind implements ControlStoreKind {
 
@@ -26,7 +27,9 @@ public final class ZooKeeperKind implements ControlStoreKind {
     }
     String login =
         settings.find("user").isPresent() || settings.find("password-file").isPresent()
-            ? settings.get("user").text() + ":" + StoreSettings.password(settings.get("password-file"))
+            ? settings.get("user").text()
+                + ":"
+                + StoreSettings.password(settings.get("password-file"))
             : null;
     return () -> new ZooKeeperStore(new ZooKeeperSession(String.join(",", endpoints), login), root);
   }

@@ -1,20 +1,20 @@
 package io.quorate.control.zookeeper;
 
-import java.util.ArrayList;
-import io.quorate.control.store.BlockingStore;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.Semaphore;
-import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.control.store.BlockingStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.LongStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.zookeeper.CreateMode;
@@ -22,6 +22,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * ZooKeeper neither reads many nodes at one moment nor tells a watcher what has changed, so the
@@ -188,7 +189,8 @@ final class ZooKeeperStore extends BlockingStore {
         piece.put(next.getKey(), next.getValue());
         chars += next.getKey().length() + next.getValue().length();
       }
-      client.create(snapshot + "/" + pieces, encode(piece), session.access(), CreateMode.PERSISTENT);
+      client.create(
+          snapshot + "/" + pieces, encode(piece), session.access(), CreateMode.PERSISTENT);
     }
     client.setData(snapshot, digits(pieces), -1);
   }

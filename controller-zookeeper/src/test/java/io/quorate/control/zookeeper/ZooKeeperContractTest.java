@@ -1,19 +1,20 @@
 package io.quorate.control.zookeeper;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
-import java.nio.file.Files;
+import io.quorate.control.store.ServerProcess;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.quorate.control.store.ServerProcess;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+
 /** Debian's ZooKeeper. */
 @Tag("long")
 final class ZooKeeperContractTest extends ControlStoreContract {

@@ -2,17 +2,24 @@ package io.quorate.control.server;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.io.UncheckedIOException;
+
 /** The page, which takes its style and its elements from the page of a run. */
 final class PageFiles {
 
   private static final List<String> OWN =
       List.of(
-          "index.html", "control.css", "main.js", "api.js", "words.js", "details.js", "topology.js");
+          "index.html",
+          "control.css",
+          "main.js",
+          "api.js",
+          "words.js",
+          "details.js",
+          "topology.js");
   private static final List<String> SHARED = List.of("page.css", "dom.js");
 
   private PageFiles() {}

@@ -1,18 +1,19 @@
 package io.quorate.control.core;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import io.quorate.control.store.ControlStore;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.control.core.CoreRig.Member;
 import io.quorate.control.records.Index;
-import java.util.stream.IntStream;
+import io.quorate.control.store.ControlStore;
+import io.quorate.fabric.random.SeededRandom;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.quorate.fabric.random.SeededRandom;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.quorate.control.core.CoreRig.Member;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Several controllers, one store. */
 final class CommitterTest {
@@ -87,7 +88,9 @@ final class CommitterTest {
     assertThat(before).isCompleted();
     assertThat(failing.exceptionNow()).hasMessage("no");
     assertThat(after).isCompletedWithValue(List.of("a"));
-    assertThat(rig.values).containsEntry("ports/a", "{\"name\":\"x\"}").doesNotContainKey("ports/b");
+    assertThat(rig.values)
+        .containsEntry("ports/a", "{\"name\":\"x\"}")
+        .doesNotContainKey("ports/b");
   }
 
   private CompletableFuture<Integer> putMany(String collection, int count) {

@@ -1,29 +1,29 @@
 package io.quorate.control.core;
 
-import java.util.ArrayList;
+import io.quorate.control.ControlModule;
+import io.quorate.control.Stage;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.Bindings;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import io.quorate.control.ControlModule;
+import io.quorate.control.records.RecordSet;
 import io.quorate.control.store.ControlStore;
-import java.time.Duration;
+import io.quorate.control.store.ControlStore.Commit;
+import io.quorate.control.store.ControlStore.Contents;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.switchapp.SwitchApp;
+import io.quorate.fabric.switchapp.SwitchView;
+import io.quorate.fabric.switchapp.Table;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.random.RandomGenerator;
-import io.quorate.control.records.RecordSet;
-import io.quorate.fabric.random.SeededRandom;
-import io.quorate.control.Stage;
-import java.util.function.Supplier;
-import io.quorate.fabric.switchapp.SwitchApp;
-import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
 import java.util.TreeMap;
-import io.quorate.control.store.ControlStore.Commit;
-import io.quorate.control.store.ControlStore.Contents;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** Controllers on one store in memory, in virtual time. Each call to the store takes 1 ms. */
 final class CoreRig {

@@ -1,24 +1,24 @@
 package io.quorate.control.core;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import io.quorate.fabric.flow.Field;
-import io.quorate.fabric.flow.Flow;
-import java.io.IOException;
-import io.quorate.control.inventory.InterfaceRecord;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.quorate.fabric.controller.PacketOut;
-import io.quorate.control.inventory.SwitchRecord;
-import java.util.TreeMap;
-import io.quorate.fabric.controller.Update;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.fabric.controller.Command;
+import io.quorate.fabric.controller.PacketOut;
+import io.quorate.fabric.controller.Update;
+import io.quorate.fabric.flow.Field;
+import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.plan.FlowBook.Entries;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A switch with flows and OpenFlow's roles, which answers at once. */
 final class RigSwitch {

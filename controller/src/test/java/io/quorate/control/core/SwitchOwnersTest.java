@@ -1,14 +1,15 @@
 package io.quorate.control.core;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.control.core.CoreRig.Member;
 import io.quorate.control.records.Edit;
-import java.util.stream.IntStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.quorate.control.core.CoreRig.Member;
 
 /** Who drives a switch, and which interface has a port. */
 final class SwitchOwnersTest {

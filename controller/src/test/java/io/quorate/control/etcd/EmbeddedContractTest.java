@@ -1,19 +1,19 @@
 package io.quorate.control.etcd;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.quorate.store.StoreConfig;
-import org.junit.jupiter.api.io.TempDir;
 import io.quorate.store.Store;
+import io.quorate.store.StoreConfig;
 import io.quorate.store.proto.RangeRequest;
 import io.quorate.store.proto.RangeResponse;
 import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.proto.TxnResponse;
 import io.quorate.store.proto.WatchCreateRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The store within the controller's process. */
 final class EmbeddedContractTest extends ControlStoreContract {

@@ -1,18 +1,19 @@
 package io.quorate.control.etcd;
 
-import io.quorate.store.transfer.EtcdGateway;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
+import io.quorate.control.store.ServerProcess;
+import io.quorate.store.transfer.EtcdGateway;
+import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.quorate.control.store.ServerProcess;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+
 /** Debian's etcd, with its default limits. */
 @Tag("long")
 final class EtcdContractTest extends ControlStoreContract {

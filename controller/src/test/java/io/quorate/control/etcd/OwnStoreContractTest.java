@@ -1,15 +1,15 @@
 package io.quorate.control.etcd;
 
-import io.quorate.trunk.config.Address;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
-import io.quorate.store.transfer.EtcdGateway;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import io.quorate.store.LocalCluster;
+import io.quorate.store.transfer.EtcdGateway;
+import io.quorate.trunk.config.Address;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Three members of Quorate's store, over the network. */
 final class OwnStoreContractTest extends ControlStoreContract {
@@ -21,7 +21,9 @@ final class OwnStoreContractTest extends ControlStoreContract {
   void start(@TempDir Path folder) {
     cluster =
         new LocalCluster(
-            folder, member -> member.withListen(addresses.get(member.node().orElseThrow().trunk().id() - 1)));
+            folder,
+            member ->
+                member.withListen(addresses.get(member.node().orElseThrow().trunk().id() - 1)));
   }
 
   @AfterAll

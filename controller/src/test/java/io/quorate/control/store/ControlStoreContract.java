@@ -1,24 +1,25 @@
 package io.quorate.control.store;
 
-import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.control.store.ControlStore.Commit;
+import io.quorate.control.store.ControlStore.Contents;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.trunk.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.Base64;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.concurrent.CompletableFuture;
-import io.quorate.trunk.config.ConfigValue;
-import java.util.concurrent.ExecutionException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.random.RandomGenerator;
-import io.quorate.fabric.random.SeededRandom;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.quorate.control.store.ControlStore.Commit;
-import io.quorate.control.store.ControlStore.Contents;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What every kind of store must do. Each test has a store of its own, on one server. */
@@ -142,7 +143,8 @@ public abstract class ControlStoreContract {
       assertThat(hasWon && racing.get()).isFalse();
       Contents after = answer(one::read);
       assertThat(after.revision()).isEqualTo(revision);
-      assertThat(after.values()).isIn(hasWon ? List.of(first.writes()) : List.of(first.writes(), second.writes()));
+      assertThat(after.values())
+          .isIn(hasWon ? List.of(first.writes()) : List.of(first.writes(), second.writes()));
     }
   }
 
