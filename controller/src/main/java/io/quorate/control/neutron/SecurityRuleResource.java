@@ -50,8 +50,8 @@ final class SecurityRuleResource {
       ValueType.format(PROTOCOL, SecurityRuleResource::protocol)
           .refusedAs("SecurityGroupRuleInvalidProtocol")
           .orNull()
-          .after(given -> given instanceof Long number ? number.toString() : given)
-          .after(given -> "any".equals(given) || "".equals(given) ? null : given);
+          .after(given -> String.valueOf(given).matches("(?i)any|ip|0*") ? null : given)
+          .after(given -> given instanceof Long number ? number.toString() : given);
 
   private static final ValueType PREFIX_TYPE =
       CIDR.after(given -> given instanceof String ip && !ip.contains("/") ? ip + "/32" : given);

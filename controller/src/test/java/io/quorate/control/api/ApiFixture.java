@@ -30,7 +30,7 @@ public final class ApiFixture {
   final Set<String> succeeded = new TreeSet<>();
 
   final ApiLoop loop = new ApiLoop();
-  private final WebApi api;
+  final WebApi api;
   private final AttributeMap paths;
   private final SchemaCheck check;
 
