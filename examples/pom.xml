@@ -10,7 +10,7 @@
   </parent>
   <artifactId>examples</artifactId>
   <name>Quorate: examples</name>
-  <description>The code of the tutorial. For a project of your own, copy starter/pom.xml instead of this file.</description>
+  <description>The code of the tutorial, and a module of the controller. For a project of your own, copy starter/pom.xml instead of this file.</description>
 
   <properties>
     <!-- The tests are short, so a second JVM would only warm up twice. -->
@@ -21,6 +21,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>fabric-model</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>controller</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -13,6 +13,8 @@ import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ValueType;
 import io.quorate.fabric.pipeline.App;
+import io.quorate.control.neutron.NeutronModule;
+import io.quorate.control.trace.LogicalPath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,35 @@ final class FlowRoutes {
           required("stage", STRING, "The app that owns the table."),
           required("text", STRING, "In the syntax of ovs-ofctl."));
 
+  private static final Attribute PACKET =
+      chosen("packet", ValueType.TEXT, "Required. Like tcp,nw_dst=10.1.0.7,tp_dst=22.");
+
+  private static final ValueType STEP =
+      ValueType.object(
+          required("table", COUNT, ""),
+          required("stage", STRING, ""),
+          required("flow", STRING.orNull(), "Null if none matches."));
+
+  private static final ValueType OUTPUT =
+      ValueType.object(
+          required("kind", ValueType.oneOf("port", "tunnel", "physical", "controller"), ""),
+          required("interface", STRING.orNull(), ""),
+          required("to", STRING, "A port's id, a switch, a physical network, or a reason."),
+          required("packet", STRING, ""));
+
+  private static final ValueType HOP =
+      ValueType.object(
+          required("switch", STRING, ""),
+          required("interface", STRING, "Where the packet enters."),
+          required("steps", listOf(STEP), ""),
+          required("outputs", listOf(OUTPUT), ""));
+
+  private static final ValueType PATH =
+      ValueType.object(
+          required("packet", STRING, "As it is sent."),
+          required("hops", listOf(HOP), ""),
+          required("summary", STRING, "One line."));
+
   private final ControlCore core;
 
   FlowRoutes(ControlCore core) {
@@ -44,6 +75,10 @@ final class FlowRoutes {
 
   List<ApiRoute> routes() {
     return List.of(
+        new ApiRoute("GET", "/v2.0/ports/{id}/path", "Follows a packet from the port.", this::path)
+            .withQuery(List.of(PACKET))
+            .giving(200, wrapped("path", PATH))
+            .failing(404),
         new ApiRoute(
                 "GET",
                 "/v2.0/switches/{name}/flows",
@@ -86,6 +121,21 @@ final class FlowRoutes {
                     .with("stage", stages.getOrDefault(flow.table(), ""))
                     .with("text", flow.toString()))
         .toList();
+  }
+
+  private CompletableFuture<?> path(ApiCall call) {
+    String packet =
+        (String) call.value(PACKET).orElseThrow(() -> ApiException.malformed("packet is required"));
+    return core.transact(edit -> NeutronModule.PORTS.get(edit, call.variable(0)))
+        .thenApply(port -> AttributeMap.of("path", follow(port.id(), packet)));
+  }
+
+  private LogicalPath follow(String port, String packet) {
+    try {
+      return LogicalPath.follow(core.records(), core::desired, core.stages(), port, packet);
+    } catch (IllegalArgumentException e) {
+      throw ApiException.invalid(String.valueOf(e.getMessage()));
+    }
   }
 
   private CompletableFuture<?> installed(ApiCall call) {

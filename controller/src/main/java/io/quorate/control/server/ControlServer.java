@@ -4,6 +4,11 @@ import io.quorate.control.core.ControlCore;
 import io.quorate.control.ovs.SwitchDriver;
 import io.quorate.control.records.Edit;
 import io.quorate.control.store.ControlStore;
+import io.quorate.control.api.WebApi;
+import io.quorate.control.web.WebServer;
+import io.quorate.store.http.ServerTls;
+import io.quorate.trunk.config.Address;
+import java.util.Map;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -43,14 +48,30 @@ public final class ControlServer implements AutoCloseable {
       SwitchDriver switches = SwitchDriver.open(settings.switches, settings.name, core, loop);
       closers.push(switches::close);
       var _ = core.failure().thenAccept(failure::complete);
-      endpoint = "http://" + settings.listen;
+      WebApi api = new WebApi(settings.modules, core);
       ready = loop.call(core::start).thenRun(switches::admit);
+      endpoint = serve(settings, api);
       var _ =
           failure.thenAccept(why -> ready.completeExceptionally(new IllegalStateException(why)));
     } catch (RuntimeException e) {
       close();
       throw e;
     }
+  }
+
+  /** Returns the endpoint. */
+  private String serve(ControlConfig.Settings settings, WebApi api) {
+    ServerTls tls = settings.tls.get();
+    WebServer web =
+        new WebServer(
+            settings.listen.resolve(),
+            tls,
+            settings.tokens,
+            request -> loop.call(() -> api.handle(request)),
+            Map.of());
+    closers.push(web::close);
+    return (tls == null ? "http://" : "https://")
+        + new Address(settings.listen.host(), web.address().getPort());
   }
 
   /**

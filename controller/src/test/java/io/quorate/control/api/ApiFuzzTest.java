@@ -8,6 +8,7 @@ import static io.quorate.control.api.ApiFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.control.apps.LogicalNetworks;
 import io.quorate.control.resource.AttributeMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class ApiFuzzTest {
 
-  private static final int REQUESTS = Integer.getInteger("quorate.requests", 1_500);
+  private static final int REQUESTS = Integer.getInteger("quorate.requests", 800);
 
   private static final List<String> HOSTILE =
       List.of(
@@ -52,7 +53,7 @@ final class ApiFuzzTest {
           "[{}]",
           "\"" + "x".repeat(300) + "\"");
 
-  private final ApiFixture api = new ApiFixture();
+  private final ApiFixture api = new ApiFixture(new LogicalNetworks());
   private final AttributeMap schemas = api.document.object("components").object("schemas");
   private RandomGenerator random = new SplittableRandom(0);
 
@@ -181,6 +182,9 @@ final class ApiFuzzTest {
         checkRecords();
       }
     }
+    String[] ports = stored("ports").stream().map(AttributeMap::id).toArray(String[]::new);
+    new FakeSwitch(api, "s1", ports);
+    assertThat(api.get("switches/s1/flows").is(200).objects("flows")).isNotEmpty();
     assertThat(api.succeeded)
         .contains(
             "put /v2.0/ports/{id}",

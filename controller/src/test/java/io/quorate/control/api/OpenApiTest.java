@@ -6,6 +6,7 @@ import static io.quorate.control.api.ApiFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.control.apps.LogicalNetworks;
 import io.quorate.control.resource.AttributeMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The fixture holds every answer to the document; this makes sure that nothing is left out. */
 final class OpenApiTest {
 
-  private final ApiFixture api = new ApiFixture();
+  private final ApiFixture api = new ApiFixture(new LogicalNetworks());
   private final AttributeMap paths = api.document.object("paths");
 
   /** Sends a body that the document allows. */
@@ -77,6 +78,10 @@ final class OpenApiTest {
             .split(" ", -1)) {
       api.get(path).is(200);
     }
+    String path = path("port", port) + "/path";
+    assertThat(api.get(path + "?packet=icmp,nw_dst=10.0.0.9").is(200).object("path").objects("hops")).hasSize(1);
+    api.get(path + "?packet=colour").isInvalid();
+    api.get(path).isMalformed();
     api.core.disconnected(s1);
     api.call("DELETE", "switches/s1", "").is(204);
 
