@@ -8,13 +8,13 @@ import static io.quorate.control.resource.Attribute.required;
 import static io.quorate.control.resource.ValueType.listOf;
 
 import io.quorate.control.core.ControlCore;
+import io.quorate.control.neutron.NeutronModule;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ValueType;
-import io.quorate.fabric.pipeline.App;
-import io.quorate.control.neutron.NeutronModule;
 import io.quorate.control.trace.LogicalPath;
+import io.quorate.fabric.pipeline.App;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

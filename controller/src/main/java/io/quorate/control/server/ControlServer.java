@@ -1,16 +1,16 @@
 package io.quorate.control.server;
 
+import io.quorate.control.api.WebApi;
 import io.quorate.control.core.ControlCore;
 import io.quorate.control.ovs.SwitchDriver;
 import io.quorate.control.records.Edit;
 import io.quorate.control.store.ControlStore;
-import io.quorate.control.api.WebApi;
 import io.quorate.control.web.WebServer;
 import io.quorate.store.http.ServerTls;
 import io.quorate.trunk.config.Address;
-import java.util.Map;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

@@ -78,10 +78,12 @@ final class OpenApiTest {
             .split(" ", -1)) {
       api.get(path).is(200);
     }
-    String path = path("port", port) + "/path";
-    assertThat(api.get(path + "?packet=icmp,nw_dst=10.0.0.9").is(200).object("path").objects("hops")).hasSize(1);
-    api.get(path + "?packet=colour").isInvalid();
-    api.get(path).isMalformed();
+    String trace = path("port", port) + "/path";
+    assertThat(
+            api.get(trace + "?packet=icmp,nw_dst=10.0.0.9").is(200).object("path").objects("hops"))
+        .hasSize(1);
+    api.get(trace + "?packet=colour").isInvalid();
+    api.get(trace).isMalformed();
     api.core.disconnected(s1);
     api.call("DELETE", "switches/s1", "").is(204);
 

@@ -84,7 +84,9 @@ final class OpenstackClientTest {
       } finally {
         client.destroyForcibly();
       }
-      assertThat(server.transact(edit -> edit.under("subnets/").size()).get()).as(Files.readString(out)).isZero();
+      assertThat(server.transact(edit -> edit.under("subnets/").size()).get())
+          .as(Files.readString(out))
+          .isZero();
     }
 
     String[] outputs = Files.readString(out).split("\f", -1);
