@@ -2,6 +2,7 @@ package io.quorate.control.server;
 
 import io.quorate.control.ControlModule;
 import io.quorate.control.apps.LogicalNetworks;
+import io.quorate.control.neutron.NeutronModule;
 import java.util.List;
 
 /** The modules that every controller has. */
@@ -10,6 +11,6 @@ public final class ShippedModules {
   private ShippedModules() {}
 
   public static List<ControlModule> all() {
-    return List.of(new LogicalNetworks());
+    return List.of(new NeutronModule(), new LogicalNetworks());
   }
 }
