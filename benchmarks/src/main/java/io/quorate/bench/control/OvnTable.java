@@ -1,0 +1,164 @@
+package io.quorate.bench.control;
+
+import java.util.ArrayList;
+import java.io.BufferedReader;
+import io.quorate.base.disk.FileTrees;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.io.IOException;
+import io.quorate.ovs.lab.LabHost;
+import io.quorate.ovs.lab.LabSwitch;
+import java.util.List;
+import java.util.Locale;
+import java.nio.file.Path;
+import io.quorate.bench.Samples;
+import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.bench.control.Cloud.Vm;
+
+/** Measures Quorate and OVN on two new switches each, and Quorate with ten times the networks. */
+public final class OvnTable {
+
+  private static final Cloud USUAL = new Cloud(200, Cloud.PORTS_PER_NETWORK);
+
+  /** Open vSwitch itself is slow with 10,000 interfaces, so each network has one on each switch. */
+  private static final Cloud TENFOLD = new Cloud(2_000, 2);
+
+  private static final int CHANGES = 7;
+  private static final int INTERFACES_PER_COMMAND = 500;
+  private static final List<String> FIGURES =
+      List.of(
+          "a new port until its first ping (ms)",
+          "processor time for one change (ms)",
+          "cold start until all ports are up (s)",
+          "flows on a switch",
+          "resident memory (MB)");
+
+  private final SwitchLab lab;
+  private final NetworkController controller;
+
+  private OvnTable(SwitchLab lab, NetworkController controller) {
+    this.lab = lab;
+    this.controller = controller;
+  }
+
+  /** The argument is the number of rounds. */
+  public static void main(String[] arguments) {
+    Samples samples = new Samples();
+    Samples.repeat(
+        arguments[0],
+        () -> {
+          samples.add("Quorate", measure(QuorateControl::new, USUAL));
+          samples.add("OVN", measure(Ovn::new, USUAL));
+          samples.add("tenfold", measure(QuorateControl::new, TENFOLD));
+        });
+    System.out.println("| | Quorate | OVN | of OVN's | ten times the networks | of the usual |");
+    System.out.println("| --- |" + " ---: |".repeat(5));
+    for (int i = 0; i < FIGURES.size(); i++) {
+      Samples.Series ours = samples.series("Quorate", i);
+      Samples.Series theirs = samples.series("OVN", i);
+      Samples.Series tenfold = samples.series("tenfold", i);
+      System.out.printf(
+          Locale.ROOT,
+          "| %s | %s | %s | %.3f | %s | %.2f |%n",
+          FIGURES.get(i),
+          ours.text(1),
+          theirs.text(1),
+          ours.median() / theirs.median(),
+          tenfold.text(1),
+          tenfold.median() / ours.median());
+    }
+  }
+
+  private static double[] measure(Function<SwitchLab, NetworkController> contender, Cloud cloud) {
+    Path folder = Path.of("/var/tmp", "quorate-ovn-" + ProcessHandle.current().pid());
+    try {
+      try (SwitchLab lab = SwitchLab.up(folder, 2, true);
+          NetworkController controller = contender.apply(lab)) {
+        return new OvnTable(lab, controller).measure(cloud);
+      } finally {
+        FileTrees.delete(folder);
+      }
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private double[] measure(Cloud cloud) throws IOException, InterruptedException {
+    controller.prepare(cloud);
+    plugDummies(cloud);
+    long startNs = System.nanoTime();
+    controller.start(cloud.plugged().size());
+    double coldSeconds = (System.nanoTime() - startNs) / 1e9;
+
+    DaemonUsage usage = new DaemonUsage(controller.processes());
+    Vm target = new Vm(0, Cloud.PORTS_PER_NETWORK + 1);
+    LabHost answering = host(target);
+    controller.add(target);
+    List<Double> pingMs = new ArrayList<>();
+    List<Double> processorMs = new ArrayList<>();
+    for (int i = 0; i <= CHANGES; i++) {
+      Vm added = new Vm(0, Cloud.PORTS_PER_NETWORK + 2 * i);
+      LabHost asking = host(added);
+      asking.run("ip neighbour add %s lladdr %s dev eth0".formatted(target.ip(), target.mac()));
+      answering.run("ip neighbour add %s lladdr %s dev eth0".formatted(added.ip(), added.mac()));
+      long beforeNs = usage.quietNs();
+      pingMs.add(untilFirstPing(asking, added, target));
+      processorMs.add((usage.quietNs() - beforeNs) / 1e6);
+    }
+    String flows = lab.switches().getFirst().run("ovs-ofctl -O OpenFlow13 dump-aggregate br-int");
+    // The first change also resolves the tunnel's next hop.
+    return new double[] {
+      new Samples.Series(pingMs.subList(1, pingMs.size())).median(),
+      new Samples.Series(processorMs.subList(1, processorMs.size())).median(),
+      coldSeconds,
+      Double.parseDouble(flows.replaceAll("(?s).*flow_count=(\\d+).*", "$1")),
+      usage.residentMegabytes()
+    };
+  }
+
+  private LabSwitch switchOf(Vm port) {
+    return lab.switches().get(port.number() % 2);
+  }
+
+  private void plugDummies(Cloud cloud) {
+    for (LabSwitch each : lab.switches()) {
+      cloud.plugged().stream()
+          .filter(port -> switchOf(port).equals(each))
+          .map(
+              port ->
+                  " -- add-port br-int %s -- set interface %<s type=dummy external_ids:iface-id=%<s"
+                      .formatted(port.name()))
+          .gather(Gatherers.windowFixed(INTERFACES_PER_COMMAND))
+          .forEach(some -> each.run("ovs-vsctl" + String.join("", some)));
+    }
+  }
+
+  /** A host that is plugged in, and waits for its port to be created. */
+  private LabHost host(Vm port) {
+    LabHost host = lab.addHost(port.name());
+    host.wire(switchOf(port), port.mac());
+    host.run("ip address add " + port.ip() + "/24 dev eth0");
+    host.plug(port.name());
+    return host;
+  }
+
+  /** The host pings every 5 ms, from before the request. */
+  private double untilFirstPing(LabHost asking, Vm added, Vm target)
+      throws IOException, InterruptedException {
+    String ping = "ping -n -c 1 -w 60 -i 0.005 " + target.ip() + " 2>&1";
+    Process pinging =
+        new ProcessBuilder("ip", "netns", "exec", asking.namespace(), "sh", "-c", "exec " + ping).start();
+    try (BufferedReader lines = pinging.inputReader()) {
+      lines.readLine();
+      long startNs = System.nanoTime();
+      controller.add(added);
+      String reply = lines.readLine();
+      if (reply == null || !reply.contains("bytes from")) {
+        throw new IOException(added.name() + " got no answer: " + reply);
+      }
+      return (System.nanoTime() - startNs) / 1e6;
+    } finally {
+      pinging.destroy();
+    }
+  }
+}
