@@ -1,8 +1,9 @@
 package io.quorate.bench.control;
 
-import java.util.stream.IntStream;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /**
  * What both contenders are given: networks of ten ports, and a router for every ten networks. Ports
  * alternate between two switches.

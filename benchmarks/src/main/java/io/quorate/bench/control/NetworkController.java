@@ -1,13 +1,15 @@
 package io.quorate.bench.control;
 
+import io.quorate.bench.control.Cloud.Vm;
 import java.io.IOException;
 import java.util.List;
-import io.quorate.bench.control.Cloud.Vm;
 
 /** Quorate or OVN, on the switches of a lab. */
 interface NetworkController extends AutoCloseable {
 
-  /** Makes each switch's {@code br-int} and fills the store. No daemon of its own is left running. */
+  /**
+   * Makes each switch's {@code br-int} and fills the store. No daemon of its own is left running.
+   */
   void prepare(Cloud cloud) throws IOException, InterruptedException;
 
   /** Starts all its daemons, and returns when so many ports are reported as up. */

@@ -1,19 +1,20 @@
 package io.quorate.bench.control;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.quorate.ovs.lab.LabSwitch;
-import java.util.List;
-import java.nio.file.Path;
-import io.quorate.ovs.topology.RunningProcess;
-import io.quorate.ovs.lab.SwitchLab;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.bench.control.Cloud.Vm;
+import io.quorate.ovs.lab.LabSwitch;
+import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.ovs.topology.RunningProcess;
+import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Debian's OVN with its defaults. Ports have port security, and there are no ACLs. */
 final class Ovn implements NetworkController {
@@ -38,7 +39,8 @@ final class Ovn implements NetworkController {
 
   private void startDatabase(String name) {
     runCentral(
-        "ovsdb-server $PWD/%s.db --remote=punix:ovn%<s_db.sock --pidfile=%<s.pid %s".formatted(name, DAEMON));
+        "ovsdb-server $PWD/%s.db --remote=punix:ovn%<s_db.sock --pidfile=%<s.pid %s"
+            .formatted(name, DAEMON));
   }
 
   @Override
@@ -53,7 +55,8 @@ final class Ovn implements NetworkController {
           """
               .formatted(each.name(), central, each.tunnelIp()));
     }
-    runCentral("for db in nb sb; do ovsdb-tool create $db.db /usr/share/ovn/ovn-$db.ovsschema; done");
+    runCentral(
+        "for db in nb sb; do ovsdb-tool create $db.db /usr/share/ovn/ovn-$db.ovsschema; done");
     startDatabase("nb");
     runCentral("ovn-nbctl init");
     for (int router = 0; router < cloud.routers(); router++) {
@@ -122,7 +125,8 @@ final class Ovn implements NetworkController {
   @Override
   public List<Long> processes() throws IOException {
     List<Long> pids =
-        new ArrayList<>(List.of(pid(central, "nb"), pid(central, "sb"), pid(central, "ovn-northd")));
+        new ArrayList<>(
+            List.of(pid(central, "nb"), pid(central, "sb"), pid(central, "ovn-northd")));
     for (LabSwitch each : lab.switches()) {
       pids.add(pid(each.runDirectory(), "ovn-controller"));
     }

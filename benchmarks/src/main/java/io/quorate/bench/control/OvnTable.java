@@ -1,19 +1,19 @@
 package io.quorate.bench.control;
 
-import java.util.ArrayList;
-import java.io.BufferedReader;
 import io.quorate.base.disk.FileTrees;
-import java.util.function.Function;
-import java.util.stream.Gatherers;
-import java.io.IOException;
+import io.quorate.bench.Samples;
+import io.quorate.bench.control.Cloud.Vm;
 import io.quorate.ovs.lab.LabHost;
 import io.quorate.ovs.lab.LabSwitch;
+import io.quorate.ovs.lab.SwitchLab;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.nio.file.Path;
-import io.quorate.bench.Samples;
-import io.quorate.ovs.lab.SwitchLab;
-import io.quorate.bench.control.Cloud.Vm;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
 
 /** Measures Quorate and OVN on two new switches each, and Quorate with ten times the networks. */
 public final class OvnTable {
@@ -147,7 +147,8 @@ public final class OvnTable {
       throws IOException, InterruptedException {
     String ping = "ping -n -c 1 -w 60 -i 0.005 " + target.ip() + " 2>&1";
     Process pinging =
-        new ProcessBuilder("ip", "netns", "exec", asking.namespace(), "sh", "-c", "exec " + ping).start();
+        new ProcessBuilder("ip", "netns", "exec", asking.namespace(), "sh", "-c", "exec " + ping)
+            .start();
     try (BufferedReader lines = pinging.inputReader()) {
       lines.readLine();
       long startNs = System.nanoTime();

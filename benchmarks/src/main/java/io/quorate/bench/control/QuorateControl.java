@@ -1,24 +1,24 @@
 package io.quorate.bench.control;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.file.Files;
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonText;
+import io.quorate.bench.control.Cloud.Vm;
+import io.quorate.ovs.join.JoinOptions;
+import io.quorate.ovs.lab.SwitchLab;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.io.IOException;
-import io.quorate.ovs.join.JoinOptions;
-import io.quorate.base.json.JsonObject;
-import io.quorate.base.json.JsonText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import java.util.stream.Stream;
-import io.quorate.ovs.lab.SwitchLab;
-import java.net.URI;
-import io.quorate.bench.control.Cloud.Vm;
+import org.jspecify.annotations.Nullable;
 
 /** The shipped command, with its own store. Ports have the default security group. */
 final class QuorateControl implements NetworkController {
@@ -27,7 +27,8 @@ final class QuorateControl implements NetworkController {
   private static final String READY = "serving the API and the page on ";
 
   private final SwitchLab lab;
-  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final List<String> networkIds = new ArrayList<>();
   private @Nullable Process process;
   private String endpoint = "";
@@ -55,7 +56,11 @@ final class QuorateControl implements NetworkController {
     for (endpoint = ""; endpoint.isEmpty(); Thread.sleep(POLL)) {
       String said = Files.readString(log);
       endpoint =
-          said.lines().filter(line -> line.startsWith(READY)).findAny().orElse(READY).substring(READY.length());
+          said.lines()
+              .filter(line -> line.startsWith(READY))
+              .findAny()
+              .orElse(READY)
+              .substring(READY.length());
       if (!started.isAlive()) {
         throw new IOException(said);
       }
@@ -64,11 +69,13 @@ final class QuorateControl implements NetworkController {
 
   @Override
   public void prepare(Cloud cloud) throws IOException, InterruptedException {
-    lab.switches().forEach(each -> each.join(List.of(JoinOptions.Peer.parse("127.0.0.1", true)), null));
+    lab.switches()
+        .forEach(each -> each.join(List.of(JoinOptions.Peer.parse("127.0.0.1", true)), null));
     launch("filling", List.of());
     for (int router = 0; router < cloud.routers(); router++) {
       String routerId = create("routers", Stream.of(Map.of("name", "r" + router))).getFirst();
-      networkIds.addAll(create("networks", Cloud.networksOf(router).mapToObj(n -> Map.of("name", "n" + n))));
+      networkIds.addAll(
+          create("networks", Cloud.networksOf(router).mapToObj(n -> Map.of("name", "n" + n))));
       for (String subnet : create("subnets", Cloud.networksOf(router).mapToObj(this::subnet))) {
         call("PUT", "routers/" + routerId + "/add_router_interface", Map.of("subnet_id", subnet));
       }
@@ -79,7 +86,12 @@ final class QuorateControl implements NetworkController {
 
   private Map<String, Object> subnet(int network) {
     return Map.of(
-        "network_id", networkIds.get(network), "ip_version", 4, "cidr", Cloud.prefix(network) + "0/24");
+        "network_id",
+        networkIds.get(network),
+        "ip_version",
+        4,
+        "cidr",
+        Cloud.prefix(network) + "0/24");
   }
 
   private Map<String, Object> port(Vm port) {
@@ -94,14 +106,23 @@ final class QuorateControl implements NetworkController {
   public void start(int ports) throws IOException, InterruptedException {
     launch(
         "control",
-        lab.switches().stream().map(each -> "unix:" + each.runDirectory().resolve("db.sock")).toList());
-    while (call("GET", "controllers", null).objects("controllers").getFirst().texts("switches").size()
+        lab.switches().stream()
+            .map(each -> "unix:" + each.runDirectory().resolve("db.sock"))
+            .toList());
+    while (call("GET", "controllers", null)
+            .objects("controllers")
+            .getFirst()
+            .texts("switches")
+            .size()
         < lab.switches().size()) {
       Thread.sleep(POLL);
     }
     do {
       call("GET", "installed?timeout=600", null);
-    } while (call("GET", "ports?status=ACTIVE&device_owner=&fields=id", null).objects("ports").size() < ports);
+    } while (call("GET", "ports?status=ACTIVE&device_owner=&fields=id", null)
+            .objects("ports")
+            .size()
+        < ports);
   }
 
   @Override
@@ -121,7 +142,9 @@ final class QuorateControl implements NetworkController {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(endpoint + "/v2.0/" + path))
             .header("Content-Type", "application/json")
-            .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : JsonText.write(body)))
+            .method(
+                method,
+                HttpRequest.BodyPublishers.ofString(body == null ? "" : JsonText.write(body)))
             .build();
     HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() >= 300) {

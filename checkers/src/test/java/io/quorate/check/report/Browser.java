@@ -47,6 +47,7 @@ public final class Browser implements AutoCloseable {
   private final List<String> complaints = new CopyOnWriteArrayList<>();
   private volatile CompletableFuture<Boolean> loaded = new CompletableFuture<>();
   private volatile String session = "";
+  private volatile String home = "file:";
 
   /** Starts a browser; the test is skipped where there is none. */
   public Browser(Path profile) {
@@ -116,6 +117,7 @@ public final class Browser implements AutoCloseable {
   /** As above, for an address that may have a fragment. */
   public void open(String address) {
     complaints.clear();
+    home = address.startsWith("file:") ? "file:" : URI.create(address).resolve("/").toString();
     for (String each : List.of("about:blank", address)) {
       loaded = new CompletableFuture<>();
       send("Page.navigate", "\"url\":\"" + each + "\"");
@@ -206,7 +208,10 @@ public final class Browser implements AutoCloseable {
     }
   }
 
-  /** Errors, warnings, whatever was written to the console, and requests that left the file. */
+  /**
+   * Errors, warnings, whatever was written to the console, and requests that left the page's
+   * origin.
+   */
   public List<String> complaints() {
     return complaints;
   }
@@ -276,7 +281,7 @@ public final class Browser implements AutoCloseable {
       case "Runtime.exceptionThrown", "Runtime.consoleAPICalled", "Log.entryAdded" ->
           complaints.add(content.toString());
       case "Network.requestWillBeSent" -> {
-        if (!request.startsWith("file:") && !request.startsWith("data:")) {
+        if (!request.startsWith(home) && !request.startsWith("data:")) {
           complaints.add("asks the network for " + request);
         }
       }

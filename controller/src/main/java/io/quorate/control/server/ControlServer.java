@@ -10,7 +10,6 @@ import io.quorate.store.http.ServerTls;
 import io.quorate.trunk.config.Address;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -68,7 +67,7 @@ public final class ControlServer implements AutoCloseable {
             tls,
             settings.tokens,
             request -> loop.call(() -> api.handle(request)),
-            Map.of());
+            PageFiles.all());
     closers.push(web::close);
     return (tls == null ? "http://" : "https://")
         + new Address(settings.listen.host(), web.address().getPort());

@@ -205,4 +205,5 @@ byId('theme').addEventListener('click', () => {
   const isDark = root.colorScheme ? root.colorScheme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
   root.colorScheme = isDark ? 'light' : 'dark';
 });
+publish({ readyMs: Math.round(performance.now()) });
 keepCurrent();
