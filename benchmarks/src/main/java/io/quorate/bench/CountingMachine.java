@@ -15,6 +15,11 @@ final class CountingMachine implements StateMachine {
   }
 
   @Override
+  public boolean changesCommands() {
+    return false;
+  }
+
+  @Override
   public byte[] query(byte[] question) {
     return DONE;
   }

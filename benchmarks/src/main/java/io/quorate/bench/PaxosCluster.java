@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 
 /**
  * Three replicas on one thread, each with an inbox; nothing is lost. A value is proposed at the
- * leader, voted for (two ACCEPTs and six LEARNs a slot), executed on all three, and answered.
+ * leader, voted for (two ACCEPTs and two LEARNs a slot), executed on all three, and answered.
  *
  * @param <P> what a message is on its way
  */
@@ -99,7 +99,7 @@ final class PaxosCluster<P> {
 
     Node(int id, Limits limits) {
       this.id = id;
-      ReplicaConfig config = ReplicaConfig.of(id, MEMBERS).withLimits(limits);
+      ReplicaConfig config = ReplicaConfig.of(id, MEMBERS).withLimits(limits).withLeanVotes(true);
       replica = new Replica(config, machine, new SplittableRandom(id));
     }
 

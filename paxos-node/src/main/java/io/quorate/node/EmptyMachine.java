@@ -16,6 +16,11 @@ final class EmptyMachine implements StateMachine {
   }
 
   @Override
+  public boolean changesCommands() {
+    return false;
+  }
+
+  @Override
   public byte[] query(byte[] question) {
     return EMPTY;
   }

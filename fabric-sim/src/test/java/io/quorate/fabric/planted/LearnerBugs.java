@@ -63,15 +63,18 @@ final class LearnerBugs {
                   "A member that does not lead executes a batch from its last value to its first.")
               .in(
                   "paxos/replica/Delivery",
-                  "index == last, parts.get(index), out);",
-                  "index == last, parts.get(leader == null ? last - index : index), out);"),
+                  "executeBatch(leader, slot, value.parts(), out);",
+                  "executeBatch(leader, slot, leader == null ? value.parts().reversed() : value.parts(), out);"),
           named(
                   "batch-cut-short",
                   "A member that does not lead leaves the last value of a batch out.")
               .in(
                   "paxos/replica/Delivery",
-                  "int last = parts.size() - 1;",
-                  "int last = parts.size() - (leader == null ? 2 : 1);"),
+                  "executeBatch(leader, slot, value.parts(), out);",
+                  """
+                  List<Value> parts = value.parts();
+                  executeBatch(leader, slot, parts.subList(0, parts.size() - (leader == null ? 1 : 0)), out);
+                  """),
           named(
                   "repeat-executed-again",
                   "Of a session's requests only the last is known for a repeat.")

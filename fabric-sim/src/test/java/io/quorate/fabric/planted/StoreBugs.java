@@ -96,10 +96,14 @@ final class StoreBugs {
                   "When a log is replayed, the last value of a batch is left out.")
               .in(
                   "paxos/replica/Delivery",
-                  "deliverParts(null, slot, value.parts(), out);",
+                  "execute(null, slot, value, out);",
                   """
                   List<Value> parts = value.parts();
-                  deliverParts(null, slot, parts.subList(0, Math.max(1, parts.size() - 1)), out);
+                  if (value.isBatch()) {
+                    executeBatch(null, slot, parts.subList(0, parts.size() - 1), out);
+                  } else {
+                    execute(null, slot, value, out);
+                  }
                   """));
 
   private StoreBugs() {}

@@ -4,6 +4,8 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.PiecewiseStateMachine.Loading;
 import io.quorate.paxos.machine.PiecewiseStateMachine.Saving;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class Execution {
   private final int resultBytesMax;
   private Sessions sessions;
   private final @Nullable StateMachine machine;
+  private final boolean copiesCommands;
 
   /**
    * @param sessionsMax sessions remembered
@@ -58,6 +61,7 @@ public final class Execution {
     this.resultBytesMax = resultBytesMax;
     this.sessions = new Sessions(sessionsMax);
     this.machine = machine;
+    this.copiesCommands = machine != null && machine.changesCommands();
   }
 
   /** Executes the value of the next slot. */
@@ -65,23 +69,41 @@ public final class Execution {
     if (value.isNoop()) {
       return Outcome.NOOP;
     }
-    return switch (sessions.admit(value.session(), value.sequence())) {
-      case REPEATED -> Outcome.REPEATED;
-      case STALE -> Outcome.STALE;
-      case EXPIRED -> Outcome.EXPIRED;
-      case FRESH -> {
-        if (machine != null) {
-          // The log still needs its array, and the machine may keep this one and change it.
-          byte[] result = machine.apply(value.bytes().clone());
-          boolean isLong = result.length > resultBytesMax;
-          sessions.remember(
-              value.session(),
-              value.sequence(),
-              isLong ? Arrays.copyOf(result, resultBytesMax + 1) : result);
-        }
-        yield Outcome.EXECUTED;
-      }
-    };
+    Outcome outcome = admit(value);
+    if (outcome == Outcome.EXECUTED && machine != null) {
+      remember(value, apply(machine, value));
+    }
+    return outcome;
+  }
+
+  /**
+   * Executes the values of a batch in order, as {@link #execute(Value)} would. It finds all their
+   * sessions first, so that the processor waits for those loads together and not one by one.
+   *
+   * @param executed is told after each value, with the value's index
+   */
+  public void execute(List<Value> batch, ObjIntConsumer<Outcome> executed) {
+    @Nullable SessionWindow[] windows = sessions.windowsOf(batch);
+    long evictions = sessions.evictions();
+    for (int index = 0; index < windows.length; index++) {
+      SessionWindow window = sessions.evictions() == evictions ? windows[index] : null;
+      Value value = batch.get(index);
+      executed.accept(window == null ? execute(value) : execute(value, window), index);
+    }
+  }
+
+  private Outcome execute(Value value, SessionWindow window) {
+    Outcome outcome = outcome(sessions.admit(window, value.sequence()));
+    if (outcome == Outcome.EXECUTED && machine != null) {
+      window.remember(value.sequence(), apply(machine, value));
+    }
+    return outcome;
+  }
+
+  private byte[] apply(StateMachine to, Value value) {
+    // The log still needs its array.
+    byte[] result = to.apply(copiesCommands ? value.bytes().clone() : value.bytes());
+    return result.length > resultBytesMax ? Arrays.copyOf(result, resultBytesMax + 1) : result;
   }
 
   /** True if there is a machine, which answers questions. */
@@ -102,7 +124,11 @@ public final class Execution {
    * {@link #remember}.
    */
   public Outcome admit(Value value) {
-    return switch (sessions.admit(value.session(), value.sequence())) {
+    return outcome(sessions.admit(value.session(), value.sequence()));
+  }
+
+  private static Outcome outcome(Sessions.Admission admission) {
+    return switch (admission) {
       case REPEATED -> Outcome.REPEATED;
       case STALE -> Outcome.STALE;
       case EXPIRED -> Outcome.EXPIRED;

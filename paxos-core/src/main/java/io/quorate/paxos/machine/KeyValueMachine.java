@@ -74,6 +74,11 @@ public final class KeyValueMachine implements PiecewiseStateMachine {
   }
 
   @Override
+  public boolean changesCommands() {
+    return false;
+  }
+
+  @Override
   public byte[] query(byte[] question) {
     return run(question, true);
   }

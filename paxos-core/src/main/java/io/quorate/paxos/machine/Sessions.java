@@ -1,6 +1,8 @@
 package io.quorate.paxos.machine;
 
+import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.PiecewiseStateMachine.Saving;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,14 +90,36 @@ public final class Sessions {
   /** Uses the request if it is fresh. */
   public Admission admit(long session, long sequence) {
     SessionWindow window = windows.get(session);
-    if (window != null) {
-      windows.use(window);
-      Admission admission = window.look(sequence);
-      if (admission == Admission.FRESH) {
-        window.use(sequence);
-      }
-      return admission;
+    return window == null ? admitNew(session, sequence) : admit(window, sequence);
+  }
+
+  /** As above, for a session that is in the table. */
+  Admission admit(SessionWindow window, long sequence) {
+    windows.use(window);
+    Admission admission = window.look(sequence);
+    if (admission == Admission.FRESH) {
+      window.use(sequence);
     }
+    return admission;
+  }
+
+  /**
+   * The windows of the values' sessions, null for unknown ones. They are valid until {@link
+   * #evictions} changes.
+   */
+  @Nullable SessionWindow[] windowsOf(List<Value> values) {
+    @Nullable SessionWindow[] found = new @Nullable SessionWindow[values.size()];
+    for (int i = 0; i < found.length; i++) {
+      found[i] = windows.get(values.get(i).session());
+    }
+    return found;
+  }
+
+  long evictions() {
+    return evictions;
+  }
+
+  private Admission admitNew(long session, long sequence) {
     Admission admission = lookNew(sequence);
     if (admission == Admission.FRESH) {
       windows.add(new SessionWindow(session, sequence, horizon));

@@ -12,10 +12,18 @@ public interface StateMachine {
    * stops for good ({@link io.quorate.paxos.Replica#step}).
    *
    * @param command as the client sent it; hostile, so anything must have an answer. The array is
-   *     the machine's own.
+   *     the machine's own, unless {@link #changesCommands} is false.
    * @return the result for the client; kept and not copied, so never change it afterwards
    */
   byte[] apply(byte[] command);
+
+  /**
+   * Whether the machine may ever change the array of a command. If not, {@link #apply} may get the
+   * log's own array, which saves a copy; it may keep that, but must not write to it.
+   */
+  default boolean changesCommands() {
+    return true;
+  }
 
   /**
    * Answers a question without changing anything: digest and snapshot are the same afterwards.

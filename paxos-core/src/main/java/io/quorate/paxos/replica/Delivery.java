@@ -104,11 +104,7 @@ final class Delivery implements CatchUp.Receiver {
       if (records.areKept()) {
         records.delivered(slot, value, acceptor.votedValue(slot), out);
       }
-      if (value.isBatch()) {
-        deliverParts(leader, slot, value.parts(), out);
-      } else {
-        deliver(leader, slot, 0, true, value, out);
-      }
+      execute(leader, slot, value, out);
       copies.delivered(value);
       retention.delivered(value);
       reconfiguration.tell(out);
@@ -129,16 +125,31 @@ final class Delivery implements CatchUp.Receiver {
         && acceptor.votedBallot(slot) == leader.ballot().packed();
   }
 
-  private void deliverParts(@Nullable Leader leader, long slot, List<Value> parts, EffectSink out) {
-    int last = parts.size() - 1;
-    for (int index = 0; index <= last; index++) {
-      deliver(leader, slot, index, index == last, parts.get(index), out);
+  private void execute(@Nullable Leader leader, long slot, Value value, EffectSink out) {
+    if (value.isBatch()) {
+      executeBatch(leader, slot, value.parts(), out);
+    } else {
+      report(leader, slot, 0, true, value, reconfiguration.execute(slot, value), out);
     }
   }
 
-  private void deliver(
-      @Nullable Leader leader, long slot, int index, boolean last, Value value, EffectSink out) {
-    Execution.Outcome outcome = reconfiguration.execute(slot, value);
+  private void executeBatch(@Nullable Leader leader, long slot, List<Value> parts, EffectSink out) {
+    int last = parts.size() - 1;
+    appliedState.execute(
+        parts,
+        (outcome, index) ->
+            report(leader, slot, index, index == last, parts.get(index), outcome, out));
+  }
+
+  /** Reports a value that was just executed to the host, and to its client. */
+  private void report(
+      @Nullable Leader leader,
+      long slot,
+      int index,
+      boolean last,
+      Value value,
+      Execution.Outcome outcome,
+      EffectSink out) {
     if (out.wantsDeliveries()) {
       out.add(new Effect.Deliver(slot, index, last, value, outcome, appliedState.stateDigest()));
     }
@@ -163,7 +174,7 @@ final class Delivery implements CatchUp.Receiver {
     long slot = learner.nextSlot();
     Value value = learner.deliverNext();
     assert value != null : "the replayed slot has no value";
-    deliverParts(null, slot, value.parts(), out);
+    execute(null, slot, value, out);
   }
 
   /** After a start, reports to the host the configurations that have followed the first. */

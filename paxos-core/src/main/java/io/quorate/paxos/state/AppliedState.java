@@ -8,6 +8,8 @@ import io.quorate.paxos.machine.Sessions;
 import io.quorate.paxos.machine.SnapshotBytes;
 import io.quorate.paxos.machine.SnapshotReader;
 import io.quorate.paxos.machine.SnapshotWriter;
+import java.util.List;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What the log is applied to: the state machine, the sessions and the configurations. */
@@ -29,6 +31,11 @@ public final class AppliedState {
   /** Executes the value of the next slot. */
   public Execution.Outcome execute(Value value) {
     return execution.execute(value);
+  }
+
+  /** Executes the values of a batch, and reports the outcome of each with its index. */
+  public void execute(List<Value> batch, ObjIntConsumer<Execution.Outcome> executed) {
+    execution.execute(batch, executed);
   }
 
   /** False if the host acts on deliveries itself; then no read can be answered. */

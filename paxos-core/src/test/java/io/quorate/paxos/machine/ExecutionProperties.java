@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution.Outcome;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
@@ -43,6 +46,27 @@ final class ExecutionProperties {
         results.put(value, "ok " + expected);
       }
       assertThat(execution.result(value)).asString(US_ASCII).isEqualTo(results.get(value));
+    }
+  }
+
+  /** The table is so small that a batch evicts sessions which it has already found. */
+  @Property(seed = "1")
+  void aBatchIsExecutedAsItsValuesAreOneByOne(@ForAll long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    Execution single = new Execution(3, new KeyValueMachine());
+    Execution batched = new Execution(3, new KeyValueMachine());
+    for (int round = 0; round < 5; round++) {
+      List<Value> batch = new ArrayList<>();
+      for (int i = 0; i < 8; i++) {
+        byte[] command = ("append k " + i).getBytes(StandardCharsets.US_ASCII);
+        batch.add(Value.of(random.nextInt(5), 8 * round + random.nextInt(12), command));
+      }
+      List<Execution.Outcome> outcomes = new ArrayList<>();
+
+      batched.execute(batch, (outcome, index) -> outcomes.add(index, outcome));
+
+      assertThat(outcomes).isEqualTo(batch.stream().map(single::execute).toList());
+      assertThat(batched.snapshot()).isEqualTo(single.snapshot());
     }
   }
 }

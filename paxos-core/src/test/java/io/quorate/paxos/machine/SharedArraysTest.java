@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class SharedArraysTest {
 
   /** Its first command becomes its state, and every later one counts that up in place. */
-  private static final class Thrifty implements StateMachine {
+  private static class Thrifty implements StateMachine {
     private byte[] state = {};
 
     @Override
@@ -53,6 +53,21 @@ final class SharedArraysTest {
     execution.execute(Value.of(7, 2, new byte[1]));
 
     assertThat(first.bytes()).containsExactly(10);
+  }
+
+  @Test
+  void aMachineThatChangesNoCommandGetsNoCopy() {
+    Thrifty reader =
+        new Thrifty() {
+          @Override
+          public boolean changesCommands() {
+            return false;
+          }
+        };
+
+    new Execution(8, reader).execute(first);
+
+    assertThat(reader.state).isSameAs(first.bytes());
   }
 
   @Test
