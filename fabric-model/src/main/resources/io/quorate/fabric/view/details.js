@@ -93,8 +93,10 @@ function slotDetails(id) {
   const ballots = d3.groups(events.filter((event) => /^(ACCEPT|LEARN)$/.test(shapeOf(event).type) || shapeOf(event).kind === 'chosen'), (event) => shapeOf(event).ballot);
   const votes = ballots.map(([ballot, own]) => {
     const voters = own.filter((event) => shapeOf(event).type === 'LEARN').flatMap((event) => voterOf(event, own) ?? []);
+    // A leader votes for what it proposes; a volatile one sends no LEARN for that.
+    const proposers = own.filter((event) => shapeOf(event).type === 'ACCEPT').flatMap((event) => shapeOf(event).from || []);
     const chosenAt = nodesOf(own, 'chosen');
-    return [ballot || '–', d3.sort(new Set([...voters, ...chosenAt])).join(', ') || 'none seen', chosenAt.length ? `chosen by the vote of ${chosenAt[0]}` : ''];
+    return [ballot || '–', d3.sort(new Set([...proposers, ...voters, ...chosenAt])).join(', ') || 'none seen', chosenAt.length ? `chosen by the vote of ${chosenAt[0]}` : ''];
   });
   const held = values().filter((each) => each.slot === id);
   const groups = new Set(held.map(({ group }) => group));
