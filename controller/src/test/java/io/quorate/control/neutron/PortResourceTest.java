@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.control.api.ApiAnswer;
 import io.quorate.control.api.ApiFixture;
 import io.quorate.control.resource.AttributeMap;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -165,6 +166,29 @@ final class PortResourceTest {
     assertThat(api.list("port", "").stream().map(ApiFixture::addresses))
         .hasSize(5)
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void portsComeAndGoAtTheSameTimeInAFullSubnet() {
+    List<AttributeMap> ports = IntStream.range(0, 5).mapToObj(_ -> api.port(subnet)).toList();
+    String body = text("{'port':{'network_id':@}}", network);
+    List<CompletableFuture<ApiAnswer>> all = new ArrayList<>();
+    for (AttributeMap each : ports) {
+      all.add(api.start("DELETE", ApiFixture.path("port", each), "", null));
+      all.add(api.start("POST", "ports", body, null));
+    }
+
+    assertThat(all.stream().map(each -> api.finish(each).status())).containsOnly(204, 201);
+    assertThat(api.list("port", "").stream().map(ApiFixture::addresses))
+        .hasSize(5)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aThousandPortsFitInOneRequest() {
+    String port = text("{'network_id':@}", networkOf(api.subnet("10.0.0.0/16", "")));
+
+    api.call("POST", "ports", "{'ports':" + Collections.nCopies(1_000, port) + "}").is(201);
   }
 
   @Test
