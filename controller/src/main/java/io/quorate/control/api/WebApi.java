@@ -11,6 +11,7 @@ import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -85,8 +86,7 @@ public final class WebApi {
   private static ApiException refusal(Throwable failure) {
     String message = String.valueOf(failure.getMessage());
     return switch (failure) {
-      case CompletionException wrapper when wrapper.getCause() instanceof Throwable cause ->
-          refusal(cause);
+      case CompletionException wrapper -> refusal(Objects.requireNonNull(wrapper.getCause()));
       case ApiException refusal -> refusal;
       case TooLargeException _ -> new ApiException(413, "HTTPRequestEntityTooLarge", message);
       case StoreUnavailableException _ -> new ApiException(503, "ServiceUnavailable", message);

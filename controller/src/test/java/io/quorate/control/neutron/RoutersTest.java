@@ -79,7 +79,7 @@ final class RoutersTest {
         api.update(
             "router", router, gateway + "'external_fixed_ips':[{'ip_address':'192.0.2.9'}]}");
     assertThat(addresses(api.show("port", port))).containsExactly("192.0.2.9");
-    assertThat(moved.get("external_gateway_info").toString()).contains("192.0.2.9");
+    assertThat(moved.object("external_gateway_info").toString()).contains("192.0.2.9");
 
     assertThat(api.update("router", router, "'external_gateway_info':{}"))
         .containsEntry("external_gateway_info", null);
