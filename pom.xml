@@ -33,6 +33,7 @@
     <module>openflow</module>
     <module>ovs-bridge</module>
     <module>controller</module>
+    <module>controller-sim</module>
     <module>controller-redis</module>
     <module>controller-zookeeper</module>
     <module>cli</module>

@@ -30,6 +30,12 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>controller-sim</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>store-sim</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

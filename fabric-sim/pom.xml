@@ -92,7 +92,7 @@
           </archive>
         </configuration>
         <executions>
-          <!-- For the planted bugs of store-sim. -->
+          <!-- For the planted bugs of store-sim and controller-sim. -->
           <execution>
             <goals>
               <goal>test-jar</goal>

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.ovs.sampling.ExportSocket;
@@ -95,6 +96,10 @@ final class RunVerb implements Callable<Integer> {
           "--knobs",
           fabricName + " is a plain network, with no Paxos settings to randomize",
           "leave it out");
+    }
+    if (knobs && ProvidedController.isIn(scenarios.fabric())) {
+      throw BadFile.whole(
+          "--knobs", "a run of the controller has no settings to randomize", "leave it out");
     }
     Scenario scenario = scenarios.bySeed().apply(seed);
     Sampling sampling = scenario.fabric().sampling();

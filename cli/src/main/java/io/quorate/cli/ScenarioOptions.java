@@ -17,10 +17,12 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.ReachabilityCheck;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.reach.ReachProbe;
+import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ServiceSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -67,8 +69,8 @@ final class ScenarioOptions {
       converter = TimeConverter.class,
       description =
           "Time until all faults are healed: virtual in the simulator, real on a live fabric. With"
-              + " randomized settings, this is the maximum. Default: 8s.")
-  private long durationNs = DURATION_NS;
+              + " randomized settings, this is the maximum. Default: 8s; for the controller, 30s.")
+  private @Nullable Long givenDurationNs;
 
   @Option(
       names = "--budget",
@@ -76,6 +78,10 @@ final class ScenarioOptions {
       converter = TimeConverter.class,
       description = "Real-time limit for checking a history. Default: 60s.")
   private long budgetNs = BUDGET_NS;
+
+  private long durationNs() {
+    return Objects.requireNonNullElse(givenDurationNs, DURATION_NS);
+  }
 
   Budget budget() {
     return Budget.of(Duration.ofNanos(budgetNs));
@@ -92,21 +98,26 @@ final class ScenarioOptions {
   Scenarios read(Console console, String fabricName, String faultsName, boolean knobs) {
     ProjectFiles files = new ProjectFiles(console.home());
 
-    requireLongEnough(durationNs);
+    requireLongEnough(durationNs());
     Fabric fabric = KeptTables.fabric(console, fabricName);
+    boolean isController = ProvidedController.isIn(fabric);
+    long defaultNs = isController ? ProvidedController.DURATION_NS : DURATION_NS;
+    long durationNs = Objects.requireNonNullElse(givenDurationNs, defaultNs);
     // Checks flows and apps before anything is written.
     var _ = new FlowBook(fabric);
     Workload asked = Workload.parse(workload);
-    if (fabric.hasPaxos()) {
+    if (isController) {
+      requireNoService(fabricName, "runs the controller, which has a workload of its own");
+    } else if (fabric.hasPaxos()) {
       checkPaxos(console, fabric, fabricName, asked);
     } else {
-      checkPlainNetwork(fabricName);
+      requireNoService(fabricName, "is a plain network, which has no service");
     }
     if (fabric.hasNetwork()) {
       var _ = ReachProbe.all(fabric);
     }
     Application application = application(fabric, asked);
-    boolean drawsKnobs = knobs && fabric.hasPaxos() && faultsName.equals(RANDOM);
+    boolean drawsKnobs = knobs && fabric.hasPaxos() && !isController && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
     if (faultsName.equals(RANDOM)) {
       bySeed =
@@ -119,7 +130,8 @@ final class ScenarioOptions {
       bySeed = seed -> new Scenario(fabric, asked, faults, seed, durationNs, application);
     }
     String knobsOption = drawsKnobs ? " --knobs" : "";
-    return new Scenarios(fabric, bySeed, fabricName, faultsName, knobsOption + settings());
+    return new Scenarios(
+        fabric, bySeed, fabricName, faultsName, knobsOption + settings(durationNs, defaultNs));
   }
 
   static void requireLongEnough(long durationNs) {
@@ -137,12 +149,9 @@ final class ScenarioOptions {
     requireAnswers(fabric, fabricName, asked);
   }
 
-  private void checkPlainNetwork(String fabricName) {
+  private void requireNoService(String fabricName, String why) {
     if (!workload.equals(WORKLOAD) || service != null || model != null) {
-      throw BadFile.whole(
-          fabricName,
-          "is a plain network, which has no service",
-          "leave out --workload, --service and --model");
+      throw BadFile.whole(fabricName, why, "leave out --workload, --service and --model");
     }
   }
 
@@ -167,7 +176,7 @@ final class ScenarioOptions {
 
   /** Refuses a fabric that can never answer; its run would look like a protocol failure. */
   private void requireAnswers(Fabric fabric, String fabricName, Workload asked) {
-    Scenario calm = new Scenario(fabric, asked, FaultSchedule.NONE, 1, durationNs);
+    Scenario calm = new Scenario(fabric, asked, FaultSchedule.NONE, 1, durationNs());
     new ReachabilityCheck(fabric, calm.patienceNs(), asked.timeoutMaxNs())
         .complaint()
         .ifPresent(
@@ -215,7 +224,7 @@ final class ScenarioOptions {
   }
 
   /** The options that are not at their defaults, each with a space before it. */
-  private String settings() {
+  private String settings(long durationNs, long defaultNs) {
     StringBuilder text = new StringBuilder();
     if (!workload.equals(WORKLOAD)) {
       text.append(" --workload ").append(ShellText.word(workload));
@@ -226,7 +235,7 @@ final class ScenarioOptions {
     if (model != null) {
       text.append(" --model ").append(ShellText.word(model));
     }
-    if (durationNs != DURATION_NS) {
+    if (durationNs != defaultNs) {
       text.append(" --duration ").append(Units.time(durationNs));
     }
     if (budgetNs != BUDGET_NS) {

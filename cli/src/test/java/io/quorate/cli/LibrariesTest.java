@@ -27,6 +27,7 @@ final class LibrariesTest {
       List.of(
           "cli",
           "store-sim",
+          "controller-sim",
           "controller-redis",
           "controller-zookeeper",
           "examples",

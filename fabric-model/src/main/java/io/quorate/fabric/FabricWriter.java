@@ -122,8 +122,9 @@ final class FabricWriter {
         });
     if (service.delivery() == Service.Delivery.PACKETS) {
       line("  agree: %d", service.agree());
-    } else if (service.machine() == Service.Machine.STORE) {
-      line("  machine: store");
+    }
+    if (service.machine() != Service.Machine.KEY_VALUE) {
+      line("  machine: %s", service.machine().word());
     }
   }
 

@@ -189,7 +189,7 @@ public final class PaxosGroupBuilder extends Draft {
 
   /** The state machine in the switches; only with {@link Service.Delivery#STATE_MACHINE}. */
   public PaxosGroupBuilder machine(Service.Machine machine) {
-    service.put("machine", machine == Service.Machine.STORE ? "store" : "kv");
+    service.put("machine", machine.word());
     return this;
   }
 

@@ -1,5 +1,7 @@
 package io.quorate.fabric;
 
+import java.util.Locale;
+
 /**
  * The one address that clients send to, and how ordered packets are delivered.
  *
@@ -35,6 +37,13 @@ public record Service(
     /** Single keys with get, put, append, compare-and-set and delete. */
     KEY_VALUE,
     /** That of {@code quorate store}, with revisions, transactions and leases; simulated only. */
-    STORE
+    STORE,
+    /** The hosts run {@code quorate control}, its store and its switches; simulated only. */
+    CONTROLLER;
+
+    /** As a fabric file has it. */
+    String word() {
+      return this == KEY_VALUE ? "kv" : name().toLowerCase(Locale.ROOT);
+    }
   }
 }

@@ -47,12 +47,18 @@ final class ServiceReader {
     if (given == null) {
       return Service.Machine.KEY_VALUE;
     }
+    String text = given.word("kv, store or controller");
+    if (text.equals("controller")) {
+      if (delivery != Service.Delivery.PACKETS) {
+        throw given.bad("the controller runs on hosts, not in switches", "leave \"delivery\" out");
+      }
+      return Service.Machine.CONTROLLER;
+    }
     if (delivery == Service.Delivery.PACKETS) {
       throw given.bad(
           "with packet delivery, the switches have no state machine",
           "add \"delivery: state machine\", or leave \"machine\" out");
     }
-    String text = given.word("kv or store");
     return switch (text) {
       case "kv" -> Service.Machine.KEY_VALUE;
       case "store" -> Service.Machine.STORE;

@@ -320,7 +320,7 @@ class TrialTest {
       assertThat(
               files
                   .map(file -> file.getFileName().toString())
-                  .filter(file -> file.endsWith(".yaml"))
+                  .filter(file -> file.endsWith(".yaml") && !file.equals("controller.yaml"))
                   .filter(file -> FabricFile.read(root.resolve("fabrics").resolve(file)).hasPaxos())
                   .map(file -> file.replace(".yaml", "")))
           .containsExactlyInAnyOrderElementsOf(ShippedFabrics.NAMES);

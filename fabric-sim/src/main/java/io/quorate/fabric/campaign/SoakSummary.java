@@ -32,9 +32,14 @@ public final class SoakSummary {
   /** {@code command} gives the command line that runs one seed. */
   public static Report of(SoakReport soak, LongFunction<String> command) {
     RunOutcome outcome = SimulatedReport.outcome(soak.outcome());
-    boolean paxos = !soak.totals().containsKey(Figure.PACKET_INS);
+    boolean controller = soak.totals().containsKey(Figure.COMMITS);
+    boolean paxos = !controller && !soak.totals().containsKey(Figure.PACKET_INS);
+    List<Line> other =
+        controller
+            ? SimulatedReport.controller(soak::total)
+            : SimulatedReport.networkTraffic(soak::total);
     return Report.indented(outcome, RunLines.outcome(outcome), seeds(soak))
-        .plus(paxos ? paxos(soak) : SimulatedReport.networkTraffic(soak::total))
+        .plus(paxos ? paxos(soak) : other)
         .plus(
             paxos && soak.totals().containsKey(Figure.PROBES)
                 ? SimulatedReport.probes(soak::total)

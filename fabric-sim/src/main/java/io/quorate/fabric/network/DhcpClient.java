@@ -18,7 +18,7 @@ import java.util.List;
  * broadcast at T2, and gives the address up when the lease ends. It retransmits every second,
  * sooner than the RFC suggests, because a simulated run lasts seconds.
  */
-final class DhcpClient implements HostNode.PacketHandler {
+public final class DhcpClient implements HostNode.PacketHandler {
 
   private static final long SECOND_NS = 1_000_000_000;
   private static final int REQUESTS_MAX = 4;
@@ -44,13 +44,13 @@ final class DhcpClient implements HostNode.PacketHandler {
   /** Counts the timers that were set; only the latest fires. */
   private long timers;
 
-  DhcpClient(Simulator simulator, SeededRandom random, HostNode host) {
+  public DhcpClient(Simulator simulator, SeededRandom random, HostNode host) {
     this.simulator = simulator;
     this.host = host;
     this.transaction = random.split("dhcp/" + host.name()).nextInt();
   }
 
-  void start() {
+  public void start() {
     host.configure(IpConfig.NONE);
     transaction++;
     enter(State.SELECTING);

@@ -65,6 +65,9 @@ public final class NodeCluster {
     for (int process = 0; process < context.workload().processesPerClient(); process++) {
       clients.add(new NodeClient(process, context, operator, ledger, serving::add));
     }
+    if (context.program() != null) {
+      context.program().begin(context);
+    }
   }
 
   /** Nobody restarts a node with an empty disk whose file is out of date, so none may arise. */
@@ -78,6 +81,9 @@ public final class NodeCluster {
   public Map<String, SwitchFaults> faultTargets() {
     Map<String, SwitchFaults> targets = new LinkedHashMap<>(context.network().fabric().switches());
     computers.forEach(each -> targets.put(each.toString(), each));
+    if (context.program() != null) {
+      targets.putAll(context.program().faultTargets());
+    }
     return targets;
   }
 
@@ -90,9 +96,6 @@ public final class NodeCluster {
    * start.
    */
   public void start() {
-    if (context.program() != null) {
-      context.program().begin(context);
-    }
     computers.forEach(Computer::powerOn);
     operator.pollLater();
     int leader = context.group().node(context.group().leader());

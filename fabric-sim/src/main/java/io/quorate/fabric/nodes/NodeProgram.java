@@ -1,9 +1,12 @@
 package io.quorate.fabric.nodes;
 
 import io.quorate.check.model.Model;
+import io.quorate.fabric.sim.SwitchFaults;
 import io.quorate.node.Group;
 import io.quorate.node.Stamp;
 import io.quorate.paxos.machine.StateMachine;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,6 +24,11 @@ public interface NodeProgram {
 
   /** Called once, before any node starts. */
   void begin(ClusterContext context);
+
+  /** Its other machines, which take the faults that name their switches. Called after begin. */
+  default Map<String, SwitchFaults> faultTargets() {
+    return Collections.emptyMap();
+  }
 
   /** Called each time that a node has started and joined the group. */
   Server start(int id, StateMachine machine, Group group, SimulatedLoop loop);

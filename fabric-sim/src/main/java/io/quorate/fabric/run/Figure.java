@@ -106,7 +106,29 @@ public enum Figure {
   BUNDLES("bundles of flow changes"),
   RECONNECTS("reconnects of switches"),
   /** Snapshots that nodes restored, at a start or to catch up; counted in runs of nodes only. */
-  RESTORES("snapshots restored by nodes");
+  RESTORES("snapshots restored by nodes"),
+  /** The figures from here to {@link #PATHS_CLOSED} are counted only in runs of the controller. */
+  API_REQUESTS("requests to the web API"),
+  API_CHANGES("changes that the API acknowledged"),
+  API_REFUSALS("requests that the API refused"),
+  API_UNANSWERED("requests with an unknown outcome"),
+  COMMITS("commits of controllers"),
+  COMMIT_CONFLICTS("commits refused because another came first"),
+  WATCHES_COMPACTED("watches that a compaction overtook"),
+  TAKEOVERS("times that a switch got a new owner"),
+  RESYNCS("times that an owner found flows in a switch"),
+  FENCED("roles and updates that switches refused to former owners"),
+  SWITCHES_LOST("times that a switch counted as lost"),
+  GUEST_STARTS("times that a guest's port became active"),
+  MOVES("moves of guests"),
+  RENUMBERINGS("changes of port numbers"),
+  GUEST_FRAMES("frames that reached guests"),
+  TUNNELLED("frames that came through VXLAN"),
+  FLOWS_COMPARED("flows compared after healing"),
+  PATHS_SWITCHED("open paths within a network"),
+  PATHS_ROUTED("open paths through a router"),
+  PATHS_TRANSLATED("open paths through NAT"),
+  PATHS_CLOSED("closed paths");
 
   private final String meaning;
 

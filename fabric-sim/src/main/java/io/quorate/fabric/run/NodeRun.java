@@ -89,9 +89,19 @@ public final class NodeRun implements ClusterWatcher, FaultWatcher {
 
   /** Runs a scenario of nodes whose clients call a program beside the state machine. */
   public static RunResult execute(Scenario scenario, NodeProgram program, Budget budget) {
+    return execute(scenario, program, Outputs.NONE, Progress.NONE, budget, Long.MAX_VALUE);
+  }
+
+  /** As above, with the other arguments of {@link Run#execute}. */
+  public static RunResult execute(
+      Scenario scenario,
+      NodeProgram program,
+      Outputs outputs,
+      Progress progress,
+      Budget budget,
+      long endNs) {
     OwnMachine machine = (OwnMachine) scenario.application();
-    return new NodeRun(scenario, machine, program, Outputs.NONE, Progress.NONE, Long.MAX_VALUE)
-        .execute(budget);
+    return new NodeRun(scenario, machine, program, outputs, progress, endNs).execute(budget);
   }
 
   RunResult execute(Budget budget) {

@@ -58,6 +58,10 @@ public final class Run {
     if (!scenario.fabric().hasPaxos()) {
       return new NetworkRun(scenario, outputs, progress).execute();
     }
+    if (ProvidedController.isIn(scenario.fabric())) {
+      return ProvidedController.of(scenario.fabric())
+          .execute(scenario, outputs, progress, budget, endNs);
+    }
     if (scenario.application() instanceof OwnMachine machine) {
       return new NodeRun(scenario, machine, null, outputs, progress, endNs).execute(budget);
     }

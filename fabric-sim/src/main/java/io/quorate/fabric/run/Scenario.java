@@ -66,8 +66,11 @@ public record Scenario(
   /** As above, with any application. */
   public static Scenario drawn(
       Fabric fabric, Workload workload, long seed, long durationNs, Application application) {
+    SeededRandom random = new SeededRandom(seed).split("faults");
     FaultSchedule faults =
-        Swarm.draw(fabric, new SeededRandom(seed).split("faults"), 0, durationNs);
+        ProvidedController.isIn(fabric)
+            ? ProvidedController.of(fabric).faults(fabric, random, durationNs)
+            : Swarm.draw(fabric, random, 0, durationNs);
     return new Scenario(fabric, workload, faults, seed, durationNs, application);
   }
 }

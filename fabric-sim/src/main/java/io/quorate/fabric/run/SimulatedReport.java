@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The report of a simulated run, and the lines that a campaign prints for its totals too. */
 public final class SimulatedReport {
@@ -83,12 +84,48 @@ public final class SimulatedReport {
             RunLines.fabric(scenario.fabric(), how).with("seed", scenario.seed()),
             RunLines.outcome(outcome),
             Line.fields(byWord(result.counts(), Figure::word)))
-        .plus(scenario.fabric().hasPaxos() ? paxos() : network())
-        .plus(scenario.fabric().hasNetwork() ? expect() : List.of())
+        .plus(figures())
         .plus(samplers(), Line.of("invariants", "all held").when(held()), violations())
         .plus(histories())
         .plus(line("digest", digest + " over {events} events").with("digest", digest))
         .plus(Line.field("drops", result.drops()));
+  }
+
+  private List<Line> figures() {
+    if (ProvidedController.isIn(scenario.fabric())) {
+      return Stream.concat(
+              controller(result::count).stream(),
+              Stream.of(RunLines.faults(result.count(Figure.FAULTS))))
+          .toList();
+    }
+    List<Line> lines = new ArrayList<>(scenario.fabric().hasPaxos() ? paxos() : network());
+    lines.addAll(scenario.fabric().hasNetwork() ? expect() : List.of());
+    return lines;
+  }
+
+  /** The figures of the controller, in one run or many. */
+  public static List<Line> controller(ToLongFunction<Figure> count) {
+    return List.of(
+        line(
+            count,
+            "API",
+            "{api-requests request}: {api-changes} changed something, {api-refusals} refused, {api-unanswered} unanswered"),
+        line(
+            count,
+            "store",
+            "{commits commit}, {commit-conflicts conflict}, {watches-compacted} watches compacted, {elections election}"),
+        line(
+            count,
+            "switches",
+            "{takeovers takeover}, {resyncs resync}, {fenced} refusals to former owners, {switches-lost} lost"),
+        line(
+            count,
+            "guests",
+            "{guest-starts start}, {moves move}, {renumberings} renumbered; {guest-frames frame} checked, {tunnelled} tunnelled"),
+        line(
+            count,
+            "after healing",
+            "{flows-compared flow} compared; paths: {paths-switched} switched, {paths-routed} routed, {paths-translated} by NAT, {paths-closed} closed"));
   }
 
   private List<Line> paxos() {
@@ -252,7 +289,7 @@ public final class SimulatedReport {
   }
 
   private List<Line> histories() {
-    if (!scenario.fabric().hasPaxos()) {
+    if (result.services().isEmpty()) {
       return List.of();
     }
     boolean several = result.services().size() > 1;

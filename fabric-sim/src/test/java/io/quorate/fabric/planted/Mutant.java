@@ -82,7 +82,14 @@ public final class Mutant extends ClassLoader {
 
   private static String source(String file) {
     Path source =
-        Stream.of("base", "paxos-core", "paxos-node", "paxos-store", "fabric-model", "fabric-sim")
+        Stream.of(
+                "base",
+                "paxos-core",
+                "paxos-node",
+                "paxos-store",
+                "fabric-model",
+                "fabric-sim",
+                "controller")
             .map(TestFabrics.root()::resolve)
             .map(module -> module.resolve("src/main/java/io/quorate").resolve(file + ".java"))
             .filter(Files::exists)

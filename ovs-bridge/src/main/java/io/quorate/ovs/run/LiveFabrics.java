@@ -72,6 +72,12 @@ public final class LiveFabrics {
           "\"machine: store\" is not supported on live fabrics",
           "simulate it with `quorate run`, or start a real store with `quorate store`");
     }
+    if (fabric.hasPaxos() && fabric.service().machine() == Service.Machine.CONTROLLER) {
+      throw BadFile.whole(
+          fabric.name(),
+          "\"machine: controller\" is not supported on live fabrics",
+          "simulate it with `quorate run`, or start real switches with `quorate control demo`");
+    }
     DhcpClients.requireProgram(fabric);
     if (!fabric.hasPaxos() && (launch.key() != null || launch.server() != null)) {
       throw BadFile.whole(

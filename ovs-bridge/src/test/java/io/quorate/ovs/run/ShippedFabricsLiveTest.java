@@ -37,7 +37,7 @@ final class ShippedFabricsLiveTest {
       return files
           .map(each -> each.getFileName().toString())
           .filter(each -> each.endsWith(".yaml"))
-          .filter(each -> !ELSEWHERE.contains(each))
+          .filter(each -> !ELSEWHERE.contains(each) && !each.equals("controller.yaml"))
           .filter(each -> FabricFile.read(TestFabric.SHIPPED.resolve(each)).hasPaxos())
           .filter(each -> !ProvidedStore.isIn(FabricFile.read(TestFabric.SHIPPED.resolve(each))))
           .sorted()

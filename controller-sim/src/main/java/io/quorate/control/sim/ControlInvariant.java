@@ -1,0 +1,20 @@
+package io.quorate.control.sim;
+
+/** What a run of the controller checks. */
+enum ControlInvariant {
+  TENANTS_APART("no frame crosses between tenants"),
+  ADDRESSES_UNIQUE("no address is held twice"),
+  CHANGES_KEPT("the store agrees with the API's answers"),
+  FLOWS_KEPT("a controller deletes no flow that is still wanted"),
+  OWNERS_FENCED("only its latest owner changes a switch"),
+  CONTROLLERS_RUN("controllers keep running"),
+  FLOWS_MATCH("the flows are what the store implies"),
+  STATUS_TRUE("statuses are true"),
+  REACHABILITY("guests reach what they should, and nothing else");
+
+  final String text;
+
+  ControlInvariant(String text) {
+    this.text = text;
+  }
+}

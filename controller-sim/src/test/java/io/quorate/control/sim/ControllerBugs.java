@@ -1,0 +1,104 @@
+package io.quorate.control.sim;
+
+import static io.quorate.fabric.planted.PlantedBug.named;
+
+import io.quorate.fabric.planted.PlantedBug;
+import java.util.List;
+
+/** Mistakes that controllers have made, as patches to ours. */
+final class ControllerBugs {
+  private static final String SESSION = "control/core/SwitchSession";
+
+  /**
+   * A bug, and how it shows.
+   *
+   * @param seed where the search begins; it showed the bug when it was chosen
+   */
+  record Case(PlantedBug bug, ControlInvariant check, long seed) {
+    @Override
+    public String toString() {
+      return bug.name();
+    }
+  }
+
+  static final List<Case> ALL =
+      List.of(
+          new Case(
+              named("vni-as-number", "A switch takes a frame's VNI for its network's number.")
+                  .in(
+                      "control/apps/IngressStage",
+                      "\"tun_id=\" + network.tag()",
+                      "\"tun_id=\" + network.number()"),
+              ControlInvariant.TENANTS_APART,
+              1),
+          new Case(
+              named("stale-transaction", "A commit that lost a race is sent again as it is.")
+                  .in(
+                      "control/core/Committer",
+                      "streak = 0; runAgain(sent);",
+                      "Map<String, String> writes = new java.util.TreeMap<>(sent.commit.writes());"
+                          + " writes.put(leases.ownKey(), leases.ownRecord(mirror.revision() + 1));"
+                          + " round = new Round(sent.requests,"
+                          + " new Commit(mirror.revision() + 1, writes), sent.startNs);"
+                          + " send(round);"),
+              ControlInvariant.ADDRESSES_UNIQUE,
+              0),
+          new Case(
+              named("any-commit-is-ours", "A controller takes another's commit for its own.")
+                  .in(
+                      "control/core/Committer",
+                      "own != null && own.equals(sent.commit.writes().get(leases.ownKey()))",
+                      "leases.isOwnRecord(own)"),
+              ControlInvariant.CHANGES_KEPT,
+              0),
+          new Case(
+              named("read-from-the-copy", "A read does not ask the store whether it is behind.")
+                  .in("control/core/PendingTransaction", "return mayBeStale;", "return false;"),
+              ControlInvariant.CHANGES_KEPT,
+              0),
+          new Case(
+              named("same-generation", "A new owner asks for its role with the old generation.")
+                  .in(
+                      SESSION,
+                      "Counter.raise(edit, Counter.GENERATION, seen)",
+                      "Math.max(1, seen)"),
+              ControlInvariant.OWNERS_FENCED,
+              0),
+          new Case(
+              named("emptied-first", "A new owner empties the tables before it fills them.")
+                  .in(
+                      SESSION,
+                      "send(parts.tables().since(name, installed));",
+                      "send(new Update(name, Entries.NONE, installed, java.util.List.of()));"
+                          + " send(parts.tables().since(name, Entries.NONE));"),
+              ControlInvariant.FLOWS_KEPT,
+              0),
+          new Case(
+              named("leftovers-stay", "A new owner adds its flows, and deletes none.")
+                  .in(SESSION, "since(name, installed)", "since(name, Entries.NONE)"),
+              ControlInvariant.FLOWS_MATCH,
+              0),
+          new Case(
+              named("deletions-missed", "After a compaction, deleted records stay in the copy.")
+                  .in("control/core/Mirror", "gone.forEach(key -> set(key, null));", ""),
+              ControlInvariant.FLOWS_MATCH,
+              0),
+          new Case(
+              named("active-too-soon", "A port is active before the switch confirms its flows.")
+                  .in(
+                      SESSION,
+                      "await(lastUpdate, _ -> { report.confirm(bindings);",
+                      "await(CompletableFuture.completedFuture(1), _ -> { report.confirm(bindings);"),
+              ControlInvariant.STATUS_TRUE,
+              0),
+          new Case(
+              named("direction-ignored", "A rule for egress also lets packets in.")
+                  .in(
+                      "control/apps/FilterRule",
+                      "INBOUND.is(direction.equals(\"ingress\") ? 1 : 0)",
+                      "direction.equals(\"ingress\") ? INBOUND.is(1) : \"\""),
+              ControlInvariant.REACHABILITY,
+              0));
+
+  private ControllerBugs() {}
+}

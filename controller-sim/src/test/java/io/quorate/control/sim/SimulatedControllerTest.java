@@ -1,0 +1,90 @@
+package io.quorate.control.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.campaign.SeedRange;
+import io.quorate.fabric.campaign.Soak;
+import io.quorate.fabric.campaign.SoakReport;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.Scenario;
+import java.util.EnumSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs of the shipped controller pass, repeat, and exercise what they claim to check. */
+final class SimulatedControllerTest {
+  private static final int SEEDS = Integer.getInteger("seeds", 3);
+
+  /** For the first seed: what so few drawn schedules may miss. */
+  private static final String LONG_FAULTS =
+      """
+      faults:
+        - {at: 4s, controller-cut: S3, for: 25s}
+        - {at: 5s, link-down: C1-back, for: 8s}
+        - {at: 13s, pause: C2, for: 8s}
+        - {at: 21s, link-down: C3-back, for: 8s}
+      """;
+
+  private static Scenario scenario(long seed) {
+    Scenario drawn = ControllerTrial.drawn(seed);
+    return seed == 0 ? drawn.with(TestFabrics.faults(LONG_FAULTS, drawn.fabric())) : drawn;
+  }
+
+  @Test
+  void aCampaignPassesAndReachesEverythingThatItCounts() {
+    SoakReport soak =
+        Soak.run(
+            SimulatedControllerTest::scenario,
+            new SeedRange(0, SEEDS - 1),
+            2,
+            ControllerTrial.BUDGET,
+            Soak.UNLIMITED,
+            _ -> {});
+
+    assertThat(soak.failure()).isNull();
+    for (Figure figure : EnumSet.range(Figure.API_REQUESTS, Figure.PATHS_CLOSED)) {
+      assertThat(soak.total(figure)).as(figure.meaning()).isPositive();
+    }
+  }
+
+  /** A change to the controller, the nodes or this module may change it; nothing else may. */
+  @Test
+  void aSeedHasItsDigest() {
+    Scenario scenario =
+        Scenario.drawn(ControllerTrial.FABRIC, Workload.DEFAULT, 1, 5 * RunScope.SECOND);
+
+    assertThat(ControllerTrial.run(scenario).digestText()).isEqualTo("cc512a5d13294932");
+  }
+
+  @Test
+  void aFaultThatDoesNotApplyIsRefused() {
+    FaultSchedule faults =
+        TestFabrics.faults("faults: [{at: 1s, log-lost: D1, for: 1s}]", ControllerTrial.FABRIC);
+
+    assertThatThrownBy(() -> ControllerTrial.run(ControllerTrial.drawn(1).with(faults)))
+        .isInstanceOf(BadFile.class)
+        .hasMessageContaining("log-lost D1")
+        .hasMessageContaining("is not supported");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{host: ovs2, on: S2} | {host: ovs2, on: S1} | S1 has more than one host",
+        "{service-host: store3, on: D3} | {host: ovs4, on: D3} | a service host on each member",
+        "{host: ovs | {client: ovs | no host runs Open vSwitch",
+        "{machine: controller} | {machine: controller, delivery: state machine} | runs on hosts"
+      })
+  void aFabricThatDoesNotFitIsRefused(String right, String wrong, String complaint) {
+    assertThatThrownBy(() -> MachineRoles.of(TestFabrics.changed("controller", right, wrong)))
+        .isInstanceOf(BadFile.class)
+        .hasMessageContaining(complaint);
+  }
+}
