@@ -93,6 +93,12 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The sources of the release that the live benchmark compiles need it. -->
+    <dependency>
+      <groupId>org.clojure</groupId>
+      <artifactId>clojure</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Carries the frames of a member on an end host to other members' hosts and to clients. */
@@ -70,7 +71,7 @@ sealed interface HostSocket {
 
     @Override
     public void send(byte[] frame) {
-      long to = hosts.get(Ethernet.destination(frame)).mac();
+      long to = Objects.requireNonNull(hosts.get(Ethernet.destination(frame))).mac();
       byte[] wrapped = ClientCodec.InRawFrames.wrap(to, port.macAddress(), frame);
       port.send(wrapped, wrapped.length);
     }

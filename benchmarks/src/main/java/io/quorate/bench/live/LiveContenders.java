@@ -79,16 +79,18 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private final Path checkout;
+  private final Path disk;
   private final Path folder;
   private final Map<Setup, Entrant> today = new EnumMap<>(Setup.class);
   private final Map<Setup, Entrant> released = new EnumMap<>(Setup.class);
   private final Map<EndHosts, Entrant> onHosts = new EnumMap<>(EndHosts.class);
   private final List<Entrant> all = new ArrayList<>();
 
-  /** The disk of {@code parent} is the one measured. */
-  LiveContenders(Path checkout, Path parent) throws IOException {
+  /** Logs are kept in the folder {@code disk}. */
+  LiveContenders(Path checkout, Path disk) throws IOException {
     this.checkout = checkout;
-    this.folder = Files.createTempDirectory(parent, "qb");
+    this.disk = disk;
+    this.folder = Files.createTempDirectory(disk, "qb");
   }
 
   Entrant today(Setup setup) {
@@ -105,8 +107,7 @@ final class LiveContenders implements AutoCloseable {
     return released.computeIfAbsent(
         setup,
         _ -> {
-          Testbed testbed =
-              Testbed.of(new ReleasedCommand(checkout), write(text(setup)), folder.getParent());
+          Testbed testbed = Testbed.of(new ReleasedCommand(checkout), write(text(setup)), disk);
           String title = title(setup) + ", " + ReleasedCommand.COMMIT;
           return enter(title, testbed, ClientCodec.of(testbed.live.fabric()));
         });
@@ -123,7 +124,7 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private Testbed start(String fabric) {
-    Testbed testbed = Testbed.make(write(fabric), folder.getParent(), false, UpOptions.defaults());
+    Testbed testbed = Testbed.make(write(fabric), disk, false, UpOptions.defaults());
     testbed.processes.start();
     return testbed;
   }

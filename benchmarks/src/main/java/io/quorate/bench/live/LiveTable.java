@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Measures live fabrics beside those of the release, and Paxos behind the switches beside the same
@@ -84,7 +85,7 @@ public final class LiveTable {
         rounds,
         () -> {
           round.clear();
-          chosen.forEach(name -> rows.get(name).run());
+          chosen.forEach(name -> Objects.requireNonNull(rows.get(name)).run());
         });
     ratios.print(2, "ratio", "median (min – max)");
     System.out.println();

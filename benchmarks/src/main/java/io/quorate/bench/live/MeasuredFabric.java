@@ -20,12 +20,7 @@ final class MeasuredFabric implements AutoCloseable {
   private static final long TIMEOUT_NS = 500_000_000;
 
   /** One interval under load. {@code frames} counts those that entered a bridge. */
-  record Load(
-      long startNs,
-      LoadGenerator.Figures clients,
-      long frames,
-      long switchCpuNs,
-      long replicasCpuNs) {
+  record Load(LoadGenerator.Figures clients, long frames, long switchCpuNs, long replicasCpuNs) {
 
     double perSecond() {
       return clients.answered() * 1e9 / clients.ns();
@@ -98,20 +93,14 @@ final class MeasuredFabric implements AutoCloseable {
     long framesBefore = testbed.framesIntoSwitches();
     Map<String, Long> cpuBefore = ProcessCpuTime.by(testbed.live);
     var _ = clients.figures();
-    long startNs = System.nanoTime();
+
     Wait.sleep(MEASURE_MS);
     long frames = testbed.framesIntoSwitches() - framesBefore;
     Map<String, Long> cpu = ProcessCpuTime.since(cpuBefore, testbed.live);
     LoadGenerator.Figures seen = clients.figures();
     long switchNs = cpu.getOrDefault(ProcessCpuTime.SWITCH, 0L);
     long allNs = cpu.values().stream().mapToLong(Long::longValue).sum();
-    return new Load(startNs, seen, frames, switchNs, allNs - switchNs);
-  }
-
-  /** The stages of a single client's requests; see {@link RequestPath}. */
-  double[] stagesUs(Load load) {
-    return RequestPath.mediansUs(
-        testbed.live.runDirectory(), load.startNs(), load.startNs() + load.clients().ns());
+    return new Load(seen, frames, switchNs, allNs - switchNs);
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.quorate.ovs.topology.TopologyException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Measures {@code wan-three-kv} on ovs-vswitchd, without a cache, beside the switch alone: plain,
@@ -28,7 +27,7 @@ public final class PortTypeTable {
   private final Samples processors = new Samples();
   private final Samples floods = new Samples();
   private final Samples bare = new Samples();
-  private final Samples stages = new Samples();
+
   private final List<String> absent = new ArrayList<>();
 
   /** What one round measured of one type of port. */
@@ -89,14 +88,7 @@ public final class PortTypeTable {
   }
 
   private Ports ports(MeasuredFabric fabric) {
-    Ports measured = new Ports(flood(fabric), load(fabric, CLIENTS), load(fabric, 1));
-    double[] us = fabric.stagesUs(measured.one());
-    if (us.length == 0) {
-      absent.add(fabric.name() + " has no stages in one round: S1 led no recorded request.");
-    } else {
-      stages.add(fabric.name(), us);
-    }
-    return measured;
+    return new Ports(flood(fabric), load(fabric, CLIENTS), load(fabric, 1));
   }
 
   private void latency(MeasuredFabric fabric, Load one) {
@@ -105,8 +97,7 @@ public final class PortTypeTable {
     double syncUs = BareSync.medianUs(FOLDER, 1);
     double bareUs = outerUs + innerUs;
     ratios.add("one client, p50 ÷ two bare round trips (aim ≤ 1.6)", one.latencyUs(50) / bareUs);
-    ratios.add(
-        "the same for those round trips plus two bare syncs", (bareUs + 2 * syncUs) / bareUs);
+    ratios.add("the same for those round trips plus a bare sync", (bareUs + syncUs) / bareUs);
     bare.add("bare round trip, client and leader", outerUs);
     bare.add("bare round trip, leader and follower", innerUs);
     bare.add("bare sync", syncUs);
@@ -150,11 +141,7 @@ public final class PortTypeTable {
   private void print() {
     ratios.print(2, "ratio", "median (min – max)");
     System.out.println();
-    stages.print(
-        0,
-        Stream.concat(Stream.of("one client, p50 in µs"), RequestPath.STAGES.stream())
-            .toArray(String[]::new));
-    System.out.println();
+
     bare.print(0, "without replicas, system ports", "p50, µs");
     System.out.println();
     floods.print(0, "the switch alone", "frames/s", "switch CPU, ns a frame");
