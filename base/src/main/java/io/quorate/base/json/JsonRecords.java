@@ -20,12 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonRecords {
 
+  /** Reflection returns new components each time, which would parse their annotations again. */
+  private static final ClassValue<RecordComponent[]> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+          return type.getRecordComponents();
+        }
+      };
+
   private JsonRecords() {}
 
   /** The fields of a record, in the order of its components. */
   public static Map<String, @Nullable Object> fields(Record record) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    for (RecordComponent each : record.getClass().getRecordComponents()) {
+    for (RecordComponent each : COMPONENTS.get(record.getClass())) {
       try {
         each.getAccessor().setAccessible(true);
         fields.put(key(each), each.getAccessor().invoke(record));
@@ -42,7 +51,7 @@ public final class JsonRecords {
    * @throws IllegalArgumentException if a field has another type, or the record refuses its value
    */
   public static <T extends Record> T of(Class<T> type, JsonObject fields) {
-    RecordComponent[] components = type.getRecordComponents();
+    RecordComponent[] components = COMPONENTS.get(type);
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class[]::new);
     Object[] values = Arrays.stream(components).map(each -> component(each, fields)).toArray();

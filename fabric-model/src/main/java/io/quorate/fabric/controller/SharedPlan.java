@@ -177,6 +177,11 @@ public final class SharedPlan {
     return Objects.requireNonNull(switches.get(switchName)).takeAnnouncements();
   }
 
+  /** How many inputs the apps have read: a measure of their work that needs no clock. */
+  public long reads() {
+    return snapshot.reads();
+  }
+
   /** True if a table of the switch is out of date, because its app has failed. */
   public boolean isFailing(String switchName) {
     return failingSwitches.contains(switchName);

@@ -89,6 +89,7 @@ final class Dependencies {
   private final SequencedSet<Memo> unread = new LinkedHashSet<>();
 
   private @Nullable Computation running;
+  private long reads;
 
   /** Runs code as this computation, whose inputs are then exactly what the code has read. */
   void run(Computation computation, Runnable code) {
@@ -120,10 +121,15 @@ final class Dependencies {
 
   /** Makes this an input of the computation that runs, if one does. */
   void read(Object input) {
+    reads++;
     if (running != null
         && readers.computeIfAbsent(input, _ -> new LinkedHashSet<>(2)).add(running)) {
       running.inputs.add(input);
     }
+  }
+
+  long reads() {
+    return reads;
   }
 
   void changed(Object input, @Nullable Object item) {

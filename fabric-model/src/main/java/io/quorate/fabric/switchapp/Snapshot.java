@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Internal: calls the apps of a pipeline for one state of the links and stores, and keeps their
@@ -74,11 +75,7 @@ public final class Snapshot {
     void refresh() {
       FabricView view = new FabricView(Snapshot.this, withoutFacts, app.name());
       dependencies.run(
-          this,
-          () ->
-              publish(
-                  new Facts.Origin(app.table(), null),
-                  () -> pipeline.named(app.name()).facts(view)));
+          this, () -> publish(app, null, () -> pipeline.named(app.name()).facts(view)));
     }
   }
 
@@ -117,9 +114,10 @@ public final class Snapshot {
   }
 
   /** An origin that fails keeps its facts. */
-  private void publish(Facts.Origin origin, Supplier<List<Record>> code) {
+  private void publish(App app, @Nullable String key, Supplier<List<Record>> code) {
+    Facts.Origin origin = new Facts.Origin(app.table(), key);
     try {
-      facts.publish(origin, AppErrors.guard(appOf(origin), code));
+      facts.publish(origin, AppErrors.guard(app, code));
       failedFacts.remove(origin);
     } catch (BadFile e) {
       failedFacts.put(origin, e);
@@ -129,8 +127,7 @@ public final class Snapshot {
   private void publishStored(App app, String key) {
     String value = state.store(app.name()).get(key);
     publish(
-        new Facts.Origin(app.table(), key),
-        () -> value == null ? List.of() : pipeline.named(app.name()).factsOf(key, value));
+        app, key, () -> value == null ? List.of() : pipeline.named(app.name()).factsOf(key, value));
   }
 
   private App appOf(Facts.Origin origin) {
@@ -168,6 +165,11 @@ public final class Snapshot {
   public List<AppTable> refresh() {
     dependencies.settle();
     return List.copyOf(changedTables);
+  }
+
+  /** How often the apps have read an input. */
+  public long reads() {
+    return dependencies.reads();
   }
 
   /** Switches share the entries that they parse until this is called. */
