@@ -29,7 +29,11 @@ public final class DummyOvs implements AutoCloseable {
   private @Nullable Process database;
   private @Nullable Process vswitchd;
 
-  private DummyOvs(Path directory) {
+  /** Which types of interfaces are dummies: all ("override"), or only "system". */
+  private final String replaced;
+
+  private DummyOvs(Path directory, String replaced) {
+    this.replaced = replaced;
     this.directory = directory;
   }
 
@@ -42,11 +46,20 @@ public final class DummyOvs implements AutoCloseable {
 
   /** Starts one, or skips the test where Open vSwitch is not installed. */
   public static DummyOvs start(Path directory) throws IOException {
+    return start(directory, "override");
+  }
+
+  /** As {@link #start}, but tunnel ports encapsulate. */
+  public static DummyOvs startWithTunnels(Path directory) throws IOException {
+    return start(directory, "system");
+  }
+
+  private static DummyOvs start(Path directory, String replaced) throws IOException {
     assumeTrue(
         Stream.of("/usr/sbin/ovs-vswitchd", "/usr/bin/ovs-ofctl", "/usr/bin/ovsdb-tool")
             .allMatch(tool -> Files.isExecutable(Path.of(tool))),
         "Open vSwitch is not installed (Debian package openvswitch-switch)");
-    DummyOvs made = new DummyOvs(directory);
+    DummyOvs made = new DummyOvs(directory, replaced);
     boolean begun = false;
     try {
       made.begin();
@@ -156,7 +169,7 @@ public final class DummyOvs implements AutoCloseable {
     vswitchd =
         daemon(
             "ovs-vswitchd",
-            "--enable-dummy=override",
+            "--enable-dummy=" + replaced,
             "--disable-system",
             "--disable-system-route",
             "--unixctl=" + controlSocket());

@@ -28,8 +28,8 @@ record Bits(int register, int from, int width) {
   /** It exceeds {@link #MTU}. */
   static final Bits TOO_BIG = flag(4);
 
-  /** It is an ICMP error whose quote the controller has translated. */
-  static final Bits QUOTE_DONE = flag(5);
+  /** The controller has done its part in translating a floating address. */
+  static final Bits ASSISTED = flag(5);
 
   /** Its next hop has not been heard of for a while. */
   static final Bits STALE = flag(6);

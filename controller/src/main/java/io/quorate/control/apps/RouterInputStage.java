@@ -39,7 +39,7 @@ final class RouterInputStage extends LogicalStage {
         ROUTED.set(1),
         Pass.FIRST.set(),
         own.lookUp(LogicalPipeline.SWITCHING));
-    SourceNatStage.addShared(own, "ip_dst[]", Pass.QUOTED_SOURCE);
+    SourceNatStage.addShared(own, "ip_dst[]", Pass.TRANSLATE_IN);
     Needs.forEachRouter(
         own,
         now,

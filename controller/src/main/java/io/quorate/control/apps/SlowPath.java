@@ -57,8 +57,8 @@ final class SlowPath {
         case NO_ROUTE -> refuse(Icmp.DESTINATION_UNREACHABLE, Icmp.CODE_NETWORK);
         case NO_LISTENER -> refuseAsHost();
         case FRAGMENT -> fragment(request.mtu());
-        case QUOTED_SOURCE -> translateQuote(true, address);
-        case QUOTED_DESTINATION -> translateQuote(false, address);
+        case TRANSLATE_IN -> translate(true, address);
+        case TRANSLATE_OUT -> translate(false, address);
         case RESOLVE -> resolve(address, HexFormat.of().formatHex(frame));
         case REFRESH -> resolve(address, "");
         case FLUSH -> flush();
@@ -119,11 +119,19 @@ final class SlowPath {
     }
   }
 
-  private void translateQuote(boolean source, Ip address) {
+  /** Translates the address of a later fragment, or else the quote of an ICMP error. */
+  private void translate(boolean inbound, Ip address) {
     int icmp = Icmp.at(frame, ip);
-    if (icmp >= 0 && Icmp.translateQuote(frame, ip, icmp, source, address.bits())) {
-      reaction.resubmit(SlowPathStage.into(network, true, packet, frame));
+    if (!Ipv4.isLaterFragment(frame, ip)) {
+      if (icmp < 0 || !Icmp.translateQuote(frame, ip, icmp, inbound, address.bits())) {
+        return;
+      }
+    } else if (inbound) {
+      Ipv4.setDestination(frame, ip, address.bits());
+    } else {
+      Ipv4.setSource(frame, ip, address.bits());
     }
+    reaction.resubmit(SlowPathStage.into(network, true, packet, frame));
   }
 
   private String waitingFor(Ip neighbour) {

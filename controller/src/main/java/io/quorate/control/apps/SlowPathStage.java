@@ -1,9 +1,9 @@
 package io.quorate.control.apps;
 
 import static io.quorate.control.apps.Bits.ADDRESS;
+import static io.quorate.control.apps.Bits.ASSISTED;
 import static io.quorate.control.apps.Bits.MTU;
 import static io.quorate.control.apps.Bits.NETWORK;
-import static io.quorate.control.apps.Bits.QUOTE_DONE;
 import static io.quorate.control.apps.Bits.ROUTED;
 import static io.quorate.control.apps.Bits.ROUTER;
 import static io.quorate.control.apps.Bits.STEP;
@@ -28,7 +28,7 @@ final class SlowPathStage extends LogicalStage {
   private static final List<List<Pass>> KINDS =
       List.of(
           List.of(Pass.TIME_EXCEEDED, Pass.NO_ROUTE, Pass.NO_LISTENER),
-          List.of(Pass.FRAGMENT, Pass.QUOTED_SOURCE, Pass.QUOTED_DESTINATION),
+          List.of(Pass.FRAGMENT, Pass.TRANSLATE_IN, Pass.TRANSLATE_OUT),
           List.of(Pass.RESOLVE, Pass.REFRESH, Pass.FLUSH),
           List.of(Pass.RESOLVED));
 
@@ -55,7 +55,7 @@ final class SlowPathStage extends LogicalStage {
         case NO_ROUTE -> "the router has no route";
         case NO_LISTENER -> "the router answers only pings";
         case FRAGMENT -> "it exceeds the MTU of " + mtu;
-        case QUOTED_SOURCE, QUOTED_DESTINATION -> "the packet that it quotes must be translated";
+        case TRANSLATE_IN, TRANSLATE_OUT -> "no flow can translate it";
         case RESOLVE, REFRESH -> "the router asks for next hop " + address + " by ARP";
         case RESOLVED -> "it may answer the router's ARP request";
         default -> "its connection is out of date";
@@ -86,7 +86,7 @@ final class SlowPathStage extends LogicalStage {
         200,
         NETWORK.is(0),
         NETWORK.copy("tun_id[0..15]"),
-        QUOTE_DONE.copy("tun_id[16]"),
+        ASSISTED.copy("tun_id[16]"),
         ROUTED.set(1),
         own.lookUp(LogicalPipeline.SWITCHING));
   }
@@ -105,8 +105,8 @@ final class SlowPathStage extends LogicalStage {
   }
 
   /** A frame that a router sends into a network, for {@link Reaction#resubmit}. */
-  static Packet into(int network, boolean quoteDone, Packet cause, byte[] frame) {
-    TunnelKey key = new TunnelKey(network | (quoteDone ? 1L << 16 : 0), 0, 0);
+  static Packet into(int network, boolean assisted, Packet cause, byte[] frame) {
+    TunnelKey key = new TunnelKey(network | (assisted ? 1L << 16 : 0), 0, 0);
     return new Packet(cause.port(), frame, key, cause.timeNs());
   }
 }

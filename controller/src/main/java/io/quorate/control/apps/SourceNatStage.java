@@ -1,7 +1,7 @@
 package io.quorate.control.apps;
 
 import static io.quorate.control.apps.Bits.ADDRESS;
-import static io.quorate.control.apps.Bits.QUOTE_DONE;
+import static io.quorate.control.apps.Bits.ASSISTED;
 import static io.quorate.control.apps.Bits.TOO_BIG;
 import static io.quorate.control.apps.Bits.TO_OUTSIDE;
 import static io.quorate.control.apps.Bits.TRANSLATED;
@@ -17,14 +17,23 @@ import java.util.List;
  */
 final class SourceNatStage extends LogicalStage {
 
-  /** Destination unreachable, time exceeded and parameter problem. */
-  private static final List<Integer> ICMP_ERRORS = List.of(3, 11, 12);
+  /**
+   * ICMP errors quote an address. In a later fragment, the userspace datapath of Open vSwitch 3.1
+   * would take two bytes of data for a checksum, and change them.
+   */
+  private static final List<String> UNTRANSLATABLE =
+      List.of(
+          "icmp,icmp_type=3",
+          "icmp,icmp_type=11",
+          "icmp,icmp_type=12",
+          "udp,nw_frag=later",
+          "tcp,nw_frag=later");
 
   @Override
   void fill(Table own, SwitchView now) {
     own.add(60_000, TOO_BIG.is(1), Pass.FRAGMENT.ask(own));
     own.add(1, Pass.FIRST.is(), own.next());
-    addShared(own, "ip_src[]", Pass.QUOTED_DESTINATION);
+    addShared(own, "ip_src[]", Pass.TRANSLATE_OUT);
     Needs.forEachRouter(
         own,
         now,
@@ -77,16 +86,17 @@ final class SourceNatStage extends LogicalStage {
    * The entries that all routers share, in either direction.
    *
    * @param field the one that a floating address changes
-   * @param quote the request that translates the packet within an ICMP error, which no flow can
+   * @param translate the request for what no flow can translate
    */
-  static void addShared(Table own, String field, Pass quote) {
-    for (int type : ICMP_ERRORS) {
+  static void addShared(Table own, String field, Pass translate) {
+    for (String match : UNTRANSLATABLE) {
       own.add(
           110,
-          join(Pass.FLOATING.is(), QUOTE_DONE.is(0), "icmp,icmp_type=" + type),
+          join(Pass.FLOATING.is(), ASSISTED.is(0), match),
           ADDRESS.copy(TRANSLATED.toString()),
-          quote.ask(own));
+          translate.ask(own));
     }
+    own.add(450, join(Pass.FIRST.is(), ASSISTED.is(1), "ip,nw_frag=later"), own.next());
     own.add(
         100,
         join(Pass.FLOATING.is(), "ip"),

@@ -106,6 +106,10 @@ final class AppRunner {
     return plan().takeAnnouncements(switchName);
   }
 
+  long reads() {
+    return plan().reads();
+  }
+
   boolean isFailing(String switchName) {
     return plan().isFailing(switchName);
   }

@@ -153,8 +153,7 @@ final class Cloud implements Wires.Ends {
     return new Mac(0xfa16_0000_0000L | Integer.toUnsignedLong(address.ip().bits()));
   }
 
-  private void port(
-      String id, String network, int host, String owner, String device, List<String> groups) {
+  void port(String id, String network, int host, String owner, String device, List<String> groups) {
     Prefix address = address(network, host);
     put(
         "ports/" + id,

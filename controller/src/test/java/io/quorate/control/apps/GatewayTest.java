@@ -9,6 +9,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.switchapp.Ip;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class GatewayTest extends CloudScenarios {
@@ -124,6 +125,21 @@ final class GatewayTest extends CloudScenarios {
   }
 
   @Test
+  void fragmentsLeaveFromAFloatingAddress() {
+    tenant("blue", 10);
+    Machine open = cloud.vm("open", "blue", 3, "s2");
+    cloud.floating(FLOATING, "blue", open);
+    byte[] whole = open.datagram(outside.ip(), 7, 9, 1500);
+    Ipv4.setIdentification(whole, Ethernet.HEADER_BYTES, 5, false);
+    assertThat(
+            Ipv4.fragments(whole, Ethernet.HEADER_BYTES, 1450).stream()
+                .flatMap(it -> open.route(it).stream()))
+        .containsExactly(
+            "outside: fragment of 1444 203.0.113.50 > 203.0.113.1",
+            "outside: fragment of 76 203.0.113.50 > 203.0.113.1");
+  }
+
+  @Test
   void errorsAboutAFloatingAddressQuoteWhatTheirReceiverSent() {
     Machine blue = tenant("blue", 10);
     cloud.floating(FLOATING, "blue", blue);
@@ -160,6 +176,7 @@ final class GatewayTest extends CloudScenarios {
   }
 
   @Test
+  @Tag(NEEDS_CLOCK)
   void aLearnedNextHopOutlastsTheControllersAndIsAskedForAgain() {
     Machine blue = tenant("blue", 10);
     assertThat(blue.udp("8.8.8.8", 7, 53)).hasSize(1);
@@ -193,6 +210,7 @@ final class GatewayTest extends CloudScenarios {
   }
 
   @Test
+  @Tag(NEEDS_CLOCK)
   void metersLimitWhatAFloodSendsToTheController() {
     Machine blue = tenant("blue", 10);
     for (int i = 0; i < 300; i++) {

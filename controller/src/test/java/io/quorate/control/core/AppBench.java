@@ -100,6 +100,11 @@ public final class AppBench {
         });
   }
 
+  /** How many inputs the apps have read. */
+  public long reads() {
+    return apps.reads();
+  }
+
   public RecordSet records() {
     return records;
   }
