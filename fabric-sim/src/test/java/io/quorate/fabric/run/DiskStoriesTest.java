@@ -295,4 +295,16 @@ final class DiskStoriesTest {
     assertThat(torn).isPositive();
     assertThat(checkpoints).isPositive();
   }
+
+  /** Its own vote is the quorum, and it answers before the delivery is recorded. */
+  @Test
+  void aSingleMemberLosesNothingThatItHasAnswered() {
+    Story story =
+        scenario(TestFabrics.changed("wan-three-kv", "members: [S1, S2, S3]", "members: [S1]"));
+    for (int ms = 50; ms < 1_000; ms += 190) {
+      story.at(ms + "ms", "crash: S1", "for: 5ms");
+    }
+
+    story.asking("clients=2,think=0,keys=8").isFine();
+  }
 }
