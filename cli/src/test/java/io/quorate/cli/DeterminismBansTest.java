@@ -108,6 +108,8 @@ final class DeterminismBansTest {
   void deterministicCodeHasNoCollectionsWhoseOrderIsAccidental() {
     noClasses()
         .that(DETERMINISTIC)
+        .and() // It must find cycles among objects, and never iterates over its map.
+        .doNotHaveFullyQualifiedName("io.quorate.fabric.explore.Fingerprint")
         .should()
         .dependOnClassesThat(
             named(

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Calls a protocol's {@link Traceable} methods so that recording cannot fail a run. */
-record Labels(Traceable protocol) implements Traceable {
+public record Labels(Traceable protocol) implements Traceable {
   private static final int CHARS_MAX = 500;
 
   @Override

@@ -1,0 +1,74 @@
+package io.quorate.fabric.explore;
+
+import io.quorate.fabric.trace.TraceEvent;
+import java.util.List;
+
+/**
+ * A member's program, through all its starts. It is deterministic: a state is reached again by
+ * repeating the calls that led to it. Each step returns what the host is to do, in order.
+ */
+interface Actor {
+
+  /** The name of the value that fills a gap. */
+  String NO_OP = "no-op";
+
+  /** Something that a step asks of the host. */
+  sealed interface Act {}
+
+  /** Append a record to the disk. What follows waits until it is durable. */
+  record Save(Object record) implements Act {}
+
+  record Send(int to, Object message) implements Act {}
+
+  /** The member has decided a slot. The value is named as in timelines. */
+  record Decide(long slot, String value) implements Act {}
+
+  /** How a timeline shows a message or a record. */
+  record Caption(String text, long slot, String ballot) {
+    Caption(String text) {
+      this(text, TraceEvent.NO_SLOT, "");
+    }
+  }
+
+  /**
+   * Starts with empty memory.
+   *
+   * @param start counts from 1
+   */
+  List<Act> start(int start, List<Object> saved);
+
+  /** Discards all that a crash loses. */
+  void stop();
+
+  List<Act> receive(int from, Object message);
+
+  /** A client's request, numbered from 1. */
+  List<Act> request(int number);
+
+  /** Lets time pass until the member acts; returns false if it never does. */
+  boolean timeOut(List<Act> acts);
+
+  /**
+   * Checks an act as it is carried out, and adds what it means for the group's {@link Past}.
+   *
+   * @throws BrokenRule if this member's own past forbids it
+   */
+  void witness(Act act, List<Past.Fact> facts);
+
+  /** Adds the facts that the end of a step establishes. */
+  default void stepped(List<Past.Fact> facts) {}
+
+  /** Adds everything on which later steps and checks depend, except the disk. */
+  void addTo(Fingerprint fingerprint);
+
+  Caption caption(Act act);
+
+  String role();
+
+  String state();
+
+  /** A request's name in timelines and violations: its client and number. */
+  static String requestName(long number) {
+    return "c1." + (number - 1) + " 1";
+  }
+}

@@ -1,0 +1,100 @@
+package io.quorate.fabric.explore;
+
+import io.quorate.fabric.explore.Actor.Act;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one member: keeps its disk, carries out its acts, and crashes it. */
+final class ActorHost {
+
+  /** A message in the network. */
+  record Parcel(int from, int to, Object message) {}
+
+  /**
+   * What a step did.
+   *
+   * @param acts those that were carried out
+   * @param broken what ended the step early, if anything did
+   */
+  record Done(List<Act> acts, List<Past.Fact> facts, @Nullable BrokenRule broken) {}
+
+  private final Actor actor;
+  private final IntFunction<Parcel> parcels;
+  private final List<Object> disk = new ArrayList<>();
+  private int starts;
+  private boolean isUp;
+
+  ActorHost(Actor actor, IntFunction<Parcel> parcels) {
+    this.actor = actor;
+    this.parcels = parcels;
+  }
+
+  Actor actor() {
+    return actor;
+  }
+
+  boolean isUp() {
+    return isUp;
+  }
+
+  /** Returns null for a time-out of a member that has no timer; the host is spoilt then. */
+  @Nullable Done step(Stimulus stimulus) {
+    List<Act> acts = new ArrayList<>();
+    List<Past.Fact> facts = new ArrayList<>();
+    try {
+      List<Act> asked = ask(stimulus);
+      if (asked == null) {
+        return null;
+      }
+      boolean isCut = stimulus.cut() != Stimulus.WHOLE;
+      for (Act act : isCut ? asked.subList(0, stimulus.cut()) : asked) {
+        acts.add(act);
+        actor.witness(act, facts);
+        if (act instanceof Actor.Save(Object record)) {
+          disk.add(record);
+        }
+      }
+      isUp = !isCut && stimulus.kind() != Stimulus.Kind.CRASH;
+      if (isUp) {
+        actor.stepped(facts);
+      } else {
+        actor.stop();
+      }
+      return new Done(acts, facts, null);
+    } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+      return new Done(acts, facts, BrokenRule.of(thrown));
+    }
+  }
+
+  private @Nullable List<Act> ask(Stimulus stimulus) {
+    return switch (stimulus.kind()) {
+      case START -> actor.start(++starts, List.copyOf(disk));
+      case RECEIVE -> {
+        Parcel parcel = parcels.apply(stimulus.argument());
+        yield actor.receive(parcel.from(), parcel.message());
+      }
+      case REQUEST -> actor.request(stimulus.argument());
+      case TIMEOUT -> {
+        List<Act> acts = new ArrayList<>();
+        yield actor.timeOut(acts) ? acts : null;
+      }
+      case CRASH -> List.of();
+      case LOSS -> throw new IllegalArgumentException("a lost message reaches no member");
+    };
+  }
+
+  int[] memoryFingerprint() {
+    Fingerprint fingerprint = new Fingerprint();
+    fingerprint.add(isUp ? starts : -starts);
+    actor.addTo(fingerprint);
+    return fingerprint.parts();
+  }
+
+  int[] diskFingerprint() {
+    Fingerprint fingerprint = new Fingerprint();
+    fingerprint.add(disk);
+    return fingerprint.parts();
+  }
+}

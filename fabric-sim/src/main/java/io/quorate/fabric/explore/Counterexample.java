@@ -1,0 +1,234 @@
+package io.quorate.fabric.explore;
+
+import io.quorate.fabric.explore.Actor.Act;
+import io.quorate.fabric.explore.Actor.Caption;
+import io.quorate.fabric.explore.ActorHost.Done;
+import io.quorate.fabric.explore.ActorHost.Parcel;
+import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.fabric.trace.TraceEvent.Detail;
+import io.quorate.fabric.trace.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run to a violation. Its steps are taken again on new members, without fingerprints or
+ * reductions, so a violation is never an artefact of those. Each step gets a millisecond.
+ */
+public final class Counterexample {
+  private static final long STEP_NS = 1_000_000;
+  private static final String CLIENT = "c1";
+
+  private final LocalStates locals;
+  private final int steps;
+  private final List<ActorHost> hosts = new ArrayList<>();
+  private final List<TraceEvent> timeline = new ArrayList<>();
+
+  /** By a message's number, its sends, and how many of them have arrived or were lost. */
+  private final Map<Integer, List<TraceEvent>> sends = new LinkedHashMap<>();
+
+  private final Map<Integer, Integer> arrivals = new LinkedHashMap<>();
+  private final Map<Integer, String> states = new LinkedHashMap<>();
+  private Past past;
+  private long nowNs;
+  private @Nullable Violation violation;
+
+  private Counterexample(LocalStates locals, Past past, int steps) {
+    this.locals = locals;
+    this.past = past;
+    this.steps = steps;
+  }
+
+  /** Of the run's steps, the last {@code steps} come after the group's start. */
+  static Counterexample of(
+      int members, LocalStates locals, Past past, List<Stimulus> run, int steps) {
+    Counterexample again = new Counterexample(locals, past, steps);
+    IntStream.rangeClosed(1, members).forEach(id -> again.hosts.add(locals.newHost(id)));
+    for (int i = 0; i < run.size() && again.violation == null; i++) {
+      again.nowNs += STEP_NS;
+      again.take(run.get(i));
+    }
+    if (again.violation == null) {
+      throw unrepeatable();
+    }
+    return again;
+  }
+
+  private static IllegalStateException unrepeatable() {
+    return new IllegalStateException(
+        "a violation did not repeat: the protocol depends on something outside its own fields, such"
+            + " as a static or transient field, a clock, or a generator of its own");
+  }
+
+  public Violation violation() {
+    return Objects.requireNonNull(violation);
+  }
+
+  /** The number of steps after the group's start. */
+  public int steps() {
+    return steps;
+  }
+
+  List<TraceEvent> timeline() {
+    return timeline;
+  }
+
+  /** A fabric file in which each member is a switch with a link to every other. */
+  String fabric() {
+    StringBuilder links = new StringBuilder();
+    for (int a = 1; a <= hosts.size(); a++) {
+      links.append("  - {between: [WAN0, %s]}\n".formatted(name(a)));
+      for (int b = a + 1; b <= hosts.size(); b++) {
+        links.append("  - {between: [%s, %s]}\n".formatted(name(a), name(b)));
+      }
+    }
+    String members =
+        IntStream.rangeClosed(1, hosts.size())
+            .mapToObj(Counterexample::name)
+            .collect(Collectors.joining(", "));
+    return """
+        fabric: explored
+        service: {ip: 10.0.0.100, port: 7000, delivery: state machine}
+        paxos: {members: [%s], leader: S1, durability: durable}
+        switches: [WAN0, %s]
+        hosts:
+          - {clients: [%s], on: WAN0}
+        links:
+        %s"""
+        .formatted(members, members, CLIENT, links);
+  }
+
+  private static String name(int member) {
+    return "S" + member;
+  }
+
+  private void take(Stimulus stimulus) {
+    announce(stimulus);
+    if (stimulus.kind() == Stimulus.Kind.LOSS) {
+      return;
+    }
+    int member = stimulus.member();
+    ActorHost host = hosts.get(member - 1);
+    Done done = host.step(stimulus);
+    if (done == null) {
+      throw unrepeatable();
+    }
+    if (host.isUp() && done.broken() == null) {
+      noteState(member, host.actor());
+    }
+    done.acts().forEach(act -> note(member, act, host.actor()));
+    try {
+      for (Past.Fact fact : done.facts()) {
+        past = past.after(fact);
+      }
+      if (done.broken() != null) {
+        throw done.broken();
+      }
+    } catch (BrokenRule broken) {
+      String what = String.valueOf(broken.getMessage());
+      violation = new Violation(broken.invariant(), nowNs, what);
+      timeline.add(TraceEvent.violation(nowNs, broken.invariant(), what));
+    }
+    if (!host.isUp() && violation == null) {
+      states.put(member, "");
+      timeline.add(TraceEvent.at(nowNs + STEP_NS / 2, name(member), Kind.FAULT, "crashed"));
+    }
+  }
+
+  private void announce(Stimulus stimulus) {
+    String member = name(stimulus.member());
+    switch (stimulus.kind()) {
+      case START -> {
+        if (states.containsKey(stimulus.member())) {
+          timeline.add(TraceEvent.at(nowNs, member, Kind.FAULT, "restarted"));
+        }
+      }
+      case RECEIVE, LOSS -> arrive(stimulus.argument(), stimulus.kind() == Stimulus.Kind.LOSS);
+      case REQUEST -> {
+        String request = Actor.requestName(stimulus.argument());
+        long sentNs = nowNs - STEP_NS / 4;
+        timeline.add(
+            TraceEvent.at(sentNs, CLIENT, Kind.REQUEST, request + " value " + stimulus.argument()));
+        Detail detail = new Detail(sentNs, CLIENT, member, request, "", "");
+        timeline.add(
+            new TraceEvent(
+                nowNs, member, Kind.RECEIVE, CLIENT, TraceEvent.NO_SLOT, "", "CLIENT", detail));
+      }
+      case TIMEOUT -> timeline.add(TraceEvent.at(nowNs, member, Kind.TIMER, "time-out"));
+      case CRASH -> {}
+    }
+  }
+
+  private void arrive(int parcel, boolean isLost) {
+    List<TraceEvent> sent = sends.get(parcel);
+    if (sent == null) {
+      throw unrepeatable();
+    }
+    // Any arrival beyond the sends is a duplicate of the last.
+    TraceEvent send = sent.get(Math.min(arrivals.merge(parcel, 1, Integer::sum), sent.size()) - 1);
+    timeline.add(
+        new TraceEvent(
+            nowNs,
+            isLost ? send.node() : send.peer(),
+            isLost ? Kind.DROP : Kind.RECEIVE,
+            isLost ? send.peer() : send.node(),
+            send.slot(),
+            send.ballot(),
+            send.text() + (isLost ? TraceEvent.REASON + "loss" : ""),
+            new Detail(send.timeNs(), send.node(), send.peer(), "", "", "")));
+  }
+
+  private void noteState(int member, Actor actor) {
+    String role = actor.role();
+    String state = actor.state();
+    String text = role.isEmpty() || state.isEmpty() ? role + state : role + ", " + state;
+    if (!text.equals(states.put(member, text)) && !text.isEmpty()) {
+      add(member, Kind.STATE, "", new Caption(text), new Detail(-1, "", "", "", role, state));
+    }
+  }
+
+  private void note(int member, Act act, Actor actor) {
+    switch (act) {
+      case Actor.Save _ -> {
+        Caption record = actor.caption(act);
+        add(
+            member,
+            Kind.DISK,
+            "",
+            new Caption("writes " + record.text(), record.slot(), ""),
+            Detail.NONE);
+      }
+      case Actor.Send(int to, Object message) -> {
+        Detail detail = new Detail(-1, name(member), name(to), "", "", "");
+        add(member, Kind.SEND, name(to), actor.caption(act), detail);
+        sends
+            .computeIfAbsent(locals.number(new Parcel(member, to, message)), _ -> new ArrayList<>())
+            .add(timeline.getLast());
+      }
+      case Actor.Decide(long slot, String value) -> {
+        boolean isNoop = value.equals(Actor.NO_OP);
+        Caption text = new Caption("delivered: " + (isNoop ? value : "executed"), slot, "");
+        add(member, Kind.DELIVERED, "", text, new Detail(-1, "", "", isNoop ? "" : value, "", ""));
+      }
+    }
+  }
+
+  private void add(int member, Kind kind, String peer, Caption caption, Detail detail) {
+    timeline.add(
+        new TraceEvent(
+            nowNs,
+            name(member),
+            kind,
+            peer,
+            caption.slot(),
+            caption.ballot(),
+            caption.text(),
+            detail));
+  }
+}

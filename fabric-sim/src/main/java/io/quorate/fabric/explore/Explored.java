@@ -1,0 +1,118 @@
+package io.quorate.fabric.explore;
+
+import io.quorate.base.disk.StagedDirectory;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.run.RunDirectory;
+import io.quorate.fabric.trace.TimelineWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The result of an exploration. */
+public record Explored(
+    Scope scope, Explorer.Extent extent, Ending ending, @Nullable Counterexample counterexample) {
+
+  /** Why the search ended. It is also complete if it has found a shortest violation. */
+  public enum Ending {
+    COMPLETE,
+    OUT_OF_TIME,
+    OUT_OF_MEMORY
+  }
+
+  public Report report() {
+    boolean isComplete = ending == Ending.COMPLETE;
+    RunOutcome outcome =
+        counterexample != null
+            ? RunOutcome.VIOLATION
+            : isComplete ? RunOutcome.FINE : RunOutcome.UNKNOWN;
+    Line states =
+        Line.format(
+                "states",
+                "%,d of the group, %,d of single members; %.1f s, %,d MiB",
+                extent.states(),
+                extent.memberStates(),
+                extent.elapsedNs() / 1e9,
+                extent.bytes() >> 20)
+            .with("states", extent.states())
+            .with("member-states", extent.memberStates())
+            .with("elapsed-ns", extent.elapsedNs())
+            .with("memory-bytes", extent.bytes());
+    return Report.indented(
+            outcome,
+            RunLines.outcome(outcome),
+            Line.of("scope", scope.toString()).with("scope", scope.toString()),
+            states,
+            Line.field("ending", word(ending).replace(' ', '-')).with("depth", extent.depth()))
+        .plus(counterexample == null ? List.of(verdict()) : violation(counterexample));
+  }
+
+  private static String word(Ending ending) {
+    return ending.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  private Line verdict() {
+    return Line.of(
+        "verdict",
+        ending == Ending.COMPLETE
+            ? "no violation in any run of this scope"
+            : "unknown, %s; no violation in any run of up to %s"
+                .formatted(word(ending), Line.counted(extent.depth(), "step")));
+  }
+
+  private List<Line> violation(Counterexample found) {
+    Violation broken = found.violation();
+    String others = ending == Ending.COMPLETE ? "none is shorter" : "a shorter one may exist";
+    return List.of(
+        RunLines.violations(List.of(broken.invariant() + ": " + broken.what()))
+            .with(
+                "violations",
+                List.of(
+                    Line.object(
+                        "invariant",
+                        broken.invariant(),
+                        "time-ns",
+                        broken.timeNs(),
+                        "what",
+                        broken.what()))),
+        Line.of("run", Line.counted(found.steps(), "step") + " after the start; " + others)
+            .with("steps", found.steps())
+            .with("end-ns", broken.timeNs()));
+  }
+
+  /**
+   * Saves the counterexample as a run directory, under the first free name of {@code wanted},
+   * {@code wanted-2} and so on, and returns that.
+   *
+   * @throws BadFile if it cannot be written
+   */
+  public Path save(Path wanted) {
+    Counterexample found = Objects.requireNonNull(counterexample);
+    try {
+      StagedDirectory draft = StagedDirectory.reserve(wanted.toAbsolutePath().normalize());
+      try {
+        draft.write("fabric.yaml", found.fabric());
+        try (TimelineWriter timeline = TimelineWriter.create(draft.file(RunDirectory.TIMELINE))) {
+          found.timeline().forEach(timeline::log);
+        }
+        draft.write("summary.txt", report().text());
+        draft.write("summary.json", report().json());
+        draft.moveTo(draft.place());
+        return wanted.resolveSibling(draft.place().getFileName());
+      } finally {
+        draft.discard();
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw BadFile.whole(
+          wanted.toString(), "cannot be written: " + e.getMessage(), "choose a writable directory");
+    }
+  }
+}
