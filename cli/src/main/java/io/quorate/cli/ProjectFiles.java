@@ -1,11 +1,13 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,6 +51,34 @@ final class ProjectFiles {
 
   TextFile faults(String name) {
     return read(name, "faults/").text();
+  }
+
+  /**
+   * The files that a name with {@code *} or {@code ?} in its last part matches, here or else in the
+   * project's directory, in alphabetical order; any other name as it is.
+   *
+   * @throws BadFile if none matches
+   */
+  List<String> matching(String name) {
+    int start = name.lastIndexOf('/') + 1;
+    String pattern = name.substring(start);
+    if (!pattern.matches("[^\\[{\\\\]*[*?][^\\[{\\\\]*") || Files.exists(path(name))) {
+      return List.of(name);
+    }
+    String folder = name.substring(0, start);
+    Path here = path(folder + ".");
+    List<String> found = new ArrayList<>();
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(
+            home == null || Files.exists(here) ? here : home.resolve(here), pattern)) {
+      files.forEach(file -> found.add(folder + file.getFileName()));
+    } catch (IOException e) {
+      throw BadFile.whole(name, "cannot be listed: " + FileErrors.of(here, e), "check the folder");
+    }
+    if (found.isEmpty()) {
+      throw BadFile.whole(name, "matches no file", "check the pattern");
+    }
+    return found.stream().sorted().toList();
   }
 
   private Found read(String name, String... folders) {

@@ -20,10 +20,14 @@ import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ServiceSource;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -221,6 +225,27 @@ final class ScenarioOptions {
                   Units.time(late.getFirst().atNs()),
                   Units.time(durationNs)));
     }
+  }
+
+  /** These options as a command line that means the same in any working directory. */
+  List<String> words() {
+    List<String> words = new ArrayList<>();
+    words.add("--workload=" + workload);
+    if (givenDurationNs != null) {
+      words.add("--duration=" + givenDurationNs + "ns");
+    }
+    words.add("--budget=" + budgetNs + "ns");
+    if (service != null) {
+      int end = service.lastIndexOf(':');
+      words.add(
+          Stream.of(service.substring(0, end).split(":"))
+              .map(entry -> Path.of(entry).toAbsolutePath().toString())
+              .collect(Collectors.joining(":", "--service=", service.substring(end))));
+    }
+    if (model != null) {
+      words.add("--model=" + model);
+    }
+    return words;
   }
 
   /** The options that are not at their defaults, each with a space before it. */

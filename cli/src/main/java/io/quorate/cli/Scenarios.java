@@ -14,6 +14,11 @@ record Scenarios(
 
   /** The command that runs the scenario of a seed. */
   String command(Console console, long seed) {
+    return command(console, fabricName, seed, faultsName, settings);
+  }
+
+  static String command(
+      Console console, String fabricName, long seed, String faultsName, String settings) {
     return ShellText.word(console.command())
         + " run "
         + ShellText.word(fabricName)

@@ -1,18 +1,22 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.campaign.RemoteSoak;
+import io.quorate.fabric.campaign.SavedSoak;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
+import io.quorate.fabric.campaign.SoakPart;
 import io.quorate.fabric.campaign.SoakProgress;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.campaign.SoakSummary;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.run.RunResult;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -30,12 +34,10 @@ import picocli.CommandLine.TypeConversionException;
       "  ./quorate soak --seeds 0..2000",
       "  ./quorate soak fabrics/leaf-spine-five.yaml --seeds 0..2000 --jobs 8",
       "  ./quorate soak fabrics/*.yaml --seeds 0..20000 --for 30min",
+      "  ./quorate soak 'fabrics/*.yaml' --seeds 0..10000000 --spark spark://HOST:7077",
       "  ./quorate soak fabrics/wan-three.yaml --seeds 0..99 --workload kv:keys=1 --json"
     })
 final class SoakVerb implements Callable<Integer> {
-
-  /** How long the report of an interrupted campaign is waited for. */
-  private static final int REPORT_S_MAX = 10;
 
   private static final int BAR_CELLS = 30;
   private static final double NS_PER_S = 1e9;
@@ -47,7 +49,7 @@ final class SoakVerb implements Callable<Integer> {
       arity = "0..*",
       paramLabel = "FABRIC",
       description =
-          "Fabric files (docs/fabric-file.md), one after the other. Default: fabrics/wan-three.yaml.")
+          "Fabric files (docs/fabric-file.md) or patterns like 'fabrics/*.yaml', one after the other. Default: fabrics/wan-three.yaml.")
   private List<String> fabricNames = List.of(DemoVerb.FABRIC);
 
   @Option(
@@ -84,10 +86,20 @@ final class SoakVerb implements Callable<Integer> {
           "Keep the group's settings, the load and the duration as written. With random faults they are otherwise random too.")
   private boolean asWritten;
 
+  @Option(
+      names = "--spark",
+      paramLabel = "URL",
+      description =
+          "Run the seeds on the Apache Spark cluster with this master, like spark://HOST:7077, and"
+              + " save a failed run under runs/ (docs/campaigns.md). Default: on this machine.")
+  private @Nullable String master;
+
   @Mixin private ScenarioOptions options = new ScenarioOptions();
 
   @Option(names = "--json", description = "Print the report as JSON, without progress.")
   private boolean json;
+
+  private @Nullable SparkDriver cluster;
 
   SoakVerb(Console console) {
     this.console = console;
@@ -101,17 +113,13 @@ final class SoakVerb implements Callable<Integer> {
     // Checks all fabrics before the first run.
     List<Scenarios> fabrics =
         fabricNames.stream()
+            .flatMap(name -> new ProjectFiles(console.home()).matching(name).stream())
             .map(name -> options.read(console, name, faultsName, !asWritten))
             .toList();
-    // Interrupted, the campaign ends soon, and the process waits for its report.
-    Thread here = Thread.currentThread();
-    CountDownLatch printed = new CountDownLatch(1);
-    ShutdownWork interruption = new ShutdownWork(() -> end(here, printed));
-    try {
+    try (ReportOnInterrupt _ = new ReportOnInterrupt();
+        SparkDriver driver = master == null ? null : SparkDriver.start(console, master)) {
+      cluster = driver;
       return soak(fabrics);
-    } finally {
-      interruption.close();
-      printed.countDown();
     }
   }
 
@@ -123,12 +131,13 @@ final class SoakVerb implements Callable<Integer> {
       Scenarios scenarios = fabrics.get(done);
       long leftNs = limitNs - (System.nanoTime() - beganNs);
       boolean limited = limitNs != Soak.UNLIMITED;
-      SoakReport report =
-          run(scenarios, limited ? leftNs / (fabrics.size() - done) : Soak.UNLIMITED);
-      Report summary = SoakSummary.of(report, seed -> scenarios.command(console, seed));
-      Line heading = Line.of("fabric", fabricNames.get(done)).when(fabrics.size() > 1);
-      Report titled = Report.indented(summary.outcome(), heading).plus(summary.lines());
-      exitCode = ExitCode.worse(exitCode, console.print(titled, json));
+      SoakTask task = SoakTask.of(console, scenarios, !asWritten, options);
+      SoakPart part =
+          run(scenarios, task, limited ? leftNs / (fabrics.size() - done) : Soak.UNLIMITED);
+      SavedSoak saved = task.saved(scenarios, part);
+      Report report =
+          report(console, saved, fabrics.size() > 1).plus(Line.field(SavedSoak.KEY, saved));
+      exitCode = ExitCode.worse(exitCode, console.print(report.plus(keep(scenarios, part)), json));
       if (Thread.currentThread().isInterrupted()) {
         return exitCode;
       }
@@ -136,29 +145,38 @@ final class SoakVerb implements Callable<Integer> {
     return exitCode;
   }
 
-  private static void end(Thread campaign, CountDownLatch printed) {
-    campaign.interrupt();
-    try {
-      boolean inTime = printed.await(REPORT_S_MAX, TimeUnit.SECONDS);
-      assert inTime : "the report was printed";
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  /** The report of one fabric, which is named if there are several. */
+  static Report report(Console console, SavedSoak soak, boolean isOneOfSeveral) {
+    Report summary =
+        SoakSummary.of(
+            soak.part().report(),
+            seed -> Scenarios.command(console, soak.fabric(), seed, soak.faults(), soak.options()));
+    Line heading = Line.of("fabric", soak.fabric()).when(isOneOfSeveral);
+    return Report.indented(summary.outcome(), heading).plus(summary.lines());
+  }
+
+  private SoakPart run(Scenarios scenarios, SoakTask task, long forNs) {
+    try (StatusLine line = new StatusLine(console)) {
+      SoakProgress progress = json ? _ -> {} : status -> line.offer(() -> text(status));
+      return cluster == null
+          ? SoakPart.run(scenarios.bySeed(), seeds, jobs, options.budget(), forNs, progress)
+          : RemoteSoak.run(cluster.workersFor(task), seeds, forNs, progress);
     }
   }
 
-  private SoakReport run(Scenarios scenarios, long forNs) {
-    if (json) {
-      return Soak.run(scenarios.bySeed(), seeds, jobs, options.budget(), forNs, status -> {});
+  /** A worker's failure is run again here, which is cheaper than to send its files. */
+  private List<Line> keep(Scenarios scenarios, SoakPart part) {
+    SoakReport.Failure failure = part.failure();
+    if (cluster == null || failure == null) {
+      return List.of();
     }
-    try (StatusLine line = new StatusLine(console)) {
-      return Soak.run(
-          scenarios.bySeed(),
-          seeds,
-          jobs,
-          options.budget(),
-          forNs,
-          status -> line.offer(() -> text(status)));
+    SimulatedRuns.Saved saved =
+        new SimulatedRuns(console, options.budget())
+            .runNumbered(scenarios.bySeed().apply(failure.seed()), !json);
+    if (saved.result().outcome() != RunResult.Outcome.VIOLATION) {
+      console.complain("warning: seed " + failure.seed() + " failed on a worker, but not here");
     }
+    return List.of(RunLines.directory(saved.place()).with("directory", saved.place().toString()));
   }
 
   private static String text(SoakProgress.Status status) {

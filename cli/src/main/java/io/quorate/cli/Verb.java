@@ -27,6 +27,8 @@ enum Verb {
   STORE("Run a member of a key-value store that etcd's clients can use."),
   CONTROL("Run a network controller for Open vSwitch, with OpenStack Neutron's API."),
   SOAK("Run fabrics with many seeds, each with its own faults, until one fails."),
+  MERGE("Merge the reports of campaigns that ran different seeds."),
+  EXPLORE("Try every order of events of a small group of replicas."),
   LIVE("Build, run, break and remove a fabric on real Open vSwitch."),
   DOCTOR("Check that this machine can run live fabrics, and suggest fixes."),
   ATTACH("Attach to a running Mininet, order its packets, and clean up afterwards."),
@@ -69,6 +71,8 @@ enum Verb {
           case STORE -> StoreVerb.commandLine(console);
           case CONTROL -> ControlVerb.commandLine(console);
           case SOAK -> new CommandLine(new SoakVerb(console));
+          case MERGE -> new CommandLine(new MergeVerb(console));
+          case EXPLORE -> new CommandLine(new ExploreVerb(console));
           case LIVE -> LiveVerb.commandLine(console);
           case DOCTOR -> new CommandLine(new DoctorVerb(console));
           case ATTACH -> new CommandLine(new AttachVerb(console));

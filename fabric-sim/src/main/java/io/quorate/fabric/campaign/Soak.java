@@ -98,6 +98,16 @@ public final class Soak {
       Budget budget,
       long limitNs,
       SoakProgress progress) {
+    return part(scenarios, seeds, jobs, budget, limitNs, progress).report();
+  }
+
+  static SoakPart part(
+      LongFunction<Scenario> scenarios,
+      SeedRange seeds,
+      int jobs,
+      Budget budget,
+      long limitNs,
+      SoakProgress progress) {
     Soak soak = new Soak(scenarios, seeds, jobs, budget, limitNs, progress);
     ExecutorService pool = Executors.newFixedThreadPool(jobs);
     try {
@@ -109,7 +119,7 @@ public final class Soak {
     } finally {
       pool.shutdownNow();
     }
-    return soak.tally.report(seeds, System.nanoTime() - soak.startNs);
+    return soak.tally.part(seeds, System.nanoTime() - soak.startNs);
   }
 
   private void runAll(ExecutorService pool) throws InterruptedException {

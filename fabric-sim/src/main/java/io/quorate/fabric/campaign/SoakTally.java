@@ -3,10 +3,13 @@ package io.quorate.fabric.campaign;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult.Outcome;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /** Sums up runs in the order of their seeds. */
@@ -56,9 +59,53 @@ final class SoakTally {
     }
   }
 
+  /** Adds seeds that are higher than all so far. */
+  void add(SoakPart part) {
+    assert failure == null : "nothing counts after the first failure";
+    done += part.done();
+    sum(outcomes, part.outcomes());
+    sum(totals, part.totals());
+    sum(faults, part.faults());
+    sum(probes, part.probes());
+    part.failOvers()
+        .forEach((ns, count) -> failOversNs.recordValueWithCount(Long.parseLong(ns), count));
+    part.unknown().stream()
+        .limit(SoakReport.UNKNOWN_LISTED_MAX - unknown.size())
+        .forEach(unknown::add);
+    if (part.slowestNs() > slowestNs) {
+      slowestNs = part.slowestNs();
+      slowestSeed = part.slowestSeed();
+    }
+    failure = part.failure();
+  }
+
+  private static <K> void sum(Map<K, Long> sums, Map<K, Long> more) {
+    more.forEach((key, count) -> sums.merge(key, count, Long::sum));
+  }
+
   /** True once a run has failed. */
   boolean hasFailed() {
     return failure != null;
+  }
+
+  SoakPart part(SeedRange seeds, long elapsedNs) {
+    Map<String, Long> failOvers = new LinkedHashMap<>();
+    for (HistogramIterationValue each : failOversNs.recordedValues()) {
+      failOvers.put(Long.toString(each.getValueIteratedTo()), each.getCountAtValueIteratedTo());
+    }
+    return new SoakPart(
+        seeds,
+        done,
+        outcomes,
+        unknown,
+        totals,
+        faults,
+        probes,
+        failOvers,
+        failure,
+        elapsedNs,
+        slowestSeed,
+        slowestNs);
   }
 
   SoakReport report(SeedRange seeds, long elapsedNs) {
