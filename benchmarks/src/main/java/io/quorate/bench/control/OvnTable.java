@@ -1,6 +1,5 @@
 package io.quorate.bench.control;
 
-import io.quorate.base.disk.FileTrees;
 import io.quorate.bench.Samples;
 import io.quorate.bench.control.Cloud.Vm;
 import io.quorate.ovs.lab.LabHost;
@@ -71,13 +70,9 @@ public final class OvnTable {
 
   private static double[] measure(Function<SwitchLab, NetworkController> contender, Cloud cloud) {
     Path folder = Path.of("/var/tmp", "quorate-ovn-" + ProcessHandle.current().pid());
-    try {
-      try (SwitchLab lab = SwitchLab.up(folder, 2, true);
-          NetworkController controller = contender.apply(lab)) {
-        return new OvnTable(lab, controller).measure(cloud);
-      } finally {
-        FileTrees.delete(folder);
-      }
+    try (SwitchLab lab = SwitchLab.up(folder, 2, true);
+        NetworkController controller = contender.apply(lab)) {
+      return new OvnTable(lab, controller).measure(cloud);
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(e);
     }

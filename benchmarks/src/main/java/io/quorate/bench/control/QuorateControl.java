@@ -5,6 +5,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.bench.control.Cloud.Vm;
 import io.quorate.ovs.join.JoinOptions;
 import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,7 +39,7 @@ final class QuorateControl implements NetworkController {
   }
 
   private void launch(String name, List<String> dialled) throws IOException, InterruptedException {
-    Path folder = lab.group().directory();
+    Path folder = Files.createDirectories(RunFile.CONTROLLER.in(lab.group().directory()));
     Path file =
         Files.writeString(
             folder.resolve(name + ".yaml"),

@@ -225,15 +225,16 @@ final class Committer {
   }
 
   void tick() {
-    long nowNs = loop.nowNs();
+    waiting.forEach(PendingTransaction::tick);
     List<PendingTransaction<?>> overdue =
-        waiting.stream().filter(each -> each.isOverdue(nowNs)).toList();
-    waiting.removeIf(each -> each.isOverdue(nowNs));
+        waiting.stream().filter(PendingTransaction::isOverdue).toList();
+    waiting.removeIf(PendingTransaction::isOverdue);
     overdue.forEach(request -> request.fail(false));
     Round sent = round;
     if (sent != null) {
+      sent.requests.forEach(PendingTransaction::tick);
       sent.requests.stream()
-          .filter(request -> request.isOverdue(nowNs))
+          .filter(PendingTransaction::isOverdue)
           .forEach(request -> request.fail(sent.writes()));
       if (++sent.unansweredTicks > UNANSWERED_TICKS_MAX) {
         send(sent);

@@ -146,7 +146,7 @@ public final class ControlCore {
    * TooLargeException}, or after ten seconds with {@link StoreUnavailableException}.
    */
   public <T> CompletableFuture<T> transact(Function<Edit, T> transaction) {
-    PendingTransaction<T> request = PendingTransaction.linearizable(transaction, loop.nowNs());
+    PendingTransaction<T> request = PendingTransaction.linearizable(transaction);
     if (failure.isDone()) {
       request.fail(false);
       return request.result();

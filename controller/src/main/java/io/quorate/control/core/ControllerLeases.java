@@ -23,6 +23,7 @@ final class ControllerLeases {
 
   private static final int LEASE_TICKS = 5;
   private static final int OVERDUE_TICKS = 2;
+  private static final int PORTS_PER_GRACE_TICK = 250;
 
   /** Long enough for a switch to find another controller, or one that has restarted. */
   private static final int LOST_TICKS = 15;
@@ -126,7 +127,7 @@ final class ControllerLeases {
   void sweep(Edit edit) {
     silentTicks.forEach(
         (key, ticks) -> {
-          if (ticks >= LEASE_TICKS) {
+          if (ticks >= LEASE_TICKS && ticks >= LEASE_TICKS + graceTicks(key, edit)) {
             edit.remove(key);
           }
         });
@@ -142,6 +143,21 @@ final class ControllerLeases {
             edit.find(SwitchRecord.class, key).ifPresent(known -> edit.put(key, known.asLost()));
           }
         });
+  }
+
+  /**
+   * A controller has no heartbeat while it computes a switch's tables from nothing. If that cost it
+   * the lease, a large switch would pass from one controller to the next for ever.
+   */
+  private static int graceTicks(String controllerKey, RecordSet records) {
+    boolean isComputing =
+        records.under(Ownership.PREFIX).values().stream()
+            .map(json -> RecordSet.parse(Ownership.class, json))
+            .anyMatch(
+                owner ->
+                    !owner.synced()
+                        && ControllerRecord.key(owner.controller()).equals(controllerKey));
+    return isComputing ? records.under("ports/").size() / PORTS_PER_GRACE_TICK : 0;
   }
 
   private boolean isAlive(Ownership owner, RecordSet records) {

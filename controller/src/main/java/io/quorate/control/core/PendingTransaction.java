@@ -1,32 +1,32 @@
 package io.quorate.control.core;
 
 import io.quorate.control.records.Edit;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** A transaction that waits for its turn. */
 final class PendingTransaction<T> {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  /** Ticks, not time: while the controller computes large tables, the store is not to blame. */
+  private static final long PATIENCE_TICKS = 10;
 
   private final Function<Edit, T> transaction;
   private final CompletableFuture<T> result = new CompletableFuture<>();
-  private final long deadlineNs;
+  private long ticksLeft;
   private Runnable answer = () -> {};
 
   /** False once the mirror is known to have all that was committed before the request came. */
   private boolean mayBeStale;
 
-  private PendingTransaction(Function<Edit, T> transaction, long deadlineNs, boolean mayBeStale) {
+  private PendingTransaction(Function<Edit, T> transaction, long ticksLeft, boolean mayBeStale) {
     this.transaction = transaction;
-    this.deadlineNs = deadlineNs;
+    this.ticksLeft = ticksLeft;
     this.mayBeStale = mayBeStale;
   }
 
   /** A client's, whose answer is linearizable even if it writes nothing. */
-  static <T> PendingTransaction<T> linearizable(Function<Edit, T> transaction, long nowNs) {
-    return new PendingTransaction<>(transaction, nowNs + PATIENCE.toNanos(), true);
+  static <T> PendingTransaction<T> linearizable(Function<Edit, T> transaction) {
+    return new PendingTransaction<>(transaction, PATIENCE_TICKS, true);
   }
 
   /** One of the controller's own, which it repeats when the records change. It never times out. */
@@ -64,8 +64,12 @@ final class PendingTransaction<T> {
     answer.run();
   }
 
-  boolean isOverdue(long nowNs) {
-    return nowNs >= deadlineNs;
+  void tick() {
+    ticksLeft--;
+  }
+
+  boolean isOverdue() {
+    return ticksLeft < 0;
   }
 
   void fail(boolean mayHaveHappened) {

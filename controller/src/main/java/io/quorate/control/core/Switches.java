@@ -174,8 +174,7 @@ final class Switches implements AppRunner.Effects {
                 }
               }
               return true;
-            },
-            parts.loop().nowNs());
+            });
     parts
         .loop()
         .await(

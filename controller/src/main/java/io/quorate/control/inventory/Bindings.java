@@ -82,7 +82,7 @@ public final class Bindings implements ControlModule {
     } else if (key.startsWith(InterfaceRecord.PREFIX)) {
       ports.addAll(edit.ids(Binding.BY_INTERFACE, key.substring(InterfaceRecord.PREFIX.length())));
       values.forEach(json -> ports.addAll(askedFor(edit, json)));
-    } else if (key.startsWith(SwitchRecord.PREFIX)) {
+    } else if (key.startsWith(SwitchRecord.PREFIX) && before != null) {
       String name = key.substring(SwitchRecord.PREFIX.length());
       edit.under(InterfaceRecord.prefix(name))
           .values()

@@ -79,6 +79,24 @@ final class SwitchOwnersTest {
   }
 
   @Test
+  void aControllerThatComputesLargeTablesKeepsItsLeaseLonger() {
+    for (int i = 0; i < 1_000; i++) {
+      var _ = one.put("ports/n" + i, "name", "");
+    }
+    Member two = rig.start("two");
+    new RigSwitch("s3").connect(two);
+    while (!rig.values.containsKey("owners/s3")) {
+      rig.run(Duration.ofNanos(100_000));
+    }
+    two.isCutOff = true;
+
+    rig.runSeconds(8);
+    assertThat(rig.values).containsKey("owners/s3");
+    rig.runSeconds(3);
+    assertThat(rig.values).doesNotContainKey("owners/s3");
+  }
+
+  @Test
   void noLeaseEndsWhileTheStoreIsDown() {
     Member two = rig.start("two");
     s1.connect(two);
