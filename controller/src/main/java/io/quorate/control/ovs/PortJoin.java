@@ -57,7 +57,10 @@ final class PortJoin {
     }
     if (now != null && now.bridge().equals(identity.bridge()) && !name.equals(now.bridge())) {
       byName.put(name, now);
-      byNumber.put(number(now), now);
+      OvsdbInterface displaced = byNumber.put(number(now), now);
+      if (displaced != null) {
+        join(displaced, changes);
+      }
       join(now, changes);
     } else if (records.remove(name) != null) {
       changes.changed(name, null);
@@ -75,7 +78,10 @@ final class PortJoin {
     String error =
         listed.error().isEmpty() ? DeviceRepair.problem(identity, listed) : listed.error();
     Optional<SwitchPort> port =
-        ports.apply(number(listed)).filter(each -> error.isEmpty() && isNamed(each, listed.name()));
+        ports
+            .apply(number(listed))
+            .filter(_ -> listed.equals(byNumber.get(number(listed))))
+            .filter(each -> error.isEmpty() && isNamed(each, listed.name()));
     InterfaceRecord now =
         new InterfaceRecord(
             identity.name(),

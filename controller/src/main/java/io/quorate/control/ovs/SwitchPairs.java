@@ -94,6 +94,18 @@ final class SwitchPairs {
     if (!identity.obstacle().isEmpty()) {
       return Optional.of("the switch at " + database.host + " " + identity.obstacle());
     }
+    for (DatabaseSide other : databases) {
+      SwitchIdentity rival = other.identity();
+      // Their OpenFlow connections could not be told apart.
+      if (other.host.equals(database.host)
+          && !rival.name().equals(identity.name())
+          && !rival.datapathId().isEmpty()
+          && rival.datapathId().equals(identity.datapathId())) {
+        return Optional.of(
+            "switch %s is ignored, because %s at %s has its datapath id too; run quorate control join there"
+                .formatted(identity.name(), rival.name(), other.host));
+      }
+    }
     return namesake(database)
         .map(
             other ->

@@ -143,9 +143,22 @@ final class TableChannel {
         () ->
             bridge.generation().orElse(0) == generation
                 && FlowSync.diff(
-                        readTables(), reporting(desired), Scope.everything(), OpenFlowVersion.V13)
+                        readTables(), reporting(desired), unlearned(desired), OpenFlowVersion.V13)
                     .stream()
                     .allMatch(TableChannel::isExpiry));
+  }
+
+  /** Everything but the flows that the switch has learned by these entries. */
+  private static Scope unlearned(Entries desired) {
+    Set<Long> cookies = new HashSet<>();
+    for (Flow flow : desired.flows()) {
+      for (Action action : flow.actions()) {
+        if (action instanceof Action.Learn learn) {
+          cookies.add(learn.template().cookie());
+        }
+      }
+    }
+    return Scope.of(cookie -> !cookies.contains(cookie), _ -> true, _ -> true);
   }
 
   private static boolean isExpiry(Change change) {
@@ -204,7 +217,11 @@ final class TableChannel {
   void send(int inPort, List<Action> actions, byte[] frame) {
     if (thread.getQueue().size() < FRAMES_WAITING_MAX) {
       var out = new OpenFlowSwitch.FrameOut(inPort, SwitchAction.of(actions), Bytes.of(frame));
-      var _ = call(() -> bridge.packetsOut(List.of(out)));
+      var _ =
+          run(
+              () -> {
+                var _ = bridge.packetsOut(List.of(out));
+              });
     }
   }
 
