@@ -202,7 +202,7 @@ final class ApiCalls {
     ControllerMachine controller = pick(random, controllers);
     String json = body == null ? "" : JsonText.write(body);
     scope.count(Figure.API_REQUESTS);
-    scope.note(controller.name, () -> "gets " + method + " " + path + " " + json);
+    scope.note(controller.name, () -> ("gets " + method + " " + path + " " + json).strip());
     pending++;
     controller.request(
         method,

@@ -113,8 +113,8 @@ final class ControlFaults {
       boolean isSupported =
           switch (timed.fault()) {
             case Fault.Crash _, Fault.Reboot _, Fault.Pause _, Fault.ClockRate _ -> true;
-            case Fault.FlowWipe _, Fault.ControllerCut _, Fault.Partition _, Fault.HandOver _ ->
-                true;
+            case Fault.FlowWipe _, Fault.ControllerCut _, Fault.Partition _ -> true;
+            case Fault.HandOver(String to) -> store.contains(to);
             case Fault.DiskFull _, Fault.SlowDisk _, Fault.LogTorn _, Fault.DiskLost _ -> true;
             case Fault.ControllerDelay delay -> !store.contains(delay.node());
             // Ethernet drops a damaged frame, whereas this fault delivers it.

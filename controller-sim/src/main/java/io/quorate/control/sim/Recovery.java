@@ -51,7 +51,9 @@ final class Recovery {
     if (difference == null) {
       tryPaths();
     } else if (scope.nowNs() < deadlineNs) {
-      scope.simulator.after(POLL_NS, this::poll);
+      // Computing all flows is costly, so the pauses double.
+      long waitedNs = PATIENCE_NS - (deadlineNs - scope.nowNs());
+      scope.simulator.after(Math.min(waitedNs, deadlineNs - scope.nowNs()), this::poll);
     } else {
       String late = Units.time(PATIENCE_NS);
       scope.violated(difference.invariant, "%s after healing, %s", late, difference.what);

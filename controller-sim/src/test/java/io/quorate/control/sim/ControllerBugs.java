@@ -57,11 +57,11 @@ final class ControllerBugs {
               ControlInvariant.CHANGES_KEPT,
               0),
           new Case(
-              named("same-generation", "A new owner asks for its role with the old generation.")
+              named("any-owner-will-do", "A controller drives a switch that another one owns.")
                   .in(
                       SESSION,
-                      "Counter.raise(edit, Counter.GENERATION, seen)",
-                      "Math.max(1, seen)"),
+                      "Optional<Ownership> own = ownIn(parts.stored());",
+                      "Optional<Ownership> own = parts.stored().find(Ownership.class, Ownership.key(name));"),
               ControlInvariant.OWNERS_FENCED,
               0),
           new Case(
@@ -77,18 +77,20 @@ final class ControllerBugs {
               named("leftovers-stay", "A new owner adds its flows, and deletes none.")
                   .in(SESSION, "since(name, installed)", "since(name, Entries.NONE)"),
               ControlInvariant.FLOWS_MATCH,
-              0),
+              2),
           new Case(
               named("deletions-missed", "After a compaction, deleted records stay in the copy.")
                   .in("control/core/Mirror", "gone.forEach(key -> set(key, null));", ""),
-              ControlInvariant.FLOWS_MATCH,
+              ControlInvariant.CHANGES_KEPT,
               0),
           new Case(
-              named("active-too-soon", "A port is active before the switch confirms its flows.")
+              named(
+                      "active-when-bound",
+                      "A port counts as installed as soon as it has an interface.")
                   .in(
-                      SESSION,
-                      "await(lastUpdate, _ -> { report.confirm(bindings);",
-                      "await(CompletableFuture.completedFuture(1), _ -> { report.confirm(bindings);"),
+                      "control/inventory/Bindings",
+                      "best.ifaceId(), 0)",
+                      "best.ifaceId(), best.ofport())"),
               ControlInvariant.STATUS_TRUE,
               0),
           new Case(
@@ -98,7 +100,7 @@ final class ControllerBugs {
                       "INBOUND.is(direction.equals(\"ingress\") ? 1 : 0)",
                       "direction.equals(\"ingress\") ? INBOUND.is(1) : \"\""),
               ControlInvariant.REACHABILITY,
-              0));
+              1));
 
   private ControllerBugs() {}
 }

@@ -8,6 +8,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
+import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Figure;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs of the shipped controller pass, repeat, and exercise what they claim to check. */
 final class SimulatedControllerTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 3);
+  private static final int SEEDS = Integer.getInteger("seeds", 5);
 
   /** For the first seed: what so few drawn schedules may miss. */
   private static final String LONG_FAULTS =
@@ -60,6 +61,16 @@ final class SimulatedControllerTest {
         Scenario.drawn(ControllerTrial.FABRIC, Workload.DEFAULT, 1, 5 * RunScope.SECOND);
 
     assertThat(ControllerTrial.run(scenario).digestText()).isEqualTo("cc512a5d13294932");
+  }
+
+  @Test
+  void drawnFaultsCanBeWrittenAndReadAgain() {
+    for (long seed = 0; seed < 30; seed++) {
+      FaultSchedule drawn = ControllerTrial.drawn(seed).faults();
+
+      assertThat(TestFabrics.faults(FaultFile.write(drawn), ControllerTrial.FABRIC))
+          .isEqualTo(drawn);
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.quorate.fabric.fault;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
@@ -70,7 +71,7 @@ final class FaultNames {
     return name;
   }
 
-  /** A switch that is in one of the groups. */
+  /** A switch that is in one of the groups; in a run of the controller, any machine. */
   String memberName(Entry entry) {
     String name = switchName(entry);
     List<String> members =
@@ -78,12 +79,16 @@ final class FaultNames {
             .flatMap(serviceFabric -> serviceFabric.group().members().stream())
             .distinct()
             .toList();
-    if (!members.contains(name)) {
+    if (!members.contains(name) && !runsController()) {
       throw entry.bad(
           Entry.quoted(name) + " is not a member of the Paxos group",
           "name one of " + String.join(", ", members));
     }
     return name;
+  }
+
+  private boolean runsController() {
+    return fabric.hasPaxos() && fabric.service().machine() == Service.Machine.CONTROLLER;
   }
 
   String link(Fields fields) {
