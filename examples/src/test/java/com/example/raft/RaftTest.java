@@ -2,14 +2,23 @@ package com.example.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.build.Rounds;
 import io.quorate.testkit.Trial;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +27,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 final class RaftTest {
   private static final int RUNS = 200;
+  private static final List<Long> STARTS = List.of(1L, 100_000L, 200_000L);
+  private static final Pattern FAILURE = Pattern.compile("failed with seed (\\d+):\\s+([^:]+):");
+  private static final Path PAGE =
+      Path.of(System.getProperty("quorate.root", "..")).resolve("docs/planted-bugs.md");
 
   @TempDir Path runs;
 
@@ -36,6 +49,50 @@ final class RaftTest {
   void aMistakeIsFound(Mistake mistake) {
     assertThatThrownBy(trial(() -> new Raft(mistake)).shrinking(Duration.ZERO)::check)
         .hasMessageContainingAll("failed with seed", "Broken rule: ");
+  }
+
+  /** Rewrites the mistake's row, which ends in the figures of the hunt. */
+  @ParameterizedTest
+  @EnumSource
+  @EnabledIfSystemProperty(named = "planted", matches = "all|raft")
+  void aMistakeIsFoundFromSeveralStarts(Mistake mistake) throws IOException {
+    List<Catch> catches = STARTS.stream().map(start -> hunt(mistake, start)).toList();
+    long median = catches.stream().map(Catch::runs).sorted().toList().get(catches.size() / 2);
+    String rules = catches.stream().map(Catch::rule).distinct().collect(Collectors.joining("; "));
+    String row =
+        "%s%d | %s | wan-three | %d |"
+            .formatted(rowStart(mistake), median, rules, catches.getFirst().seed());
+
+    System.out.println(mistake + ": " + catches.stream().map(Catch::runs).toList());
+    Files.write(
+        PAGE,
+        Files.readAllLines(PAGE).stream()
+            .map(line -> line.startsWith(rowStart(mistake)) ? row : line)
+            .toList());
+  }
+
+  private record Catch(long seed, long runs, String rule) {}
+
+  private Catch hunt(Mistake mistake, long start) {
+    Trial trial = trial(() -> new Raft(mistake)).named("from" + start).seed(start);
+    Throwable failure = catchThrowable(trial.shrinking(Duration.ZERO)::check);
+    assertThat(failure).as("%s from seed %d", mistake, start).isNotNull();
+    MatchResult found =
+        FAILURE.matcher(String.valueOf(failure.getMessage())).results().findFirst().orElseThrow();
+    long seed = Long.parseLong(found.group(1));
+    return new Catch(seed, seed - start + 1, found.group(2));
+  }
+
+  private static String rowStart(Mistake mistake) {
+    String name = mistake.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return "| `raft-%s` | %s [Source](%s) | "
+        .formatted(name, mistake.description(), mistake.source());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void thePageHasARowForTheMistake(Mistake mistake) throws IOException {
+    assertThat(Files.readString(PAGE)).contains(rowStart(mistake));
   }
 
   @Tag("long")

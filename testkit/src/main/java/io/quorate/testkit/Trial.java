@@ -184,7 +184,8 @@ public final class Trial extends TrialSettings<Trial> {
   private boolean isAllowed(TimedFault timed) {
     return switch (timed.fault()) {
       case Fault.Reconfigure _, Fault.HandOver _ -> faults && protocol == null;
-      case Fault.DiskLost _, Fault.DiskSetBack _, Fault.LogLost _ -> faults && protocol == null;
+      case Fault.DiskLost _, Fault.DiskSetBack _, Fault.DiskForeign _, Fault.LogLost _ ->
+          faults && protocol == null;
       default -> faults;
     };
   }

@@ -20,6 +20,7 @@ final class Rules {
       equal execution: all members execute, or all skip, a slot's request
       equal state: members have the same state after the same slot
       exactly once: a request is executed in only one slot
+      confirmed reads: a leader answers a read only if a quorum confirms that it led when the read arrived
       fresh reads: a read sees everything that any client saw before the read began
       handed back when earned: a backup hands back only after the preferred leader has proved stable
       hosts follow the log: a service host gets only packets that the log holds

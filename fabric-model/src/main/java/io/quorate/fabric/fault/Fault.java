@@ -423,6 +423,12 @@ public sealed interface Fault {
   record DiskSetBack(String node) implements OfSwitch {}
 
   /**
+   * The replica restarts from the disk of an earlier group with the same settings. When the fault
+   * ends, it restarts from its own.
+   */
+  record DiskForeign(String node) implements OfSwitch {}
+
+  /**
    * The data plane of all switches stops, as when {@code ovs-vswitchd} is killed: ports go down and
    * flows are lost. It restarts without flows. Replicas keep running.
    */

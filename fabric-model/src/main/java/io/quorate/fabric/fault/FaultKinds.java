@@ -46,7 +46,8 @@ public final class FaultKinds {
           new Kind("clock-jump", Fault.ClockJump.class, Fault.ClockJump::read),
           ofMember("reboot", Fault.Reboot.class, Fault.Reboot::new),
           new Kind("frames", Fault.Frames.class, FramesReader::read),
-          new Kind("messages", Fault.Messages.class, MessagesReader::read));
+          new Kind("messages", Fault.Messages.class, MessagesReader::read),
+          ofDisk("disk-foreign", Fault.DiskForeign.class, Fault.DiskForeign::new));
 
   /** The kinds that need no Paxos group. */
   static final List<String> OF_PLAIN_NETWORKS =

@@ -3,6 +3,7 @@ package io.quorate.fabric.switchprogram;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.machine.Execution;
+import io.quorate.paxos.message.Envelope;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,8 @@ final class DeliveryProgress {
   /** The next delivery to report to the program host. */
   private Position reported;
 
+  private boolean wasForeign;
+
   /**
    * @param replica gives the member's present replica
    * @param delivery sends ordered packets to the local hosts; null with state-machine delivery
@@ -66,6 +69,9 @@ final class DeliveryProgress {
 
   /** The replica has read its store. If that ends earlier than before, reports resume there. */
   void booted() {
+    // What a replica of another group has delivered says nothing about this one.
+    reported = wasForeign ? served() : reported;
+    wasForeign = isForeign() && replica.get().clusterId() != Envelope.NO_CLUSTER_ID;
     if (!isForeign()) {
       Registers.joinCluster(registers, replica.get().clusterId());
     }

@@ -9,7 +9,7 @@ import io.quorate.fabric.nemesis.Nemesis;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongFunction;
 
 /**
@@ -27,7 +27,12 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private static final int BLOCK_SEEDS = 256;
   private static final int PILOT_SEEDS = 4;
   private static final int BLOCKS_KEPT = 64;
-  private static final int TACTICS_LEAST = 5;
+  private static final int RANDOM_ONE_IN = 4;
+  private static final int TACTICS_MOST = 20;
+
+  /** Paxos is given short timeouts, so its runs need only a part of the duration. */
+  private static final int PAXOS_SHARE = 4;
+
   private static final long MS = 1_000_000;
 
   private final Fabric fabric;
@@ -35,8 +40,11 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private final long durationNs;
   private final Application application;
 
-  /** What the pilots have covered, by the seed after the last of them. Guarded by itself. */
-  private final Map<Long, Coverage> pilots = new LinkedHashMap<>();
+  /** One of the first seeds of a block, and what it and those before it have covered. */
+  private record Pilot(Scenario scenario, Coverage covered) {}
+
+  /** By seed; guarded by itself. */
+  private final SequencedMap<Long, Pilot> pilots = new LinkedHashMap<>();
 
   /**
    * @param workload if it is the default, the pace is drawn; any other is kept
@@ -55,42 +63,47 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     if (!isAimed(seed)) {
       return Knobs.drawn(fabric, workload, seed, durationNs, application);
     }
-    long first = Math.floorDiv(seed, BLOCK_SEEDS) * BLOCK_SEEDS;
-    return aimed(seed, before(first + Math.min(seed - first, PILOT_SEEDS)));
+    long place = Math.floorMod(seed, BLOCK_SEEDS);
+    return place < PILOT_SEEDS
+        ? pilot(seed).scenario()
+        : aimed(seed, pilot(seed - place + PILOT_SEEDS - 1).covered().copy());
   }
 
   private boolean isAimed(long seed) {
     return Nemesis.canAimAt(fabric)
-        && application.protocol() != null
-        && Math.floorMod(seed, 4) != 0;
+        && (Math.floorMod(seed, BLOCK_SEEDS) < PILOT_SEEDS
+            || new SeededRandom(seed).split("whether aimed").nextInt(RANDOM_ONE_IN) > 0);
   }
 
-  /** A copy of what the seeds of a block have covered that are below this one. */
-  private Coverage before(long seed) {
-    if (Math.floorMod(seed, BLOCK_SEEDS) == 0) {
-      return new Coverage();
-    }
+  /** Each pilot is steered by those before it in its block. */
+  private Pilot pilot(long seed) {
     synchronized (pilots) {
-      Coverage covered = pilots.get(seed);
-      if (covered == null) {
-        covered = before(seed - 1);
-        if (isAimed(seed - 1)) {
-          var _ = aimed(seed - 1, covered);
-        }
+      Pilot pilot = pilots.get(seed);
+      if (pilot == null) {
+        Coverage covered =
+            Math.floorMod(seed, BLOCK_SEEDS) == 0
+                ? new Coverage()
+                : pilot(seed - 1).covered().copy();
+        pilot = new Pilot(aimed(seed, covered), covered);
         if (pilots.size() == BLOCKS_KEPT * PILOT_SEEDS) {
-          pilots.clear();
+          pilots.pollFirstEntry();
         }
-        pilots.put(seed, covered);
+        pilots.put(seed, pilot);
       }
-      return covered.copy();
+      return pilot;
     }
   }
 
   private Scenario aimed(long seed, Coverage coverage) {
+    if (application.protocol() == null) {
+      Scenario calm =
+          Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, PAXOS_SHARE), application);
+      return Nemesis.aim(calm, TACTICS_MOST, coverage);
+    }
     Scenario calm =
         new Scenario(fabric, fewRequests(seed), FaultSchedule.NONE, seed, durationNs, application);
     return Nemesis.aim(
-        calm, TACTICS_LEAST << new SeededRandom(seed).split("tactics").nextInt(3), coverage);
+        calm, TACTICS_MOST >> new SeededRandom(seed).split("tactics").nextInt(2), coverage);
   }
 
   /** Keeps logs short, and yet gives a leader a request soon after it has won. */

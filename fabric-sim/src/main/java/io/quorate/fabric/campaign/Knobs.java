@@ -5,6 +5,7 @@ import io.quorate.fabric.GroupLimits;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Reads;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
@@ -37,12 +38,14 @@ public final class Knobs {
   private static final int SMALL_MTU_BYTES = 800;
 
   private static final long THINK_NS_LEAST = 250_000;
+  private static final long SLOW_THINK_NS = 10_000_000;
   private static final int THINK_SCALES = 6;
   private static final int PROCESSES_MAX = 4;
   private static final int KEYS_MAX = 6;
   private static final int SESSIONS_MAX = 16;
   private static final int CROWDED_ONE_IN = 4;
   private static final int CROWDED_SLOTS = 4;
+  private static final int CHANGING_SLOTS_MAX = 128;
   private static final int CROWD_LEAST = 6;
   private static final int LONG_VALUE_BYTES = 50;
   private static final int VALUE_SCALES = 3;
@@ -66,10 +69,49 @@ public final class Knobs {
 
   private final boolean isCrowded;
 
-  private Knobs(SeededRandom random) {
+  /** For long runs with aimed faults, each of which is to meet most limits. */
+  private final boolean isTight;
+
+  private Knobs(SeededRandom random, boolean isTight) {
     this.random = random;
     this.crowd = random.split("crowd");
-    this.isCrowded = crowd.nextInt(CROWDED_ONE_IN) == 0;
+    this.isTight = isTight;
+    this.isCrowded = isTight || crowd.nextInt(CROWDED_ONE_IN) == 0;
+  }
+
+  /** True once in so many runs, or in most tight ones. */
+  private boolean isTurned(SeededRandom stream, int oneIn) {
+    return isTight ? stream.nextInt(3) > 0 : stream.nextInt(oneIn) == 0;
+  }
+
+  /**
+   * A scenario without faults, with short timeouts and small limits. Its many clients are slow, so
+   * that a long run is cheap, and yet they come as a crowd after each outage.
+   */
+  static Scenario tight(
+      Fabric fabric, Workload workload, long seed, long durationNs, Application application) {
+    Knobs knobs = new Knobs(new SeededRandom(seed).split("knobs"), true);
+    Fabric turned = knobs.fabric(fabric, application instanceof Protocol);
+    Workload paced = workload.equals(Workload.DEFAULT) ? knobs.slowCrowd(fabric) : workload;
+    return new Scenario(turned, paced, FaultSchedule.NONE, seed, durationNs, application);
+  }
+
+  private Workload slowCrowd(Fabric fabric) {
+    SeededRandom random = this.random.split("pace");
+    Workload usual = Workload.DEFAULT;
+    boolean hasReads = fabric.group().reads().path() != Reads.Path.LOG;
+    return sized(
+        usual.withPace(
+            CROWD_LEAST / 2 + random.nextInt(CROWD_LEAST / 2 + 1),
+            hasReads ? Math.min(1, clientHosts(fabric) - 1) : 0,
+            KEYS_MAX + random.nextInt(KEYS_MAX),
+            SLOW_THINK_NS << random.nextInt(2),
+            usual.timeoutNs() / 2,
+            usual.timeoutMaxNs() / 4));
+  }
+
+  private static int clientHosts(Fabric fabric) {
+    return (int) fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
   }
 
   /**
@@ -86,7 +128,7 @@ public final class Knobs {
   public static Scenario drawn(
       Fabric fabric, Workload workload, long seed, long durationNs, Application application) {
     SeededRandom random = new SeededRandom(seed);
-    Knobs knobs = new Knobs(random.split("knobs"));
+    Knobs knobs = new Knobs(random.split("knobs"), false);
     Fabric turned = knobs.fabric(fabric, application instanceof Protocol);
     Workload paced = knobs.pace(fabric, workload);
     long lengthNs = knobs.lengthNs(durationNs);
@@ -98,8 +140,9 @@ public final class Knobs {
    * @param isShort whether requests and answers are known to fit small frames
    */
   private Fabric fabric(Fabric written, boolean isShort) {
-    boolean small = written.mtuBytes() > SMALL_MTU_BYTES && random.nextInt(3) == 0;
-    PaxosGroup group = group(written.group(), new RoundTrips(written));
+    boolean small = written.mtuBytes() > SMALL_MTU_BYTES && isTurned(random, 3);
+    boolean hasHosts = written.service().delivery() == Service.Delivery.PACKETS;
+    PaxosGroup group = group(written.group(), new RoundTrips(written), hasHosts);
     return written.with(group, small && isShort ? SMALL_MTU_BYTES : written.mtuBytes());
   }
 
@@ -107,8 +150,8 @@ public final class Knobs {
    * All intervals shrink alike, to a quarter at most, and not so far that distant members could not
    * finish an election. The retransmission interval is drawn separately.
    */
-  private PaxosGroup group(PaxosGroup written, RoundTrips far) {
-    int quarters = 1 + random.nextInt(4);
+  private PaxosGroup group(PaxosGroup written, RoundTrips far, boolean hasHosts) {
+    int quarters = 1 + random.nextInt(isTight ? 2 : 4);
     int heartbeat = quartersOf(written.heartbeatTicks(), quarters);
     int patience = Math.min(written.electionTicksMin(), far.patience(written));
     int least =
@@ -120,11 +163,25 @@ public final class Knobs {
         Math.max(least, quartersOf(written.electionTicksMax(), quarters)),
         Math.max(
             Math.min(written.retransmitTicks(), far.ticks(written)),
-            quartersOf(written.retransmitTicks(), 1 + random.nextInt(4))),
-        windowSlots(written),
+            quartersOf(written.retransmitTicks(), 1 + random.nextInt(isTight ? 2 : 4))),
+        isTight ? tightWindowSlots(written, hasHosts) : windowSlots(written),
         random.nextInt(4) == 0 ? quorums(written) : written.quorums(),
         limits(written),
         reads(written.reads(), heartbeat));
+  }
+
+  /**
+   * Service hosts are given up once their switch needs a snapshot, so they mostly get a large
+   * window. A change of the group fills its window with no-ops.
+   */
+  private int tightWindowSlots(PaxosGroup written, boolean hasHosts) {
+    boolean prefersLarge = hasHosts || written.durability() == Durability.VOLATILE;
+    if (crowd.nextInt(3) < (prefersLarge ? 1 : 2)) {
+      return CROWDED_SLOTS << crowd.nextInt(2);
+    }
+    return written.hasReserve()
+        ? Math.min(written.windowSlots(), CHANGING_SLOTS_MAX)
+        : written.windowSlots();
   }
 
   private int windowSlots(PaxosGroup written) {
@@ -164,10 +221,11 @@ public final class Knobs {
   private GroupLimits limits(PaxosGroup written) {
     SeededRandom random = this.random.split("limits");
     GroupLimits limits = written.limits();
-    if (random.nextInt(4) == 0 && written.reads().path() == Reads.Path.LOG) {
-      limits = limits.withSessionsMax(1 + random.nextInt(SESSIONS_MAX));
+    if (isTurned(random, 4) && written.reads().path() == Reads.Path.LOG) {
+      limits =
+          limits.withSessionsMax(1 + random.nextInt(isTight ? SESSIONS_MAX / 2 : SESSIONS_MAX));
     }
-    return random.nextInt(4) == 0
+    return random.nextInt(isTight ? 2 : 4) == 0
         ? limits.withPipeline(
             1 << random.nextInt(IN_FLIGHT_SCALES), 1 << random.nextInt(BATCH_SCALES))
         : limits;
@@ -223,9 +281,9 @@ public final class Knobs {
     SeededRandom random = this.random.split("sessions");
     Workload shared =
         random.nextInt(2) == 0 ? paced : paced.withSharing(paced.processesPerClient());
-    return random.nextInt(4) > 0
-        ? shared
-        : shared.withLongValues(LONG_VALUE_BYTES << random.nextInt(VALUE_SCALES));
+    return isTurned(random, 4)
+        ? shared.withLongValues(LONG_VALUE_BYTES << random.nextInt(VALUE_SCALES))
+        : shared;
   }
 
   /**
@@ -234,9 +292,9 @@ public final class Knobs {
    */
   private int readers(Fabric fabric) {
     SeededRandom random = this.random.split("readers");
-    long hosts = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
+    int hosts = clientHosts(fabric);
     int more = fabric.group().reads().path() == Reads.Path.LOG ? 2 : 4;
-    return random.nextInt(more) == 0 || hosts < 2 ? 0 : 1 + random.nextInt((int) hosts - 1);
+    return random.nextInt(more) == 0 || hosts < 2 ? 0 : 1 + random.nextInt(hosts - 1);
   }
 
   private long lengthNs(long mostNs) {

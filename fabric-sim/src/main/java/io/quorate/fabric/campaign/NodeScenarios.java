@@ -35,13 +35,14 @@ public final class NodeScenarios {
   private static final int CLIENTS_MAX = 6;
   private static final int LENGTH_SCALES = 4;
   private static final int CHANGES_ONE_IN = 3;
+  private static final int EMPTY_FOUNDER_ONE_IN = 4;
 
   /** The tick of the shipped fabrics, so that the times in their fault files mean the same here. */
   private static final long TICK_NS = 1_000_000;
 
   private static final int ELECTION_TICKS = 50;
 
-  /** Faults begin this late, when the group exists and the first node leads it. */
+  /** Most faults begin this late, when the group exists and the first node leads it. */
   public static final long START_NS = 50 * TICK_NS;
 
   private static final long LATENCY_NS_LEAST = 10_000;
@@ -117,7 +118,7 @@ public final class NodeScenarios {
     return START_NS + (longestNs >> halvings);
   }
 
-  /** Some runs have spare nodes and changes of members; the others may lose a disk. */
+  /** Some runs have spare nodes and changes of members. */
   public Scenario drawn(long seed) {
     Fabric fabric = random(seed, "changes").nextInt(CHANGES_ONE_IN) == 0 ? changing : fixed;
     boolean disksHang = random(seed, "hangs").nextBoolean();
@@ -127,7 +128,27 @@ public final class NodeScenarios {
             .map(each -> disksHang ? each.with(hanging(each.fault())) : each)
             .filter(each -> appliesToNodes(each.fault()))
             .toList();
-    return scenario(seed, fabric, FaultSchedule.keeping(faults), endNs(seed));
+    List<TimedFault> all = Stream.concat(emptyFounder(seed, faults), faults.stream()).toList();
+    return scenario(seed, fabric, FaultSchedule.keeping(all), endNs(seed));
+  }
+
+  /**
+   * A founder may lose its disk while the group is created, if no other vote is ever taken away.
+   */
+  private Stream<TimedFault> emptyFounder(long seed, List<TimedFault> later) {
+    SeededRandom random = random(seed, "founders");
+    boolean canSpareOne =
+        founders >= 3
+            && later.stream()
+                .map(TimedFault::fault)
+                .noneMatch(
+                    each -> each instanceof Fault.DiskLost || each instanceof Fault.Reconfigure);
+    if (!canSpareOne || random.nextInt(EMPTY_FOUNDER_ONE_IN) > 0) {
+      return Stream.empty();
+    }
+    Fault lost = new Fault.DiskLost("S" + (1 + random.nextInt(founders)));
+    return Stream.of(
+        new TimedFault(random.nextLong(START_NS >> random.nextInt(LENGTH_SCALES)), 0, lost));
   }
 
   /**
@@ -230,7 +251,7 @@ public final class NodeScenarios {
               && whole.phase2() == Change.DEFAULT
               && whole.acceptors().containsAll(whole.learners());
       case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
-      case Fault.Messages _ -> false;
+      case Fault.Messages _, Fault.DiskForeign _ -> false;
       case Fault.ControllerDelay _, Fault.LogLost _, Fault.DiskSetBack _, Fault.Reload _ -> false;
     };
   }

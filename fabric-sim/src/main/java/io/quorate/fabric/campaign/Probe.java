@@ -51,7 +51,9 @@ public enum Probe {
   RECOVERY("a member recovered its state"),
   MEMORY_LOST("too many lost their memory at once, and reported it"),
   DISK_LOST("a member lost its disk"),
-  DISK_SET_BACK("a member was given an older copy of its disk");
+  DISK_SET_BACK("a member was given an older copy of its disk"),
+  DISK_FOREIGN("a member started from a disk of another group"),
+  AIMED("faults were aimed at messages between members");
 
   private final String meaning;
 
@@ -112,6 +114,8 @@ public enum Probe {
       case MEMORY_LOST -> run.figure(Figure.MEMORY_LOST);
       case DISK_LOST -> run.faults().getOrDefault("disk-lost", 0L);
       case DISK_SET_BACK -> run.faults().getOrDefault("disk-set-back", 0L);
+      case DISK_FOREIGN -> run.faults().getOrDefault("disk-foreign", 0L);
+      case AIMED -> run.faults().getOrDefault("messages", 0L);
     };
   }
 

@@ -32,12 +32,6 @@ public final class Coverage {
     return copy;
   }
 
-  /** The pairs of a move and a situation in which it was made. */
-  public int covered() {
-    return (int)
-        made.values().stream().flatMap(each -> each.values().stream()).filter(n -> n > 0).count();
-  }
-
   /**
    * Decides whether to make the move now, and counts it if so.
    *

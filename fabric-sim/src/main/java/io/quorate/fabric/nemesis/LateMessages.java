@@ -6,7 +6,7 @@ import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Holds one message back, or a copy of it, until it is out of date. */
+/** Holds messages back, or copies of them, until they are out of date. */
 final class LateMessages {
   private final StagedRun stage;
   private final SeededRandom random;
@@ -48,6 +48,41 @@ final class LateMessages {
     }
     stage.release(late);
     stage.awaitTimes(2, Sighting::leaderDecides);
+  }
+
+  /** All that a leader has sent arrives when its successor has reached less than a majority. */
+  void playAgainstASuccessor() {
+    int leader = stage.roles.leader();
+    stage.awaitThin(Coverage.Move.HOLD, _ -> true);
+    TimedFault late = stage.isolate(FrameHarm.HOLD, List.of(leader));
+    Sighting won = stage.elect(stage.except(leader));
+    if (won != null) {
+      List<Integer> side = stage.minorityWith(won.member());
+      stage.cutOneWay(FrameHarm.DROP, side, stage.except(side));
+      stage.awaitTimes(2, each -> each.member() == won.member() && each.step().sends());
+      stage.pass(StagedRun.MS);
+      stage.release(late);
+      stage.pass(stage.timeoutNs() / 8);
+    }
+  }
+
+  /** A member's last messages, which a majority needs, arrive after it has restarted. */
+  void playAcrossARestart() {
+    Sighting sent = stage.awaitThin(Coverage.Move.HOLD, each -> each.step().sends());
+    if (sent == null) {
+      return;
+    }
+    List<Integer> sender = List.of(sent.member());
+    List<Integer> others = stage.except(sender);
+    TimedFault late = stage.harm(FrameHarm.HOLD, 1 + random.nextInt(3), sender, others, true);
+    if (random.nextBoolean()) {
+      stage.cut(FrameHarm.DROP, others.subList(0, 1), others.subList(1, others.size()));
+    }
+    stage.pass(stage.timeoutNs() / 8);
+    stage.restart(sent.member());
+    stage.pass(1 + random.nextLong(stage.timeoutNs() / 2));
+    stage.release(late);
+    stage.pass(stage.timeoutNs() / 8);
   }
 
   private @Nullable TimedFault holdOne() {

@@ -1,49 +1,33 @@
 package io.quorate.fabric.nemesis;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Adds aimed faults to a scenario: it plays one tactic after another in a rehearsal of the run. */
 public final class Nemesis {
-  private enum Tactic {
-    CHASE(3, stage -> new LeaderChase(stage).play()),
-    DUEL(3, stage -> new Duel(stage).play()),
-    LATE_WITHIN_A_TERM(1, stage -> new LateMessages(stage).playWithinATerm()),
-    LATE_ACROSS_ELECTIONS(1, stage -> new LateMessages(stage).playAcrossElections()),
-    LATE_FOR_A_CANDIDATE(1, stage -> new LateMessages(stage).playAgainstACandidate()),
-    RESTART_IN_A_MAJORITY(1, stage -> new Restarts(stage).playAgainstAMajority()),
-    RESTART_ANYWHERE(1, stage -> new Restarts(stage).playAnywhere());
+  private final StagedRun stage;
+  private final SeededRandom random;
 
-    private final int weight;
+  /** Each tactic, as often as it is to be drawn. */
+  private final List<Runnable> lots = new ArrayList<>();
 
-    @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
-    private final Consumer<StagedRun> play;
-
-    Tactic(int weight, Consumer<StagedRun> play) {
-      this.weight = weight;
-      this.play = play;
-    }
+  private Nemesis(StagedRun stage) {
+    this.stage = stage;
+    this.random = stage.random;
   }
 
-  private static final List<Tactic> LOTS =
-      Stream.of(Tactic.values())
-          .flatMap(each -> Collections.nCopies(each.weight, each).stream())
-          .toList();
-
-  private Nemesis() {}
-
   /**
-   * True if the fabric has a group to aim at, and no other traffic whose pace depends on the run's
-   * length.
+   * True if the fabric has a group to aim at, and no ordinary hosts, whose probes depend on the
+   * run's length.
    */
   public static boolean canAimAt(Fabric fabric) {
-    return fabric.hasPaxos() && !fabric.hasNetwork() && fabric.group().members().size() >= 3;
+    return fabric.hasPaxos() && !fabric.hasNetwork() && fabric.group().acceptors().size() >= 3;
   }
 
   /**
@@ -56,22 +40,89 @@ public final class Nemesis {
   public static Scenario aim(Scenario scenario, int tactics, Coverage coverage) {
     SeededRandom random = new SeededRandom(scenario.seed()).split("nemesis");
     StagedRun stage = new StagedRun(scenario, random, coverage);
-    stage.measureTimeout(each -> each.step().decides());
-    for (int played = 0; played < tactics && !stage.isOver(); played++) {
-      settle(stage);
-      LOTS.get(random.nextInt(LOTS.size())).play.accept(stage);
-      stage.heal();
+    Nemesis nemesis = new Nemesis(stage);
+    if (scenario.application().protocol() == null) {
+      nemesis.playAgainstPaxos(tactics);
+    } else {
+      stage.measureTimeout(each -> each.step().decides());
+      nemesis.addGeneralTactics(3);
+      nemesis.play(tactics, scenario.durationNs());
     }
-    settle(stage);
     return stage.result();
   }
 
-  /** Waits until the group decides again, with a new leader if it needs one. */
-  private static void settle(StagedRun stage) {
-    Predicate<Sighting> decides = each -> each.step().decides();
-    if (stage.await(decides, stage.timeoutNs() / 4) == null) {
-      stage.hurryUntil(stage.members(), decides.or(Sighting::wins));
+  /**
+   * @param weight of the two tactics that need most luck
+   */
+  private void addGeneralTactics(int weight) {
+    add(weight, () -> new LeaderChase(stage).play());
+    add(weight, () -> new Duel(stage).play());
+    add(1, () -> Laggard.play(stage));
+    LateMessages late = new LateMessages(stage);
+    add(1, late::playWithinATerm);
+    add(1, late::playAcrossElections);
+    add(1, late::playAgainstACandidate);
+    add(1, late::playAgainstASuccessor);
+    add(stage.hasDisks() ? 1 : 4, late::playAcrossARestart);
+    Restarts restarts = new Restarts(stage);
+    add(1, restarts::playAgainstAMajority);
+    add(1, restarts::playAnywhere);
+  }
+
+  private void add(int weight, Runnable tactic) {
+    lots.addAll(Collections.nCopies(weight, tactic));
+  }
+
+  private void playAgainstPaxos(int tactics) {
+    PaxosGroup group = stage.scenario.fabric().group();
+    PaxosTactics paxos = new PaxosTactics(stage);
+    addGeneralTactics(1);
+    add(2, () -> Laggard.play(stage));
+    add(group.reads().lease().isOn() ? 2 : 0, paxos::strandWithReaders);
+    add(group.hasReserve() ? 3 : 0, paxos::changeTheGroup);
+    // A run without requests for a hand-over shows whether a leader hands back too soon.
+    boolean handsOver = group.handBackTicks() == 0 || random.nextBoolean();
+    if (handsOver) {
+      add(2, paxos::handOver);
+      add(2, paxos::script);
+      add(stage.hasDisks() ? 1 : 3, paxos::storm);
     }
-    stage.awaitTimes(1 + stage.random.nextInt(2 * stage.members().size()), decides);
+    paxos.addNoise();
+    Runnable silence = stage.keepFaults();
+    play(tactics, stage.scenario.durationNs() * 2 / 3);
+    silence.run();
+    stage.pass(stage.timeoutNs());
+    if (!(handsOver && random.nextInt(4) > 0 && paxos.exchangeADisk())) {
+      paxos.muteBriefly();
+    }
+  }
+
+  /** Draws without putting back, so that a long run has every tactic. */
+  private void play(int tactics, long untilNs) {
+    List<Runnable> left = new ArrayList<>();
+    for (int played = 0; settle() && played < tactics && stage.nowNs() < untilNs; played++) {
+      if (left.isEmpty()) {
+        left.addAll(lots);
+      }
+      left.remove(random.nextInt(left.size())).run();
+      stage.heal();
+    }
+  }
+
+  /**
+   * Waits until the group decides again, with a new leader if it needs one; false if it does not.
+   */
+  private boolean settle() {
+    Predicate<Sighting> decides = each -> each.step().decides();
+    if (!stage.hasDisks()) {
+      stage.pass(stage.timeoutNs());
+    }
+    if (stage.await(decides, stage.timeoutNs() / 4) == null
+        && stage.hurryUntil(stage.members(), decides.or(Sighting::wins)) == null
+        && stage.await(decides) == null) {
+      return false;
+    }
+    stage.awaitTimes(1 + random.nextInt(2 * stage.members().size()), decides);
+    return !stage.isOver();
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.nemesis;
 
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Cuts the power of members just after they have saved or sent, and restarts them at once. */
 final class Restarts {
+  private static final int SLOW_LEAST = 16;
+  private static final int SLOW_SCALES = 3;
+
   private final StagedRun stage;
   private final SeededRandom random;
 
@@ -19,6 +23,14 @@ final class Restarts {
 
   /** Needs no leader, so it suits any protocol. */
   void playAnywhere() {
+    if (stage.hasDisks() && random.nextBoolean()) {
+      // One member is then far ahead of the others, whose records wait for long.
+      int times = SLOW_LEAST << random.nextInt(SLOW_SCALES);
+      stage.except(List.of()).stream()
+          .skip(1)
+          .forEach(each -> stage.begin(new Fault.SlowDisk(stage.name(each), times)));
+      stage.awaitTimes(2, Sighting::leaderDecides);
+    }
     for (int left = 1 + random.nextInt(4); left > 0; left--) {
       Sighting moment = moment(_ -> true);
       if (moment != null) {

@@ -11,7 +11,7 @@ import java.util.Map;
 final class RoleTracker {
   private static final int REPEATS_MAX = 3;
 
-  /** Those of a broadcast: a majority with the sender, so that members without a vote may lack. */
+  /** A step with this many receivers counts as a broadcast. */
   private final int manyReceivers;
 
   /** By node id: the bids since its timeout, or 0; and whether it last named itself as leader. */
@@ -39,14 +39,9 @@ final class RoleTracker {
     return leader;
   }
 
-  /** How many bids the last winner made. */
+  /** The most bids that a winner has made. */
   int bidsToWin() {
     return bidsToWin;
-  }
-
-  /** True if any member has ever won. */
-  boolean hasElections() {
-    return wins > 0;
   }
 
   Sighting see(MemberStep step) {
@@ -54,7 +49,7 @@ final class RoleTracker {
     boolean won = wins(step);
     int bid = won ? 0 : bid(step);
     if (won) {
-      bidsToWin = Math.clamp(bids[member], 1, 2);
+      bidsToWin = Math.max(bidsToWin, bids[member]);
       leader = member;
       wins++;
       seen.clear();

@@ -8,7 +8,9 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.MemberStep;
 import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.paxos.Durability;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -26,11 +28,15 @@ final class StagedRun {
   private static final long HURRIED_NS = 20 * MS;
 
   /** Long enough for released messages to arrive, and too short for an answer. */
-  private static final long INSTANT_NS = 5_000;
+  private static final long INSTANT_NS = 10_000;
+
+  /** A member that is hurried alone is to time out before the others. */
+  private static final double FAVOURED_RATE = 3;
 
   private static final int TIMEOUTS_TO_WAIT = 5;
   private static final double CHANCE_OF_A_MOMENT = 0.12;
 
+  final Scenario scenario;
   final SeededRandom random;
   final RoleTracker roles;
 
@@ -41,11 +47,13 @@ final class StagedRun {
   private final boolean mayHurry;
   private final List<TimedFault> active = new ArrayList<>();
   private List<TimedFault> hurries = List.of();
+  private boolean hasRestarted;
 
   /** The shortest time after which a member has timed out; 0 while that is unknown. */
   private long timeoutNs;
 
   StagedRun(Scenario scenario, SeededRandom random, Coverage coverage) {
+    this.scenario = scenario;
     this.random = random;
     this.coverage = coverage;
     this.group = scenario.fabric().group();
@@ -58,6 +66,14 @@ final class StagedRun {
     if (scenario.application().protocol() == null) {
       timeoutNs = group.electionTicksMin() * group.tickNs();
     }
+  }
+
+  long nowNs() {
+    return rehearsal.nowNs();
+  }
+
+  boolean isReconfiguring() {
+    return rehearsal.isReconfiguring();
   }
 
   boolean isOver() {
@@ -74,7 +90,7 @@ final class StagedRun {
     return IntStream.rangeClosed(1, group.members().size()).boxed().toList();
   }
 
-  /** The other members, in random order. */
+  /** The other members in random order, but those last that begin without a vote. */
   List<Integer> except(List<Integer> some) {
     List<Integer> others = new ArrayList<>();
     for (int member : members()) {
@@ -82,6 +98,7 @@ final class StagedRun {
         others.add(random.nextInt(others.size() + 1), member);
       }
     }
+    others.sort(Comparator.comparing(each -> !group.acceptors().contains(name(each))));
     return others;
   }
 
@@ -95,7 +112,7 @@ final class StagedRun {
     return Stream.concat(Stream.of(member), except(member).stream().limit(companions)).toList();
   }
 
-  private String name(int member) {
+  String name(int member) {
     return group.members().get(member - 1);
   }
 
@@ -165,6 +182,11 @@ final class StagedRun {
     return timed;
   }
 
+  /** Adds a fault with its own times, which {@link #heal} does not end. */
+  void add(TimedFault timed) {
+    rehearsal.add(timed);
+  }
+
   void end(@Nullable TimedFault timed) {
     if (timed != null && active.remove(timed)) {
       rehearsal.end(timed);
@@ -179,6 +201,14 @@ final class StagedRun {
 
   void heal() {
     List.copyOf(active).forEach(this::end);
+    hasRestarted = false;
+  }
+
+  /** Leaves the active faults out of all healing, and returns what ends them. */
+  Runnable keepFaults() {
+    List<TimedFault> kept = List.copyOf(active);
+    active.clear();
+    return () -> kept.forEach(rehearsal::end);
   }
 
   /** Drops or holds all messages between two sides; null if one is empty. */
@@ -207,18 +237,30 @@ final class StagedRun {
     return random.nextInt(4) == 0 ? FrameHarm.HOLD : FrameHarm.DROP;
   }
 
-  /** Cuts the member's power and starts it again at once. */
+  boolean hasDisks() {
+    return group.durability() == Durability.DURABLE;
+  }
+
+  /**
+   * Cuts the member's power and starts it again at once. Without disks only one restarts between
+   * two healings, or the group might never recover.
+   */
   void restart(int member) {
-    begin(new Fault.Reboot(name(member)));
+    if (hasDisks() || !hasRestarted) {
+      begin(new Fault.Reboot(name(member)));
+    }
+    hasRestarted = true;
   }
 
   /**
    * Lets the clocks of these members, and of no others, run so fast that they soon time out. A run
    * then has many elections, however long the protocol's timeouts are.
    */
-  void hurry(List<Integer> members) {
+  private void hurry(List<Integer> members) {
     hurries.forEach(this::end);
-    double rate = Math.min(Fault.ClockRate.MOST, Math.floor((double) timeoutNs / HURRIED_NS));
+    double least = members.size() == 1 ? FAVOURED_RATE : 1;
+    double rate =
+        Math.clamp(Math.floor((double) timeoutNs / HURRIED_NS), least, Fault.ClockRate.MOST);
     hurries =
         mayHurry && rate >= 2
             ? members.stream().map(each -> begin(new Fault.ClockRate(name(each), rate))).toList()

@@ -31,6 +31,7 @@ final class Computer implements SwitchFaults {
   private static final long SNAPSHOT_AFTER_BYTES_LEAST = 256;
 
   private static final int SNAPSHOT_SCALES = 6;
+  private static final int RESTART_SCALES = 7;
 
   private final String name;
   private final ClusterContext context;
@@ -95,11 +96,27 @@ final class Computer implements SwitchFaults {
         config(context, id(), addresses::of), disk.content(), random, why -> stopped(started, why));
   }
 
-  /** Only a full disk may stop a node. */
+  /** Only a full disk may stop a node, or a machine that was made to throw. */
   private void stopped(NodeProcess which, String why) {
-    if (which.equals(process) && !disk.isFull()) {
+    if (which.machine.hasThrown()) {
+      long delayNs = ClusterContext.anyScale(random, context.group().tickNs(), RESTART_SCALES);
+      context.simulator().after(delayNs, () -> rebootIfItRuns(which));
+    } else if (which.equals(process) && !disk.isFull()) {
       context.violated(NodeInvariant.NODES_RUN, name + ": " + why);
     }
+  }
+
+  private void rebootIfItRuns(NodeProcess which) {
+    if (powered && which.equals(process)) {
+      reboot();
+    }
+  }
+
+  /** Its machine throws at its next command; somebody restarts the node a little later. */
+  void breakMachine() {
+    context.log(
+        name, TraceEvent.Kind.FAULT, () -> "its machine is made to throw at the next command");
+    process.machine.throwAtNextCommand();
   }
 
   int id() {

@@ -198,15 +198,29 @@ final class NodeClient {
     }
 
     private CompletableFuture<byte[]> call(Group group, Duration deadline) {
+      return withOwnArrays(
+          request -> isQuestion ? group.read(request, deadline) : group.propose(request, deadline));
+    }
+
+    /** Overwrites the request once the call has returned, and the reply once it has come. */
+    private CompletableFuture<byte[]> withOwnArrays(
+        Function<byte[], CompletableFuture<byte[]>> call) {
       byte[] request = WatchedMachine.numbered(number, bytes);
-      return isQuestion ? group.read(request, deadline) : group.propose(request, deadline);
+      CompletableFuture<byte[]> outcome = call.apply(request);
+      WatchedMachine.overwrite(request);
+      return outcome.thenApply(
+          reply -> {
+            byte[] kept = reply.clone();
+            WatchedMachine.overwrite(reply);
+            return kept;
+          });
     }
 
     private void retry(Computer at, RequestId original) {
       retries++;
       log(at, TraceEvent.Kind.RETRY, () -> text);
       at.<byte[]>request(
-          group -> group.retry(original, WatchedMachine.numbered(number, bytes)),
+          group -> withOwnArrays(request -> group.retry(original, request)),
           (reply, failure) -> onOutcome(at, reply, failure));
     }
 

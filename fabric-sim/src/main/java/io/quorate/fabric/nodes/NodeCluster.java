@@ -4,6 +4,7 @@ import io.quorate.check.model.Model;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.SwitchFaults;
 import io.quorate.node.Group;
 import io.quorate.node.Stamp;
@@ -38,7 +39,11 @@ public final class NodeCluster {
   /** How long a step of the recovery waits for listed requests that are not yet due. */
   private static final long LISTED_WAIT_NS = 1_000_000_000;
 
+  private static final int BREAKS_ONE_IN = 4;
+
   private final ClusterContext context;
+  private final SeededRandom breakages;
+  private final boolean breaksMachines;
   private final Ledger ledger;
   private final List<Computer> computers;
   private final NodeAddresses addresses;
@@ -55,6 +60,8 @@ public final class NodeCluster {
    */
   public NodeCluster(ClusterContext context) {
     this.context = context;
+    this.breakages = context.random().split("machines that throw");
+    this.breaksMachines = breakages.nextInt(BREAKS_ONE_IN) == 0;
     this.ledger = new Ledger(context);
     this.addresses = new NodeAddresses(context);
     this.computers =
@@ -85,6 +92,13 @@ public final class NodeCluster {
       targets.putAll(context.program().faultTargets());
     }
     return targets;
+  }
+
+  /** In some runs, a machine throws soon after some of the faults have begun. */
+  public void faultBegan() {
+    if (breaksMachines && breakages.nextBoolean()) {
+      operator.any(breakages).ifPresent(Computer::breakMachine);
+    }
   }
 
   public void reconfigure(Fault.Reconfigure requested) {

@@ -27,6 +27,8 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
   private int commands;
   private boolean restored;
   private boolean saving;
+  private boolean throwsNext;
+  private boolean hasThrown;
 
   WatchedMachine(String name, StateMachine machine, Ledger ledger) {
     this.name = name;
@@ -45,6 +47,13 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
 
   static byte[] numbered(int number, byte[] bytes) {
     return ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(number).put(bytes).array();
+  }
+
+  /**
+   * Uses an array for something else, as its owner may, to show whether the node still needs it.
+   */
+  static void overwrite(byte[] owned) {
+    Arrays.fill(owned, (byte) '?');
   }
 
   private static int number(byte[] numbered) {
@@ -80,6 +89,16 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
     return saving;
   }
 
+  /** Makes the next command throw after it has changed the state, as when memory runs out. */
+  final void throwAtNextCommand() {
+    throwsNext = true;
+  }
+
+  /** True once it has thrown on request. */
+  final boolean hasThrown() {
+    return hasThrown;
+  }
+
   /** Applies a command to a machine of any kind. */
   static byte[] applyTo(StateMachine machine, byte[] command, Stamp stamp) {
     return machine instanceof StampedStateMachine stamped
@@ -95,8 +114,13 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
   @Override
   public final byte[] apply(byte[] request, Stamp stamp) {
     byte[] result = reply("apply", request, () -> applyTo(machine, payload(request), stamp));
+    if (throwsNext) {
+      hasThrown = true;
+      throw new IllegalStateException("the simulator makes this machine fail");
+    }
     commands++;
     ledger.applied(this, operation(request), payload(request), stamp, result);
+    overwrite(request);
     return result;
   }
 

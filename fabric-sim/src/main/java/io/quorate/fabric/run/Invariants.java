@@ -2,11 +2,13 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Reads;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.invariant.Activation;
 import io.quorate.fabric.invariant.AnsweredOnce;
 import io.quorate.fabric.invariant.BoundedMemory;
 import io.quorate.fabric.invariant.ChosenValues;
 import io.quorate.fabric.invariant.ConfigurationLog;
+import io.quorate.fabric.invariant.ConfirmedReads;
 import io.quorate.fabric.invariant.DecisionsKept;
 import io.quorate.fabric.invariant.EqualCheckpoints;
 import io.quorate.fabric.invariant.FreshReads;
@@ -29,6 +31,7 @@ import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Durability;
+import io.quorate.paxos.Lease;
 import io.quorate.paxos.machine.Sessions;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +52,7 @@ final class Invariants {
    * @param naming tells requests apart by their datagrams and those of their answers
    * @param chosen is told when a value is chosen
    * @param logOrder sees what they see
-   * @param handOversRequested true if hand-overs are requested, so that a leader may hand over at
-   *     any time
+   * @param faults those of the run
    * @param isPaxos false if the members run another protocol, of which nothing is known but what it
    *     decides
    */
@@ -62,7 +64,7 @@ final class Invariants {
       Function<byte[], String> naming,
       ChosenValues.Listener chosen,
       LogOrder logOrder,
-      boolean handOversRequested,
+      List<Fault> faults,
       boolean isPaxos) {
     answeredOnce = new AnsweredOnce(report, naming);
     hosts = new HostAgreement(serviceHosts, report);
@@ -78,7 +80,7 @@ final class Invariants {
                 answeredOnce,
                 logOrder));
     if (isPaxos) {
-      each.addAll(ofPaxos(group, hasMachine, chosen, handOversRequested, changes, report));
+      each.addAll(ofPaxos(group, hasMachine, chosen, faults, changes, report));
     }
     all = new Observers(each);
   }
@@ -87,7 +89,7 @@ final class Invariants {
       PaxosGroup group,
       boolean hasMachine,
       ChosenValues.Listener chosen,
-      boolean handOversRequested,
+      List<Fault> faults,
       ConfigurationLog changes,
       ViolationSink report) {
     List<Observer> each =
@@ -100,7 +102,7 @@ final class Invariants {
                 new Activation(changes, report),
                 new BoundedMemory(group.windowSlots(), changes, report),
                 new SessionsKept(group.limits().sessionsMax(), Sessions.LEAP_MAX, report),
-                handOvers(group, handOversRequested, report)));
+                handOvers(group, faults, report)));
     if (group.durability() == Durability.DURABLE) {
       Ballot initial = new Ballot(0, group.members().indexOf(group.leader()) + 1);
       each.add(new EqualCheckpoints(report));
@@ -115,14 +117,35 @@ final class Invariants {
     if (group.reads().path() != Reads.Path.LOG) {
       each.add(new FreshReads(report));
     }
+    if (group.reads().path() != Reads.Path.LOG
+        && keepsClocksInBounds(faults, group.reads().lease())) {
+      each.add(
+          new ConfirmedReads(
+              group.members().size(), group.reads().lease().ticks(), changes, report));
+    }
     if (group.reads().lease().isOn()) {
       each.add(new LeaseRules(group.members().size(), group.reads().lease().ticks(), report));
     }
     return each;
   }
 
-  private static HandOvers handOvers(
-      PaxosGroup group, boolean handOversRequested, ViolationSink report) {
+  /** Beyond the bound of a lease, only a read that is stale counts as a violation. */
+  private static boolean keepsClocksInBounds(List<Fault> faults, Lease lease) {
+    double drift = (lease.driftPpm() + 1) / 1e6;
+    return !lease.isOn()
+        || faults.stream()
+            .noneMatch(
+                each ->
+                    each instanceof Fault.ClockJump
+                        || (each instanceof Fault.ClockRate(_, double rate)
+                            && Math.abs(rate - 1) > drift));
+  }
+
+  /** A leader may hand over at any time if that is requested, or if a change may remove it. */
+  private static HandOvers handOvers(PaxosGroup group, List<Fault> faults, ViolationSink report) {
+    boolean handOversRequested =
+        faults.stream()
+            .anyMatch(each -> each instanceof Fault.HandOver || each instanceof Fault.Reconfigure);
     int preferred = group.members().indexOf(group.leader()) + 1;
     // The first heartbeat is sent at once, so one more is due; it may be about to be sent.
     int heartbeats = group.handBackTicks() / group.heartbeatTicks();

@@ -245,6 +245,7 @@ public final class NodeRun implements ClusterWatcher, FaultWatcher {
   @Override
   public void began(TimedFault fault) {
     recorder.began(fault);
+    cluster.faultBegan();
     history.fault("start", fault.fault().describe(), nowNs());
   }
 

@@ -25,10 +25,23 @@ public final class Rehearsal {
   /** Starts the fabric, the clients and the scenario's own faults. */
   public Rehearsal(Scenario scenario) {
     this.scenario = scenario;
-    this.context = new RunContext(scenario, Outputs.NONE);
+    this.context = new RunContext(expectingHandOvers(scenario), Outputs.NONE);
     this.steps = new StepRecorder(scenario.fabric().group().members().size());
     context.serviceRuns.getFirst().watch.steps = steps;
     Run.reportingExceptions(context::start, context::violated);
+  }
+
+  /** Observers learn from the schedule whether hand-overs are allowed; this one never comes. */
+  private static Scenario expectingHandOvers(Scenario scenario) {
+    List<TimedFault> faults = new ArrayList<>(scenario.faults().faults());
+    Fault handOver = new Fault.HandOver(scenario.fabric().group().leader());
+    faults.add(new TimedFault(scenario.durationNs() + 1, 0, handOver));
+    return scenario.with(FaultSchedule.inOrder(faults));
+  }
+
+  /** True while a requested change of any group is neither in force nor refused. */
+  public boolean isReconfiguring() {
+    return context.fabric.operators().stream().anyMatch(each -> !each.pending().isEmpty());
   }
 
   public long nowNs() {
@@ -57,11 +70,16 @@ public final class Rehearsal {
   public TimedFault begin(Fault fault) {
     TimedFault timed =
         new TimedFault(nextChangeNs(), fault.isInstant() ? 0 : TimedFault.UNTIL_HEALED, fault);
+    add(timed);
+    return timed;
+  }
+
+  /** Adds a fault that begins at a later time. */
+  public void add(TimedFault timed) {
     if (!isOver()) {
       added.add(timed);
       context.faults.schedule(new FaultSchedule(List.of(timed)));
     }
-    return timed;
   }
 
   /** Ends what {@link #begin} returned, just after the present event, unless it has ended. */

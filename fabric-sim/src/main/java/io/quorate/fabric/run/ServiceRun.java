@@ -14,8 +14,8 @@ import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.SessionPlace;
-import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.Moment;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
@@ -67,8 +67,6 @@ final class ServiceRun {
     this.suffix = alone ? "" : " (group " + serviceFabric.group().id() + ")";
     List<String> hosts =
         serviceFabric.hosts().stream().filter(serviceFabric::serves).map(Host::name).toList();
-    boolean handOversRequested =
-        context.scenario.faults().faults().stream().anyMatch(timed -> mayMoveLeader(timed.fault()));
     this.invariants =
         new Invariants(
             serviceFabric.group(),
@@ -78,7 +76,7 @@ final class ServiceRun {
             context.scenario.application()::request,
             this::chosen,
             logOrder,
-            handOversRequested,
+            context.scenario.faults().faults().stream().map(TimedFault::fault).toList(),
             context.scenario.application().protocol() == null);
     ChangeWatch changes =
         new ChangeWatch(
@@ -111,11 +109,6 @@ final class ServiceRun {
     private int momentGroup() {
       return serviceIndex == 0 ? Moment.FIRST_GROUP : group();
     }
-  }
-
-  /** True for a hand-over, and for a reconfiguration, which may remove the leader. */
-  private static boolean mayMoveLeader(Fault fault) {
-    return fault instanceof Fault.HandOver || fault instanceof Fault.Reconfigure;
   }
 
   int group() {

@@ -307,6 +307,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.SlowDisk(String node, int times) -> condition(node).slowDisk(times, on);
       case Fault.LogLost(String node) -> condition(node).loseLog(on);
       case Fault.DiskSetBack(String node) -> condition(node).setDiskBack(on);
+      case Fault.DiskForeign(String node) -> condition(node).mountForeignDisk(on);
       case Fault.ControllerCut(String node) -> condition(node).cutController(on);
       case Fault.ControllerDelay(String node, long extraNs) ->
           condition(node).delayController(on ? extraNs : -extraNs);

@@ -9,6 +9,7 @@ import io.quorate.node.log.Disk;
 import io.quorate.node.log.MemoryDisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,7 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
   private long lostFrom = NOTHING_LOST;
 
   private @Nullable MemoryDisk image;
+  private @Nullable MemoryDisk aside;
 
   SimulatedDisk(Simulator simulator, DiskModel model, SeededRandom random) {
     this(simulator, model, random, Runnable::run);
@@ -204,6 +206,21 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
       replace(image);
       image = null;
     }
+  }
+
+  /**
+   * Puts the disk aside with what is durable, and goes on with an empty one. The writer has
+   * stopped.
+   */
+  void setAside() {
+    aside = content.copy();
+    clear();
+  }
+
+  /** Goes back to the disk that was put aside. The writer has stopped. */
+  void takeBack() {
+    replace(Objects.requireNonNull(aside));
+    aside = null;
   }
 
   private void replace(MemoryDisk other) {

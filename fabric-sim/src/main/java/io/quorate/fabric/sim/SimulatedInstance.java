@@ -30,6 +30,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   final Inbox inbox;
 
+  /** True while the replica belongs to another group, so that its doings are not this group's. */
+  boolean isForeign;
+
   private final SwitchNode at;
   private final ControlPlane control;
   private final Assignment assignment;
@@ -166,7 +169,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   public void beforeStep(Event event) {
     if (event instanceof Event.Ticked) {
       watcher.ticked(this);
-    } else if (event instanceof Event.Booted) {
+    } else if (event instanceof Event.Booted && !isForeign) {
       watcher.booting(this);
     }
   }
@@ -195,23 +198,31 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   public void leaderChanged(int trusted, Ballot ballot) {
     leader = trusted;
     leaderPending = true;
-    watcher.leaderChanged(this, trusted, ballot);
+    if (!isForeign) {
+      watcher.leaderChanged(this, trusted, ballot);
+    }
   }
 
   @Override
   public void delivered(Effect.Deliver delivery) {
-    watcher.delivered(this, delivery);
+    if (!isForeign) {
+      watcher.delivered(this, delivery);
+    }
   }
 
   @Override
   public void installed(Effect.Installed installed) {
-    watcher.installed(this, installed);
+    if (!isForeign) {
+      watcher.installed(this, installed);
+    }
   }
 
   @Override
   public void reconfigured(Effect.Reconfigured now) {
-    control.configured(node(), serviceIndex(), now.configuration(), now.inForce());
-    watcher.reconfigured(this, now);
+    if (!isForeign) {
+      control.configured(node(), serviceIndex(), now.configuration(), now.inForce());
+      watcher.reconfigured(this, now);
+    }
   }
 
   @Override
@@ -226,11 +237,15 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void sent(int to, Message message) {
-    watcher.sent(this, to, message);
+    if (!isForeign) {
+      watcher.sent(this, to, message);
+    }
   }
 
   @Override
   public void received(int from, Message message) {
-    watcher.received(this, from, message);
+    if (!isForeign) {
+      watcher.received(this, from, message);
+    }
   }
 }

@@ -156,6 +156,21 @@ final class SimulatedMember implements DiskOwner {
     exchanged = disk != null;
   }
 
+  /** The member, which has stopped, gets the disk of another group, or its own back. */
+  void mountForeignDisk(boolean on) {
+    Replica replica = logic.replica();
+    if (disk == null || replica == null) {
+      return;
+    }
+    instance.isForeign = on;
+    if (on) {
+      disk.setAside();
+      ForeignLog.write(disk, replica.config());
+    } else {
+      disk.takeBack();
+    }
+  }
+
   /** The switch resumes. The frames that waited come next, and then {@link #tick}. */
   void resume() {
     if (stopped) {
@@ -218,7 +233,8 @@ final class SimulatedMember implements DiskOwner {
       }
     }
     Replica replica = logic.replica();
-    ticksWithWrongDisk = replica != null && replica.isDisowned() ? ticksWithWrongDisk + 1 : 0;
+    ticksWithWrongDisk =
+        replica != null && replica.isDisowned() && !instance.isForeign ? ticksWithWrongDisk + 1 : 0;
     if (disk != null && ticksWithWrongDisk == TICKS_TO_ERASE) {
       instance.conditionChanged("has the wrong disk, which is erased");
       stop();
@@ -246,7 +262,7 @@ final class SimulatedMember implements DiskOwner {
 
   @Override
   public void durable(long from, byte[] bytes) {
-    if (logic.journal() != null) {
+    if (logic.journal() != null && !instance.isForeign) {
       watcher.durable(instance, from, bytes);
     }
   }

@@ -19,6 +19,7 @@ final class SwitchCondition {
   private int pauses;
   private int lostLogs;
   private int images;
+  private int foreignDisks;
   private int cuts;
   private int planeFaults;
   private State state = State.UP;
@@ -92,6 +93,12 @@ final class SwitchCondition {
   void setDiskBack(boolean on) {
     if (on ? images++ == 0 : --images == 0) {
       faults.setDiskBack(on);
+    }
+  }
+
+  void mountForeignDisk(boolean on) {
+    if (on ? foreignDisks++ == 0 : --foreignDisks == 0) {
+      faults.mountForeignDisk(on);
     }
   }
 

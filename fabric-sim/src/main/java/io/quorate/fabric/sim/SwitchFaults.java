@@ -66,6 +66,11 @@ public interface SwitchFaults {
     throw new UnsupportedOperationException("this switch has no disks");
   }
 
+  /** Restarts its replicas from disks of another group, or from their own again. */
+  default void mountForeignDisk(boolean on) {
+    throw new UnsupportedOperationException("this switch has no disks");
+  }
+
   /** Begins or ends a fault of the messages that its members receive. */
   default void harmMessages(Fault.Messages fault, boolean on) {
     throw new UnsupportedOperationException("this switch has no members");

@@ -325,13 +325,12 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   @Override
   public void loseLog(boolean on) {
-    if (!down) {
-      members.forEach(SimulatedMember::crash);
-    }
-    disks().forEach(on ? SimulatedDisk::lose : SimulatedDisk::putBack);
-    if (isRunning()) {
-      members.forEach(SimulatedMember::restart);
-    }
+    whileStopped(() -> disks().forEach(on ? SimulatedDisk::lose : SimulatedDisk::putBack));
+  }
+
+  @Override
+  public void mountForeignDisk(boolean on) {
+    whileStopped(() -> members.forEach(member -> member.mountForeignDisk(on)));
   }
 
   @Override
@@ -349,11 +348,18 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   }
 
   private void exchangeDisks(Consumer<SimulatedDisk> action) {
+    whileStopped(
+        () -> {
+          disks().forEach(action);
+          members.forEach(SimulatedMember::diskExchanged);
+        });
+  }
+
+  private void whileStopped(Runnable change) {
     if (!down) {
       members.forEach(SimulatedMember::crash);
     }
-    disks().forEach(action);
-    members.forEach(SimulatedMember::diskExchanged);
+    change.run();
     if (isRunning()) {
       members.forEach(SimulatedMember::restart);
     }

@@ -37,6 +37,9 @@ final class ScriptedScenarios {
     List<TimedFault> script = List.of();
     if (canChange) {
       script = new ReconfigurationScenario(fabric.group(), targets, draws, startNs, endNs).draw();
+      if (script.isEmpty() && groups.stream().allMatch(Targets::canSpareOne)) {
+        script = DiskDuringAChange.draw(fabric.group(), draws, catchUps.knownNs(startNs), endNs);
+      }
     } else if (canSpareOne) {
       script = new StorageScenarios(fabric, targets, draws, startNs, endNs).draw();
     }

@@ -142,10 +142,20 @@ public final class Swarm {
     return FaultSchedule.inOrder(drawn);
   }
 
+  /** Like {@link #draw}, but empty unless the draw is a scripted sequence. */
+  public static FaultSchedule script(
+      Fabric fabric, RandomGenerator random, long startNs, long endNs) {
+    Swarm swarm = new Swarm(fabric, new FaultRandom(random), startNs, endNs);
+    return FaultSchedule.inOrder(swarm.script(fabric).orElse(List.of()));
+  }
+
+  private Optional<List<TimedFault>> script(Fabric fabric) {
+    return new ScriptedScenarios(fabric, groups, draws, startNs, endNs)
+        .draw(clocks, catchUps, changes.arePossible(), canSpareOne());
+  }
+
   private List<TimedFault> draw(Fabric fabric) {
-    Optional<List<TimedFault>> script =
-        new ScriptedScenarios(fabric, groups, draws, startNs, endNs)
-            .draw(clocks, catchUps, changes.arePossible(), canSpareOne());
+    Optional<List<TimedFault>> script = script(fabric);
     if (script.isPresent()) {
       return script.get();
     }

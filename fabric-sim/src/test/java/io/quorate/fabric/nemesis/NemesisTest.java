@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class NemesisTest {
@@ -76,7 +77,30 @@ final class NemesisTest {
     Sighting won = Objects.requireNonNull(stage.elect(List.of(2, 3)));
 
     assertThat(stage.roles.leader()).isEqualTo(won.member()).isNotEqualTo(1);
-    assertThat(stage.roles.bidsToWin()).as("a pre-vote and a prepare").isEqualTo(2);
+  }
+
+  @Test
+  void aPreVoteIsTheFirstOfTwoBids() {
+    RoleTracker roles = new RoleTracker(3, 1);
+    List<Integer> all = List.of(1, 3);
+    int same = MemberStep.UNCHANGED;
+
+    List<Sighting> seen =
+        Stream.of(
+                new MemberStep(2, MemberStep.Cause.START, "", false, false, List.of(), false, 1),
+                new MemberStep(3, MemberStep.Cause.MESSAGE, "", false, false, List.of(), false, 3),
+                new MemberStep(2, MemberStep.Cause.TIMER, "", false, false, all, false, same),
+                new MemberStep(2, MemberStep.Cause.MESSAGE, "", true, false, all, false, same),
+                new MemberStep(2, MemberStep.Cause.MESSAGE, "", false, true, List.of(), false, 2),
+                new MemberStep(2, MemberStep.Cause.TIMER, "", false, false, all, false, same))
+            .map(roles::see)
+            .toList();
+
+    assertThat(seen).extracting(Sighting::bid).containsExactly(0, 0, 1, 2, 0, 0);
+    assertThat(seen)
+        .extracting(Sighting::wins)
+        .containsExactly(false, true, false, false, true, false);
+    assertThat(roles.bidsToWin()).isEqualTo(2);
   }
 
   @Test
@@ -93,6 +117,5 @@ final class NemesisTest {
     }
 
     assertThat(made[0]).as("of a situation that is 9 times as common").isLessThan(3 * made[1]);
-    assertThat(coverage.covered()).isEqualTo(2);
   }
 }

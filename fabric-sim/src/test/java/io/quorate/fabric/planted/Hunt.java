@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 final class Hunt {
 
   /** Seeds within which a bug must be found; one that is not shows a hole in the net. */
-  static final int SEEDS_MAX = 1_000;
+  static final int SEEDS_MAX = Integer.getInteger("seeds", 300);
+
+  /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
+  private static final int RANGE = 1_024;
 
   /** Those that ship, seed by seed in turn. */
   private static final List<String> FABRICS =
@@ -50,8 +53,9 @@ final class Hunt {
    */
   static @Nullable Catch from(long firstSeed, BiFunction<String, Long, List<String>> trial) {
     for (int seeds = 1; seeds <= SEEDS_MAX; seeds++) {
-      long seed = firstSeed + seeds - 1;
-      String fabric = FABRICS.get((int) Math.floorMod(seed, (long) FABRICS.size()));
+      int turn = Math.floorMod(firstSeed + seeds - 1, FABRICS.size());
+      String fabric = FABRICS.get(turn);
+      long seed = (firstSeed + turn) * RANGE + (seeds - 1) / FABRICS.size();
       List<String> problems = trial.apply(fabric, seed);
       if (!problems.isEmpty()) {
         return new Catch(fabric, seed, seeds, problems);

@@ -54,7 +54,7 @@ public final class Mutant extends ClassLoader {
 
   /** As above, in other classes, which must include all that use the patched ones. */
   public static Mutant of(PlantedBug bug, Predicate<String> isDefinedAnew) {
-    return new Mutant(compile(bug, sources(bug)), isDefinedAnew);
+    return new Mutant(compile(bug), isDefinedAnew);
   }
 
   /**
@@ -110,7 +110,9 @@ public final class Mutant extends ClassLoader {
   private static final StandardJavaFileManager CLASS_PATH =
       JAVAC.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 
-  private static Map<String, byte[]> compile(PlantedBug bug, Map<String, String> sources) {
+  /** The classes with the bug in them, by name. */
+  static Map<String, byte[]> compile(PlantedBug bug) {
+    Map<String, String> sources = sources(bug);
     DiagnosticCollector<JavaFileObject> complaints = new DiagnosticCollector<>();
     Map<String, ByteArrayOutputStream> classes = new TreeMap<>();
     List<Source> units =
@@ -186,7 +188,7 @@ public final class Mutant extends ClassLoader {
     }
   }
 
-  private byte[] bytes(String name) throws ClassNotFoundException {
+  byte[] bytes(String name) throws ClassNotFoundException {
     byte[] mutated = patched.get(name);
     if (mutated != null) {
       return mutated;

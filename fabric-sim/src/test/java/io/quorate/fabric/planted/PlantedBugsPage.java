@@ -10,50 +10,42 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** {@code docs/planted-bugs.md}: a table with a row for each bug, and prose around it. */
+/**
+ * {@code docs/planted-bugs.md}: a table with a row for each bug, and prose around it. The rows of
+ * Raft come last, and belong to {@code RaftTest}.
+ */
 final class PlantedBugsPage {
 
   private static final Path PLACE = TestFabrics.root().resolve("docs/planted-bugs.md");
 
   private static final Pattern ROW =
       Pattern.compile(
-          "\\| `([a-z0-9-]+)` \\| (.+) \\| (\\d+) \\| (.+) \\| ([a-z0-9-]+) \\| (\\d+) \\|");
+          "\\| `((?!raft-)[a-z0-9-]+)` \\| (.+) \\| (\\d+) \\| (.+) \\| ([a-z0-9-]+) \\| (\\d+) \\|");
 
   /**
    * What the page says of a bug.
    *
-   * @param median seeds that it took to find it, from several starts
-   * @param caughtBy the invariants that found it
+   * @param runs that it took to find it
+   * @param caughtBy the invariant that found it
    * @param fabric on which it shows
    * @param seed with which it shows there
    */
-  record Row(String name, String wrong, int median, String caughtBy, String fabric, long seed) {
+  record Row(String name, String wrong, int runs, String caughtBy, String fabric, long seed) {
 
-    /** Of hunts from several starts. */
-    static Row of(PlantedBug bug, List<Hunt.Catch> catches) {
-      int median =
-          catches.stream().map(Hunt.Catch::seeds).sorted().toList().get(catches.size() / 2);
-      Map<String, Integer> invariants = new TreeMap<>();
-      catches.forEach(each -> invariants.merge(each.invariant(), 1, Integer::sum));
-      String caughtBy =
-          invariants.entrySet().stream()
-              .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-              .map(Map.Entry::getKey)
-              .collect(Collectors.joining("; "));
-      Hunt.Catch first = catches.getFirst();
-      return new Row(bug.name(), bug.wrong(), median, caughtBy, first.fabric(), first.seed());
+    static Row of(PlantedBug bug, Hunt.Catch found) {
+      return new Row(
+          bug.name(), bug.wrong(), found.seeds(), found.invariant(), found.fabric(), found.seed());
     }
 
     /** The same with other words. */
     private Row of(String words) {
-      return new Row(name, words, median, caughtBy, fabric, seed);
+      return new Row(name, words, runs, caughtBy, fabric, seed);
     }
 
     private String line() {
       return "| `%s` | %s | %d | %s | %s | %d |"
-          .formatted(name, wrong, median, caughtBy, fabric, seed);
+          .formatted(name, wrong, runs, caughtBy, fabric, seed);
     }
   }
 

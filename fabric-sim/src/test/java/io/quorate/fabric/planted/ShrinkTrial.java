@@ -2,10 +2,7 @@ package io.quorate.fabric.planted;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.ListedRequest;
-import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.campaign.Knobs;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
@@ -19,6 +16,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +30,13 @@ public final class ShrinkTrial implements BiFunction<String, Long, List<String>>
   /** Seeds that are tried, should the first not show the bug in today's code. */
   private static final int SEEDS_MAX = 100;
 
-  private static final long DURATION_NS = 8_000_000_000L;
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(2));
 
   @Override
   public List<String> apply(String name, Long from) {
+    LongFunction<Scenario> campaign = Trial.campaign(name);
     for (long seed = from; seed < from + SEEDS_MAX; seed++) {
-      Scenario scenario =
-          Knobs.drawn(TestFabrics.shipped(name), Workload.DEFAULT, seed, DURATION_NS);
+      Scenario scenario = campaign.apply(seed);
       RunResult result = Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);
       if (result.outcome() == RunResult.Outcome.VIOLATION) {
         return shrink(scenario, result);

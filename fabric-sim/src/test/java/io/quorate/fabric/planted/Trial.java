@@ -4,8 +4,9 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.campaign.Knobs;
+import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -29,12 +31,17 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
   /** What a history needs that is fine; where an invariant did not hold, the rest may stay open. */
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(2));
 
-  private final Map<String, Fabric> fabrics = new TreeMap<>();
+  private final Map<String, LongFunction<Scenario>> campaigns = new TreeMap<>();
+
+  static LongFunction<Scenario> campaign(String fabricName) {
+    Fabric fabric = TestFabrics.shipped(fabricName);
+    return new FabricScenarios(
+        fabric, Workload.DEFAULT, DURATION_NS, ProvidedStore.orProtocol(fabric, Workload.DEFAULT));
+  }
 
   @Override
   public List<String> apply(String name, Long seed) {
-    Fabric fabric = fabrics.computeIfAbsent(name, TestFabrics::shipped);
-    Scenario scenario = Knobs.drawn(fabric, Workload.DEFAULT, seed, DURATION_NS);
+    Scenario scenario = campaigns.computeIfAbsent(name, Trial::campaign).apply(seed);
     RunResult result = Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);
     Stream<String> broken =
         result.violations().stream().map(each -> each.invariant() + ": " + each.what());

@@ -57,6 +57,22 @@ final class DiskStoriesTest {
     assertThat(run.troubles()).singleElement().asString().startsWith("S1: it has lost its disk");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"wan-three", DURABLE})
+  void aLeaderWithAForeignDiskStaysOutUntilItHasItsOwnAgain(String fabric) {
+    RunResult run =
+        scenario(fabric)
+            .asking("think=10ms")
+            .at("50ms", "disk-foreign: S1", "for: 200ms")
+            .at("300ms", "crash: S3")
+            .lasting("0.6s")
+            .isFine();
+
+    assertThat(run.count(Figure.ELECTIONS)).isPositive();
+    assertThat(run.count(Figure.DRAIN_NS)).as("S1 votes again").isLessThan(50 * MS);
+    assertThat(run.troubles()).isEmpty();
+  }
+
   /** The crash falls between records on the new disk and the deliveries that wait for them. */
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", DURABLE})

@@ -98,6 +98,7 @@ class SwarmProperties {
   /** Kinds that are never drawn, so that seeds go on drawing what they always drew. */
   private static final List<String> WRITTEN_ONLY =
       List.of(
+          "messages",
           "log-torn",
           "log-lost",
           "data-plane-down",
@@ -122,9 +123,9 @@ class SwarmProperties {
     long types = FaultKinds.ALL.stream().map(FaultKinds.Kind::type).distinct().count();
 
     assertThat(all)
-        .as("all but changes, for nobody stands by, and those that only people write")
-        .hasSize((int) types - 2 - WRITTEN_ONLY.size())
-        .doesNotContain("reconfigure", "reload")
+        .as("all but changes, for nobody stands by, and those that are written or aimed")
+        .hasSize((int) types - 3 - WRITTEN_ONLY.size())
+        .doesNotContain("reconfigure", "disk-foreign", "reload")
         .doesNotContainAnyElementsOf(WRITTEN_ONLY);
     assertThat(all.remove("disk-set-back")).as("a member given an older copy, alone").isTrue();
     for (String kind : all) {
@@ -323,6 +324,7 @@ class SwarmProperties {
       case Fault.ClockRate(String node, double _) -> List.of(node);
       case Fault.DiskFull(String node) -> List.of(node);
       case Fault.LogTorn(String node) -> List.of(node);
+      case Fault.DiskForeign(String node) -> List.of(node);
       case Fault.LogLost(String node) -> List.of(node);
       case Fault.DiskLost(String node) -> List.of(node);
       case Fault.DiskSetBack(String node) -> List.of(node);

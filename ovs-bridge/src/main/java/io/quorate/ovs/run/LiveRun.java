@@ -128,11 +128,11 @@ public final class LiveRun {
             "is not supported in a live run",
             "use `live up` and `live reload`, or run the file in the simulator");
       }
-      if (timed.fault() instanceof Fault.Messages) {
+      if (timed.fault() instanceof Fault.Messages || timed.fault() instanceof Fault.DiskForeign) {
         throw BadFile.whole(
             "fault \"" + timed.describe() + "\"",
             "is not supported on live fabrics",
-            "use partition or frames, or run the file in the simulator");
+            "remove it, or run the file in the simulator");
       }
       if (!timed.isTimed() || timed.until() != null) {
         throw BadFile.whole(

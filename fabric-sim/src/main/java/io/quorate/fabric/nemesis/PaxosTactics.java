@@ -1,0 +1,214 @@
+package io.quorate.fabric.nemesis;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.fault.Change;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.FrameHarm;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.swarm.Swarm;
+import io.quorate.paxos.Configuration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Tactics with what only the shipped protocol has: hand-overs, reads, changes, and lost disks. */
+final class PaxosTactics {
+  private static final int DRAWS_MAX = 64;
+  private static final int COPIES = 8;
+
+  /** The length of a drawn schedule, in the longest election timeouts. */
+  private static final int EPISODE_ELECTIONS = 3;
+
+  private static final int DISK_EPISODE_ELECTIONS = 7;
+
+  private final StagedRun stage;
+  private final SeededRandom random;
+  private final Fabric fabric;
+  private final PaxosGroup group;
+
+  PaxosTactics(StagedRun stage) {
+    this.stage = stage;
+    this.random = stage.random;
+    this.fabric = stage.scenario.fabric();
+    this.group = fabric.group();
+  }
+
+  /** Lets some links lose, repeat, damage or reorder a few frames. */
+  void addNoise() {
+    List<Link> between = fabric.switchLinks().stream().filter(each -> !each.backup()).toList();
+    List<Link> ofClients = clients().stream().flatMap(this::links).toList();
+    List<Fault> faults = new ArrayList<>();
+    if (!between.isEmpty()) {
+      faults.add(new Fault.Duplication(pick(between).name(), 0.1));
+      faults.add(new Fault.Corruption(pick(between).name(), 0.02));
+      faults.add(new Fault.Loss(pick(between).name(), 0.02));
+      faults.add(new Fault.Reordering(pick(between).name(), 0.05, 2 * group.tickNs()));
+    }
+    faults.add(new Fault.Duplication(pick(ofClients).name(), 0.1));
+    faults.stream().filter(_ -> random.nextInt(3) > 0).forEach(stage::begin);
+  }
+
+  private <T> T pick(List<T> items) {
+    return items.get(random.nextInt(items.size()));
+  }
+
+  private List<Host> clients() {
+    return fabric.hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).toList();
+  }
+
+  private Stream<Link> links(Host host) {
+    return fabric.links().stream()
+        .filter(each -> List.of(each.a(), each.b()).contains(host.name()));
+  }
+
+  /** Copies of a hand-over's messages arrive again just before the successor is cut off. */
+  void handOver() {
+    List<Integer> successor = stage.except(stage.roles.leader()).subList(0, 1);
+    List<Integer> others = stage.except(successor);
+    TimedFault copies = stage.harm(FrameHarm.DUPLICATE, COPIES, successor, others, false);
+    stage.begin(new Fault.HandOver(stage.name(successor.getFirst())));
+    if (stage.await(Sighting::wins, stage.timeoutNs()) != null) {
+      stage.pass(stage.timeoutNs() / 2);
+      stage.release(copies);
+      stage.isolate(FrameHarm.DROP, successor);
+      stage.elect(others);
+    }
+  }
+
+  /**
+   * A leader that only gets reads is cut off, with the slowest clock that its lease allows. The
+   * last answers of its followers may reach it late.
+   */
+  void strandWithReaders() {
+    int leader = stage.roles.leader();
+    List<Integer> others = stage.except(leader);
+    // A write that cannot be chosen would hold up all later reads.
+    clients().stream()
+        .skip(stage.scenario.workload().readers())
+        .flatMap(this::links)
+        .forEach(link -> stage.begin(new Fault.Loss(link.name(), 1)));
+    double drift = group.reads().lease().driftPpm() / 1e6;
+    for (int member : drift > 0 ? stage.members() : List.<Integer>of()) {
+      stage.begin(
+          new Fault.ClockRate(stage.name(member), member == leader ? 1 - drift : 1 + drift));
+    }
+    long heartbeatNs = group.heartbeatTicks() * group.tickNs();
+    long leaseNs = group.reads().lease().ticks() * group.tickNs();
+    stage.pass(2 * heartbeatNs);
+    stage.begin(new Fault.ControllerCut(stage.name(leader)));
+    TimedFault late = stage.cutOneWay(FrameHarm.HOLD, others, List.of(leader));
+    stage.pass(2 * heartbeatNs);
+    stage.cutOneWay(FrameHarm.DROP, List.of(leader), others);
+    stage.pass(leaseNs / 2);
+    if (random.nextBoolean()) {
+      stage.release(late);
+      stage.pass(group.tickNs());
+      stage.cutOneWay(FrameHarm.DROP, others, List.of(leader));
+    }
+    stage.pass(leaseNs + heartbeatNs);
+  }
+
+  /** Replaces a voter, and cuts the leader off while the change is under way. */
+  void changeTheGroup() {
+    List<Integer> order = stage.except(List.of());
+    List<String> leaving = random.nextBoolean() ? List.of(stage.name(order.getFirst())) : List.of();
+    List<String> joining = List.of(stage.name(order.getLast()));
+    stage.begin(new Fault.Reconfigure(group.id(), new Change.Steps(leaving, joining, List.of())));
+    if (random.nextBoolean()) {
+      stage.awaitThin(Coverage.Move.CUT, _ -> true);
+      int leader = stage.roles.leader();
+      TimedFault cut = stage.isolate(stage.dropOrHold(), List.of(leader));
+      stage.elect(stage.except(leader));
+      stage.end(cut);
+    }
+    restoreTheGroup();
+  }
+
+  /** Returns true once the first configuration is in force again. */
+  private boolean restoreTheGroup() {
+    Configuration first = group.initial();
+    Change back =
+        new Change.Whole(
+            group.acceptors(),
+            first.learners().stream().map(stage::name).toList(),
+            first.quorums().phase1(),
+            first.quorums().phase2());
+    stage.begin(new Fault.Reconfigure(group.id(), back));
+    stage.pass(group.tickNs());
+    return stage.await(_ -> !stage.isReconfiguring()) != null;
+  }
+
+  /** Drops a few proposals, too briefly for an election to repair that. */
+  void muteBriefly() {
+    int leader = stage.roles.leader();
+    stage.cutOneWay(FrameHarm.DROP, List.of(leader), stage.except(leader));
+    stage.pass(stage.timeoutNs() / 4);
+  }
+
+  /** Plays a short schedule of random faults. */
+  void storm() {
+    play(Swarm::draw, EPISODE_ELECTIONS, false);
+  }
+
+  /** Plays one of the scripted sequences. */
+  void script() {
+    play(Swarm::script, EPISODE_ELECTIONS, false);
+  }
+
+  /**
+   * Plays a sequence in which a member gets another disk. Nothing may follow, since the member may
+   * have lost its vote. Returns false if the group cannot have such a fault now.
+   */
+  boolean exchangeADisk() {
+    return stage.hasDisks() && play(Swarm::script, DISK_EPISODE_ELECTIONS, true);
+  }
+
+  private interface Drawing {
+    FaultSchedule draw(Fabric fabric, RandomGenerator random, long startNs, long endNs);
+  }
+
+  /** Drawn schedules assume the first configuration and the first leader. */
+  private boolean play(Drawing drawing, int elections, boolean withDisks) {
+    if (!returnToTheFirstLeader() || (withDisks && stage.isReconfiguring())) {
+      return false;
+    }
+    long startNs = (stage.nowNs() / group.tickNs() + 1) * group.tickNs();
+    long endNs = startNs + (long) elections * group.electionTicksMax() * group.tickNs();
+    for (int i = 0; i < DRAWS_MAX && endNs < stage.scenario.durationNs(); i++) {
+      List<TimedFault> faults = drawing.draw(fabric, random, startNs, endNs).faults();
+      if (!faults.isEmpty()
+          && faults.stream().anyMatch(PaxosTactics::exchangesADisk) == withDisks) {
+        faults.forEach(
+            each -> stage.add(each.lasting(Math.min(each.durationNs(), endNs - each.atNs()))));
+        stage.pass(endNs + 1 - stage.nowNs());
+        if (!withDisks
+            && faults.stream().anyMatch(each -> each.fault() instanceof Fault.Reconfigure)) {
+          restoreTheGroup();
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean exchangesADisk(TimedFault timed) {
+    return timed.fault() instanceof Fault.DiskLost
+        || timed.fault() instanceof Fault.DiskSetBack
+        || timed.fault() instanceof Fault.DiskForeign;
+  }
+
+  private boolean returnToTheFirstLeader() {
+    int first = group.node(group.leader());
+    if (stage.roles.leader() != first) {
+      stage.begin(new Fault.HandOver(group.leader()));
+      stage.await(each -> each.wins() && each.member() == first, stage.timeoutNs());
+    }
+    return stage.roles.leader() == first;
+  }
+}
