@@ -7,7 +7,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.campaign.Knobs;
+import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -126,7 +126,7 @@ final class ScenarioOptions {
     if (faultsName.equals(RANDOM)) {
       bySeed =
           drawsKnobs
-              ? seed -> Knobs.drawn(fabric, asked, seed, durationNs, application)
+              ? new FabricScenarios(fabric, asked, durationNs, application)
               : seed -> Scenario.drawn(fabric, asked, seed, durationNs, application);
     } else {
       FaultSchedule faults = faults(files, fabric, faultsName);
