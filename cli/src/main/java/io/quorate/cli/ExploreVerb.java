@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.explore.Explored;
 import io.quorate.fabric.explore.Explorer;
-import io.quorate.fabric.explore.Scope;
+import io.quorate.fabric.explore.SearchScope;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -132,9 +132,9 @@ final class ExploreVerb implements Callable<Integer> {
     }
   }
 
-  private Scope scope() {
+  private SearchScope scope() {
     try {
-      return new Scope(members, values, losses, duplicates, reorderings, timeouts, crashes);
+      return new SearchScope(members, values, losses, duplicates, reorderings, timeouts, crashes);
     } catch (IllegalArgumentException e) {
       throw BadFile.whole("explore", "--" + e.getMessage(), "choose a number in that range");
     }
@@ -156,7 +156,7 @@ final class ExploreVerb implements Callable<Integer> {
       if (!text.matches("any|\\d{1,9}")) {
         throw new TypeConversionException("'" + text + "' is neither a count nor any");
       }
-      return text.equals("any") ? Scope.ANY : Integer.parseInt(text);
+      return text.equals("any") ? SearchScope.ANY : Integer.parseInt(text);
     }
   }
 }

@@ -5,7 +5,7 @@ import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.explore.Explored;
 import io.quorate.fabric.explore.Explorer;
 import io.quorate.fabric.explore.GroupInvariant;
-import io.quorate.fabric.explore.Scope;
+import io.quorate.fabric.explore.SearchScope;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.testkit.origin.TestMethod;
@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 public final class Exploration<P extends OrderingProtocol> {
 
   /** No bound, for every count but members and values. */
-  public static final int ANY = Scope.ANY;
+  public static final int ANY = SearchScope.ANY;
 
   private final Supplier<? extends P> protocols;
   private final List<GroupInvariant<P, ?>> invariants = new ArrayList<>();
@@ -143,7 +143,8 @@ public final class Exploration<P extends OrderingProtocol> {
    *     the JDK whose state cannot be read
    */
   public long check() {
-    Scope scope = new Scope(members, values, losses, duplicates, reorderings, timeouts, crashes);
+    SearchScope scope =
+        new SearchScope(members, values, losses, duplicates, reorderings, timeouts, crashes);
     Budget budget = Budget.of(limit).withCancellation(Thread.currentThread()::isInterrupted);
     Explored explored =
         Explorer.<P>ofProtocol(scope, protocols, List.copyOf(invariants))

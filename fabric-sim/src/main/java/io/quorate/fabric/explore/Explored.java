@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The result of an exploration. */
 public record Explored(
-    Scope scope, Explorer.Extent extent, Ending ending, @Nullable Counterexample counterexample) {
+    SearchScope scope,
+    Explorer.Extent extent,
+    Ending ending,
+    @Nullable ShortestRun counterexample) {
 
   /** Why the search ended. It is also complete if it has found a shortest violation. */
   public enum Ending {
@@ -68,7 +71,7 @@ public record Explored(
                 .formatted(word(ending), Line.counted(extent.depth(), "step")));
   }
 
-  private List<Line> violation(Counterexample found) {
+  private List<Line> violation(ShortestRun found) {
     Violation broken = found.violation();
     String others = ending == Ending.COMPLETE ? "none is shorter" : "a shorter one may exist";
     return List.of(
@@ -95,7 +98,7 @@ public record Explored(
    * @throws BadFile if it cannot be written
    */
   public Path save(Path wanted) {
-    Counterexample found = Objects.requireNonNull(counterexample);
+    ShortestRun found = Objects.requireNonNull(counterexample);
     try {
       StagedDirectory draft = StagedDirectory.reserve(wanted.toAbsolutePath().normalize());
       try {

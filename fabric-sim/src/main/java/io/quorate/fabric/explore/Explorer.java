@@ -23,14 +23,14 @@ public final class Explorer {
    */
   public record Extent(int states, int memberStates, int depth, long bytes, long elapsedNs) {}
 
-  private final Scope scope;
+  private final SearchScope scope;
   private final IntFunction<Actor> actors;
   private final Past past;
 
   /** True if the search begins when the messages of the first start have all arrived. */
   private final boolean settles;
 
-  private Explorer(Scope scope, IntFunction<Actor> actors, Past past, boolean settles) {
+  private Explorer(SearchScope scope, IntFunction<Actor> actors, Past past, boolean settles) {
     this.scope = scope;
     this.actors = actors;
     this.past = past;
@@ -42,7 +42,7 @@ public final class Explorer {
    *
    * @param leanVotes see {@link ReplicaConfig#leanVotes}
    */
-  public static Explorer ofReplicas(Scope scope, boolean leanVotes) {
+  public static Explorer ofReplicas(SearchScope scope, boolean leanVotes) {
     List<ReplicaConfig> configs =
         IntStream.rangeClosed(1, scope.members())
             .mapToObj(id -> ReplicaActor.config(id, scope.members()).withLeanVotes(leanVotes))
@@ -53,7 +53,7 @@ public final class Explorer {
 
   /** Explores a user's protocol from its first start. */
   public static <P extends OrderingProtocol> Explorer ofProtocol(
-      Scope scope, Supplier<? extends P> protocols, List<GroupInvariant<P, ?>> invariants) {
+      SearchScope scope, Supplier<? extends P> protocols, List<GroupInvariant<P, ?>> invariants) {
     return new Explorer(
         scope,
         id -> new ProtocolActor<>(id, scope.members(), protocols, invariants),
@@ -75,7 +75,7 @@ public final class Explorer {
     List<Stimulus> run = new ArrayList<>();
     int[] initial = space.initial(past, settles, run);
     if (initial == null) {
-      Counterexample atStart = Counterexample.of(scope.members(), locals, past, run, 0);
+      ShortestRun atStart = ShortestRun.of(scope.members(), locals, past, run, 0);
       return new Explored(scope, new Extent(0, locals.size(), 0, 0, 0), Ending.COMPLETE, atStart);
     }
     StateSearch search = new StateSearch(space, initial);
@@ -98,10 +98,7 @@ public final class Explorer {
     }
     run.addAll(steps);
     return new Explored(
-        scope,
-        reached,
-        ending,
-        Counterexample.of(scope.members(), locals, past, run, steps.size()));
+        scope, reached, ending, ShortestRun.of(scope.members(), locals, past, run, steps.size()));
   }
 
   private static boolean goesOn(Extent extent, Budget budget, Consumer<Extent> progress) {

@@ -55,7 +55,7 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
   /** Every step of one start draws the same numbers, so that the generator is no state. */
   private SeededRandom draws() {
     if (draws == null) {
-      draws = new SeededRandom((long) start * Scope.MEMBERS_MAX + id);
+      draws = new SeededRandom((long) start * SearchScope.MEMBERS_MAX + id);
     }
     return draws;
   }

@@ -45,7 +45,7 @@ final class ReplicaActor implements Actor {
 
   static ReplicaConfig config(int self, int members) {
     ReplicaConfig usual = ReplicaConfig.durable(self, members);
-    Limits limits = Limits.DEFAULT.withSessionsMax(Scope.COUNT_MAX);
+    Limits limits = Limits.DEFAULT.withSessionsMax(SearchScope.COUNT_MAX);
     return new ReplicaConfig(
         usual.group(),
         self,
@@ -70,7 +70,7 @@ final class ReplicaActor implements Actor {
     List<StoreRecord> records = new ArrayList<>(List.of(bootstrap));
     saved.forEach(record -> records.add((StoreRecord) record));
     // A constant has no state, and still gives each start its own nonce.
-    long drawn = SeededRandom.mix((long) start * Scope.MEMBERS_MAX + config.self());
+    long drawn = SeededRandom.mix((long) start * SearchScope.MEMBERS_MAX + config.self());
     RandomGenerator random = () -> drawn;
     replica = new Replica(config, start, null, random, new Recovered(records));
     return step(new Event.Booted());

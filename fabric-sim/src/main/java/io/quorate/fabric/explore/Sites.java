@@ -1,7 +1,7 @@
 package io.quorate.fabric.explore;
 
 import io.quorate.fabric.explore.LocalStates.Result;
-import io.quorate.fabric.explore.Scope.Allowance;
+import io.quorate.fabric.explore.SearchScope.Allowance;
 import io.quorate.fabric.explore.Stimulus.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,11 +26,11 @@ final class Sites {
     }
   }
 
-  private final Scope scope;
+  private final SearchScope scope;
   private final LocalStates locals;
   private final boolean reduces;
 
-  Sites(Scope scope, LocalStates locals, boolean reduces) {
+  Sites(SearchScope scope, LocalStates locals, boolean reduces) {
     this.scope = scope;
     this.locals = locals;
     this.reduces = reduces;
@@ -38,12 +38,12 @@ final class Sites {
 
   /** The site with one more message on its way. */
   int[] with(int[] site, int parcel) {
-    boolean isUnordered = scope.reorderings() == Scope.ANY;
+    boolean isUnordered = scope.reorderings() == SearchScope.ANY;
     int at = site.length;
     while (at > 1 && (isUnordered ? site[at - 1] > parcel : from(site[at - 1]) > from(parcel))) {
       at--;
     }
-    if (isUnordered && scope.duplicates() == Scope.ANY && at > 1 && site[at - 1] == parcel) {
+    if (isUnordered && scope.duplicates() == SearchScope.ANY && at > 1 && site[at - 1] == parcel) {
       return site;
     }
     int[] longer = Arrays.copyOf(site, site.length + 1);
@@ -70,7 +70,7 @@ final class Sites {
     }
     for (int at = 1; at < site.length; at++) {
       boolean isFirst =
-          at == 1 || from(site[at - 1]) != from(site[at]) || scope.reorderings() == Scope.ANY;
+          at == 1 || from(site[at - 1]) != from(site[at]) || scope.reorderings() == SearchScope.ANY;
       if (locals.isUp(site[0]) && (isFirst || scope.allows(used, Allowance.REORDERING))) {
         addArrivals(steps, site, at, isFirst ? used : scope.spend(used, Allowance.REORDERING));
       }
@@ -85,7 +85,7 @@ final class Sites {
 
   /** Losing any other message gives no run that delaying it does not give. */
   private boolean blocksOthers(int[] site, int at) {
-    return scope.reorderings() != Scope.ANY
+    return scope.reorderings() != SearchScope.ANY
         && at + 1 < site.length
         && from(site[at + 1]) == from(site[at])
         && (at == 1 || from(site[at - 1]) != from(site[at]));
@@ -93,7 +93,7 @@ final class Sites {
 
   private void addArrivals(List<SiteStep> steps, int[] site, int at, int used) {
     Stimulus arrival = new Stimulus(locals.member(site[0]), Kind.RECEIVE, site[at]);
-    if (scope.reorderings() == Scope.ANY && scope.duplicates() == Scope.ANY) {
+    if (scope.reorderings() == SearchScope.ANY && scope.duplicates() == SearchScope.ANY) {
       add(steps, arrival, site, used); // The network is the set of all messages ever sent.
     } else {
       add(steps, arrival, without(site, at), used);

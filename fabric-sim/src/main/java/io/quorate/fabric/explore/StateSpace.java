@@ -38,7 +38,7 @@ final class StateSpace {
   /** Rough heap use of a past. */
   private static final int PAST_BYTES = 500;
 
-  private final Scope scope;
+  private final SearchScope scope;
   private final boolean reduces;
   private final LocalStates locals;
   private final Sites network;
@@ -56,7 +56,7 @@ final class StateSpace {
 
   private final int[] recentSites = new int[1 << RECENT_BITS];
 
-  StateSpace(Scope scope, LocalStates locals, boolean reduces) {
+  StateSpace(SearchScope scope, LocalStates locals, boolean reduces) {
     this.scope = scope;
     this.reduces = reduces;
     this.locals = locals;

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 /** Reductions change neither a verdict nor the length of a shortest run. */
 final class ReductionsTest {
 
-  private static final List<Scope> SCOPES =
+  private static final List<SearchScope> SCOPES =
       List.of(
-          new Scope(3, 1, 1, 0, 0, 1, 0),
-          new Scope(2, 1, 0, 1, 0, 0, 0),
-          new Scope(2, 1, 1, 0, 0, 0, 1),
-          new Scope(3, 1, 0, 0, 0, 0, 1),
-          new Scope(2, 2, 0, 0, 0, 0, 0),
-          new Scope(2, 1, 1, 0, 1, 0, 0),
-          new Scope(3, 1, 1, 0, Scope.ANY, 0, 0));
+          new SearchScope(3, 1, 1, 0, 0, 1, 0),
+          new SearchScope(2, 1, 0, 1, 0, 0, 0),
+          new SearchScope(2, 1, 1, 0, 0, 0, 1),
+          new SearchScope(3, 1, 0, 0, 0, 0, 1),
+          new SearchScope(2, 2, 0, 0, 0, 0, 0),
+          new SearchScope(2, 1, 1, 0, 1, 0, 0),
+          new SearchScope(3, 1, 1, 0, SearchScope.ANY, 0, 0));
 
   /** A protocol whose every step is drawn from a seed, its state and its input. */
   private static final class Arbitrary implements OrderingProtocol {
@@ -80,7 +80,7 @@ final class ReductionsTest {
   }
 
   private static int length(Explored explored) {
-    Counterexample found = explored.counterexample();
+    ShortestRun found = explored.counterexample();
     return found == null ? 0 : found.steps();
   }
 
@@ -89,7 +89,7 @@ final class ReductionsTest {
     Map<String, Integer> verdicts = new TreeMap<>();
     for (int i = 0; i < 140; i++) {
       long seed = i;
-      Scope scope = SCOPES.get(i % SCOPES.size());
+      SearchScope scope = SCOPES.get(i % SCOPES.size());
       GroupInvariant<Arbitrary, Boolean> apart =
           new GroupInvariant<>("apart", each -> each.state == 7, all -> !all.get(0) || !all.get(1));
       Explorer explorer =
@@ -101,7 +101,7 @@ final class ReductionsTest {
       assertThat(length(reduced))
           .as("seed %d, %s", seed, scope)
           .isEqualTo(length(run(explorer, false)));
-      Counterexample found = reduced.counterexample();
+      ShortestRun found = reduced.counterexample();
       verdicts.merge(found == null ? "none" : found.violation().invariant(), 1, Integer::sum);
     }
     assertThat(verdicts)
@@ -110,7 +110,7 @@ final class ReductionsTest {
 
   @Test
   void theReplicaHasFewerStatesAndTheSameVerdict() {
-    Explorer explorer = Explorer.ofReplicas(new Scope(3, 1, 0, 0, 0, 1, 0), false);
+    Explorer explorer = Explorer.ofReplicas(new SearchScope(3, 1, 0, 0, 0, 1, 0), false);
 
     Explored reduced = run(explorer, true);
     Explored whole = run(explorer, false);
@@ -123,7 +123,7 @@ final class ReductionsTest {
   @Test
   void aSearchEndsWhenItsMemoryIsSpent() {
     Explored explored =
-        Explorer.ofReplicas(new Scope(3, 2, 1, 0, 0, 1, 1), true)
+        Explorer.ofReplicas(new SearchScope(3, 2, 1, 0, 0, 1, 1), true)
             .run(false, Budget.unlimitedTime().withMemoryBytes(1), _ -> {});
 
     assertThat(explored.report().text())

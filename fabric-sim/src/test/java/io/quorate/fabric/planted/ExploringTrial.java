@@ -1,9 +1,9 @@
 package io.quorate.fabric.planted;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.explore.Counterexample;
 import io.quorate.fabric.explore.Explorer;
-import io.quorate.fabric.explore.Scope;
+import io.quorate.fabric.explore.SearchScope;
+import io.quorate.fabric.explore.ShortestRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -16,8 +16,8 @@ public final class ExploringTrial implements BiFunction<Boolean, Long, List<Stri
 
   @Override
   public List<String> apply(Boolean reduces, Long values) {
-    Scope scope = new Scope(3, values.intValue(), 1, 0, 0, 1, 1);
-    Counterexample found =
+    SearchScope scope = new SearchScope(3, values.intValue(), 1, 0, 0, 1, 1);
+    ShortestRun found =
         Explorer.ofReplicas(scope, true)
             .run(reduces, Budget.of(Duration.ofMinutes(10)), _ -> {})
             .counterexample();

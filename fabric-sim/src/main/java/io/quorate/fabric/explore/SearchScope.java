@@ -11,7 +11,7 @@ package io.quorate.fabric.explore;
  * @param timeouts timers that expire, including those for heartbeats and retransmissions
  * @param crashes members that stop, also within a step, and may restart from their disks
  */
-public record Scope(
+public record SearchScope(
     int members,
     int values,
     int losses,
@@ -46,7 +46,7 @@ public record Scope(
     }
   }
 
-  public Scope {
+  public SearchScope {
     require("members", members, 1, MEMBERS_MAX);
     require("values", values, 0, COUNT_MAX);
     requireCount("losses", losses);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A run to a violation. Its steps are taken again on new members, without fingerprints or
  * reductions, so a violation is never an artefact of those. Each step gets a millisecond.
  */
-public final class Counterexample {
+public final class ShortestRun {
   private static final long STEP_NS = 1_000_000;
   private static final String CLIENT = "c1";
 
@@ -39,16 +39,15 @@ public final class Counterexample {
   private long nowNs;
   private @Nullable Violation violation;
 
-  private Counterexample(LocalStates locals, Past past, int steps) {
+  private ShortestRun(LocalStates locals, Past past, int steps) {
     this.locals = locals;
     this.past = past;
     this.steps = steps;
   }
 
   /** Of the run's steps, the last {@code steps} come after the group's start. */
-  static Counterexample of(
-      int members, LocalStates locals, Past past, List<Stimulus> run, int steps) {
-    Counterexample again = new Counterexample(locals, past, steps);
+  static ShortestRun of(int members, LocalStates locals, Past past, List<Stimulus> run, int steps) {
+    ShortestRun again = new ShortestRun(locals, past, steps);
     IntStream.rangeClosed(1, members).forEach(id -> again.hosts.add(locals.newHost(id)));
     for (int i = 0; i < run.size() && again.violation == null; i++) {
       again.nowNs += STEP_NS;
@@ -90,7 +89,7 @@ public final class Counterexample {
     }
     String members =
         IntStream.rangeClosed(1, hosts.size())
-            .mapToObj(Counterexample::name)
+            .mapToObj(ShortestRun::name)
             .collect(Collectors.joining(", "));
     return """
         fabric: explored
