@@ -37,7 +37,7 @@ public final class Node implements AutoCloseable, MeterBinder {
   private final Environment environment;
   private final NodeEngine engine;
   private final NodeMeters meters;
-  private final ControlServer control;
+  private final OwnerServer control;
   private boolean closed;
 
   private Node(NodeConfig config, Environment environment) {
@@ -45,7 +45,7 @@ public final class Node implements AutoCloseable, MeterBinder {
     this.environment = environment;
     this.engine = new NodeEngine(config, environment);
     this.meters = new NodeMeters(engine.context());
-    this.control = new ControlServer(config, engine);
+    this.control = new OwnerServer(config, engine);
   }
 
   /**

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Unix socket in a data directory, through which the node's owner reaches a {@link
- * ControlServer}. A connection carries one request, a line such as {@code 1 backup stock} that
+ * OwnerServer}. A connection carries one request, a line such as {@code 1 backup stock} that
  * begins with the version. The answer is {@link #DONE} and the result, or {@link #FAILED} and a
  * message.
  */

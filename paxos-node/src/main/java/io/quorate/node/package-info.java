@@ -22,7 +22,7 @@
  *
  * <p>{@code BackupJob} backs up a running member and {@code StoredMember} a stopped one; {@code
  * Founding} begins a new group with either. An operator's tools use {@link
- * io.quorate.node.DataDirectory}, which reaches a running node through its {@code ControlServer}.
+ * io.quorate.node.DataDirectory}, which reaches a running node through its {@code OwnerServer}.
  *
  * <p>Offered to programs; {@code docs/nodes.md} is the manual.
  */

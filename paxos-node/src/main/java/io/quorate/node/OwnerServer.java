@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers on a node's {@link OwnerSocket}, with threads of its own and the public calls. */
-final class ControlServer {
+final class OwnerServer {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ControlServer.class);
+  private static final Logger LOG = LoggerFactory.getLogger(OwnerServer.class);
   private static final int THREADS = 8;
   private static final int REQUEST_BYTES_MAX = 256;
   private static final long RETRY_NS = 200_000_000;
@@ -43,7 +43,7 @@ final class ControlServer {
   private final WorkerPool threads;
   private final Queue<Channel> channels = new ConcurrentLinkedQueue<>();
 
-  ControlServer(NodeConfig config, NodeEngine engine) {
+  OwnerServer(NodeConfig config, NodeEngine engine) {
     this.config = config;
     this.engine = engine;
     this.socket = new OwnerSocket(config.data());
@@ -122,7 +122,7 @@ final class ControlServer {
   private List<RunningGroup> status() throws InterruptedException, ExecutionException {
     List<Group> sorted = groups().sorted(Comparator.comparing(Group::name)).toList();
     List<CompletableFuture<Optional<GroupReport>>> reports =
-        sorted.stream().map(ControlServer::report).toList();
+        sorted.stream().map(OwnerServer::report).toList();
     List<RunningGroup> result = new ArrayList<>();
     for (Group group : sorted) {
       Optional<GroupReport> report = reports.get(result.size()).get();
