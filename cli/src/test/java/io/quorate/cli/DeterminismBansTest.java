@@ -32,7 +32,9 @@ final class DeterminismBansTest {
       resideInAnyPackage("io.quorate.paxos..", "io.quorate.fabric..")
           .and(DescribedPredicate.not(resideInAPackage("io.quorate.fabric.campaign..")))
           .or(resideInAnyPackage(MainClasses.STORE_LOGIC))
-          .as("classes of the core, the simulator and the store's logic");
+          .or(resideInAnyPackage(MainClasses.CONTROL_LOGIC))
+          .or(resideInAPackage("io.quorate.control.sim.."))
+          .as("classes of the core, the simulator, and the logic of store and controller");
 
   /**
    * The types by which nodes take tasks and give results. A simulation uses them on its own thread.

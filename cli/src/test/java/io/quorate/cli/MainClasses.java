@@ -22,6 +22,12 @@ final class MainClasses {
           .map("io.quorate.store."::concat)
           .toArray(String[]::new);
 
+  /** The packages of the controller that also run in the simulator. */
+  static final String[] CONTROL_LOGIC =
+      Stream.of("api", "apps", "core", "inventory", "neutron", "records", "resource", "trace")
+          .map("io.quorate.control."::concat)
+          .toArray(String[]::new);
+
   private MainClasses() {}
 
   static DescribedPredicate<JavaClass> named(String... names) {

@@ -29,9 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Unix socket in a data directory, through which the node's owner reaches a {@link
- * OwnerServer}. A connection carries one request, a line such as {@code 1 backup stock} that
- * begins with the version. The answer is {@link #DONE} and the result, or {@link #FAILED} and a
- * message.
+ * OwnerServer}. A connection carries one request, a line such as {@code 1 backup stock} that begins
+ * with the version. The answer is {@link #DONE} and the result, or {@link #FAILED} and a message.
  */
 final class OwnerSocket {
 

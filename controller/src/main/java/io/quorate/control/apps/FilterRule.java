@@ -69,26 +69,7 @@ record FilterRule(
 
   /** 0 for any protocol, and -1 for one that IPv4 does not carry. */
   private static int numberOf(String protocol) {
-    return switch (protocol.toLowerCase(Locale.ROOT)) {
-      case "any", "ip" -> 0;
-      case "icmp" -> Ipv4.PROTOCOL_ICMP;
-      case "igmp" -> 2;
-      case "ipip" -> 4;
-      case "tcp" -> Ipv4.PROTOCOL_TCP;
-      case "egp" -> 8;
-      case "udp" -> Ipv4.PROTOCOL_UDP;
-      case "dccp" -> 33;
-      case "ipv6-encap" -> 41;
-      case "rsvp" -> 46;
-      case "gre" -> 47;
-      case "esp" -> 50;
-      case "ah" -> 51;
-      case "ospf" -> 89;
-      case "vrrp" -> 112;
-      case "pgm" -> 113;
-      case "sctp" -> 132;
-      case "udplite" -> 136;
-      default -> protocol.matches("\\d{1,3}") ? Integer.parseInt(protocol) : -1;
-    };
+    String name = protocol.toLowerCase(Locale.ROOT);
+    return name.equals("any") || name.equals("ip") ? 0 : Ipv4.protocolNumber(name).orElse(-1);
   }
 }

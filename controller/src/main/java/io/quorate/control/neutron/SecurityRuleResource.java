@@ -15,6 +15,7 @@ import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ResourceChange;
 import io.quorate.control.resource.ResourceType;
 import io.quorate.control.resource.ValueType;
+import io.quorate.fabric.packet.Ipv4;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -93,34 +94,13 @@ final class SecurityRuleResource {
     return name.matches("[0-9]+") ? Integer.toString(number) : name;
   }
 
-  /** Neutron's names, and IANA's numbers. */
   private static int protocolNumber(String name) {
-    return switch (name) {
-      case "icmp" -> ICMP;
-      case "igmp" -> 2;
-      case "ipip" -> 4;
-      case "tcp" -> TCP;
-      case "egp" -> 8;
-      case "udp" -> UDP;
-      case "dccp" -> 33;
-      case "rsvp" -> 46;
-      case "gre" -> 47;
-      case "esp" -> 50;
-      case "ah" -> 51;
-      case "ospf" -> 89;
-      case "vrrp" -> 112;
-      case "pgm" -> 113;
-      case "sctp" -> 132;
-      case "udplite" -> 136;
-      default -> {
-        if (!name.matches("[0-9]{1,3}") || Integer.parseInt(name) > BYTE_MAX) {
-          throw new IllegalArgumentException(
-              "the protocol %s is unknown; give a name like tcp, or a number from 0 to 255"
-                  .formatted(Printable.quoted(name)));
-        }
-        yield Integer.parseInt(name);
-      }
-    };
+    return Ipv4.protocolNumber(name)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the protocol %s is unknown; give a name like tcp, or a number from 0 to 255"
+                        .formatted(Printable.quoted(name))));
   }
 
   private static String meaning(Map<?, ?> stored) {

@@ -3,6 +3,7 @@ package io.quorate.fabric.packet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * The IPv4 header (RFC 791). Accessors take the offset of a header that {@link #at} found or {@link
@@ -36,6 +37,31 @@ public final class Ipv4 {
   private static final int OFFSET_UNIT_BYTES = 8;
 
   private Ipv4() {}
+
+  /** IANA's number of a protocol, from a common name in lower case or from its digits. */
+  public static OptionalInt protocolNumber(String name) {
+    int number =
+        switch (name) {
+          case "icmp" -> PROTOCOL_ICMP;
+          case "igmp" -> 2;
+          case "ipip" -> 4;
+          case "tcp" -> PROTOCOL_TCP;
+          case "egp" -> 8;
+          case "udp" -> PROTOCOL_UDP;
+          case "dccp" -> 33;
+          case "rsvp" -> 46;
+          case "gre" -> 47;
+          case "esp" -> 50;
+          case "ah" -> 51;
+          case "ospf" -> 89;
+          case "vrrp" -> 112;
+          case "pgm" -> 113;
+          case "sctp" -> 132;
+          case "udplite" -> 136;
+          default -> name.matches("[0-9]{1,3}") ? Integer.parseInt(name) : -1;
+        };
+    return number >= 0 && number <= 0xff ? OptionalInt.of(number) : OptionalInt.empty();
+  }
 
   /** Offset of a valid IPv4 header behind any VLAN tags, or -1. */
   public static int at(byte[] frame) {
