@@ -67,6 +67,16 @@ final class TenantRequests {
     List<Runnable> all = Stream.concat(building.stream(), changing.stream()).toList();
     scope.repeat(random, BUILDING_PAUSE_NS, Math.min(BUILDING_NS, endNs), () -> request(building));
     scope.repeat(random, PAUSE_NS, endNs, () -> request(all));
+    connectLast(endNs);
+  }
+
+  /** The last seconds connect what there is, so that the final check has routers to cross. */
+  private void connectLast(long endNs) {
+    List<Runnable> connecting =
+        List.of(this::createRouter, this::addInterface, this::setGateway, this::createFloating);
+    scope.simulator.at(
+        Math.max(scope.nowNs(), endNs - BUILDING_NS),
+        () -> scope.repeat(random, 2 * BUILDING_PAUSE_NS, endNs, () -> request(connecting)));
   }
 
   /** Tries kinds of requests until one has a target. */

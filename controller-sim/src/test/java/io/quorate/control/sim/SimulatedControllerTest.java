@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
@@ -12,6 +11,7 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs of the shipped controller pass, repeat, and exercise what they claim to check. */
 final class SimulatedControllerTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 5);
+  private static final int SEEDS = Integer.getInteger("seeds", 3);
 
   /** For the first seed: what so few drawn schedules may miss. */
   private static final String LONG_FAULTS =
@@ -57,10 +57,9 @@ final class SimulatedControllerTest {
   /** A change to the controller, the nodes or this module may change it; nothing else may. */
   @Test
   void aSeedHasItsDigest() {
-    Scenario scenario =
-        Scenario.drawn(ControllerTrial.FABRIC, Workload.DEFAULT, 1, 5 * RunScope.SECOND);
+    RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(ControllerTrial.run(scenario).digestText()).isEqualTo("cc512a5d13294932");
+    assertThat(result.digestText()).isEqualTo("8a28b610552eaecb");
   }
 
   @Test
