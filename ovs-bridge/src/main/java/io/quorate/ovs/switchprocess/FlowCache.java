@@ -15,12 +15,15 @@ interface FlowCache extends AutoCloseable {
   /** Starts to follow a switch; {@code check} requests a call of {@link #synchronise}. */
   default void follow(OpenFlowSwitch connection, Runnable check) {}
 
-  /** Brings the switch to these tables, and the cache to those of the switch. */
+  /** Brings the switch to these tables; the cache is withdrawn before they change. */
   default List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
     return connection.synchronise(wanted, scope);
   }
 
-  /** Leaves all frames to the switch until the next {@link #synchronise}. */
+  /** Derives the entries again if the last {@link #synchronise} left them withdrawn. */
+  default void refresh(OpenFlowSwitch connection) {}
+
+  /** Leaves all frames to the switch until the next check of its tables. */
   default void withdraw() {}
 
   /** Keeps the cache open, and returns the nanoseconds until the event loop must call again. */

@@ -50,6 +50,12 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   /** True once a check has found that the tables of the source are the wanted ones. */
   private boolean confirmed;
 
+  /** The tables that the switch was brought to, if the cache has yet to follow. */
+  private @Nullable SwitchTables uncached;
+
+  /** True if there has been a check since the counts were saved. */
+  private boolean unsaved;
+
   /** Tells whether there was a withdrawal while the tables were read. */
   private long withdrawals;
 
@@ -75,8 +81,11 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
 
   @Override
   public List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
+    uncached = null;
+    unsaved = true;
     Source before = source;
-    if (before != null && !read(connection, wanted).equals(before)) {
+    if (before != null
+        && !(wanted.equals(before.wanted()) && read(connection, wanted).equals(before))) {
       withdraw();
     }
     List<Change> changes =
@@ -86,11 +95,21 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
       forgetCountsOfAdded(changes);
     }
     confirmed = source != null;
-    if (!confirmed) {
+    uncached = confirmed ? null : wanted;
+    return changes;
+  }
+
+  @Override
+  public void refresh(OpenFlowSwitch connection) {
+    SwitchTables wanted = uncached;
+    uncached = null;
+    if (wanted != null) {
       install(connection, wanted);
     }
-    saveCounts();
-    return changes;
+    if (unsaved) {
+      unsaved = false;
+      saveCounts();
+    }
   }
 
   private static Source read(OpenFlowSwitch connection, SwitchTables wanted) {

@@ -184,12 +184,22 @@ final class LiveFlows implements AutoCloseable {
         report(String.valueOf(e.getMessage()));
       }
     }
+    refreshCache();
     if (timer != null) {
       timer.cancel(false);
     }
     synchronized (reconciler) {
       long waitNs = reconciler.dueNs() - System.nanoTime();
       timer = thread.schedule(this::reconcile, waitNs, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Comes after the redirects, for which clients are waiting. */
+  private void refreshCache() {
+    try {
+      cache.refresh(connection());
+    } catch (RuntimeException e) {
+      report(String.valueOf(e.getMessage()));
     }
   }
 
