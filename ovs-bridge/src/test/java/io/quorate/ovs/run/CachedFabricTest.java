@@ -29,7 +29,8 @@ final class CachedFabricTest {
       LiveResult result = fabric.run(Duration.ofSeconds(1), FaultSchedule.NONE, "kv:clients=1");
       assertThat(result.problems()).isEmpty();
       assertThat(Files.readString(fabric.live.runDirectory().resolve("switches/S2/cache.counts")))
-          .contains("dl_type=0x7a01", "tp_src=7000");
+          .as("packets for h4, and its answers")
+          .contains("dl_dst=02:00:0a:00:00:07", "tp_src=7000");
 
       CacheLease.change(
           fabric.live, "S2", () -> Wait.until("S2 keeps its entries", () -> entries(fabric) == 0));
