@@ -60,7 +60,7 @@ final class ApiCalls {
   /** By key, the last revision_number of the named records. */
   private final Map<String, Long> revisions = new TreeMap<>();
 
-  /** By key, the ids in the {@link #PARENT_FIELDS} of the named records. */
+  /** The ids in the {@link #PARENT_FIELDS}, by a record's key and by a request's name. */
   private final Map<String, List<String>> parents = new TreeMap<>();
 
   private int names;
@@ -85,6 +85,9 @@ final class ApiCalls {
       given.add("%s-%s-%d".formatted(tenant, singular(collection), ++names));
       fields.put("description", given.getLast());
       fields.put("project_id", tenant);
+      parents.put(
+          collection + "/" + given.getLast(),
+          PARENT_FIELDS.stream().map(field -> String.valueOf(fields.get(field))).toList());
       if (!collection.equals("floatingips") && !collection.equals("security_group_rules")) {
         fields.putIfAbsent("name", given.getLast());
       }
@@ -102,7 +105,8 @@ final class ApiCalls {
       if (answer.isRefused()) {
         refused.add(name);
         require(id == null, "%s was refused with status %d, but it was made", name, answer.status);
-      } else if (answer.isDone()) {
+      } else if (answer.isDone() && (id != null || !mayBeDeleted(collection + "/" + name, name))) {
+        // One commit may hold both the creation and the deletion of the parent.
         require(id != null, "the creation of %s was acknowledged, but it was not made", name);
         readBack(collection, name, Objects.requireNonNullElse(id, name));
       }

@@ -77,7 +77,7 @@ final class ControllerBugs {
               named("leftovers-stay", "A new owner adds its flows, and deletes none.")
                   .in(SESSION, "since(name, installed)", "since(name, Entries.NONE)"),
               ControlInvariant.FLOWS_MATCH,
-              2),
+              4),
           new Case(
               named("deletions-missed", "After a compaction, deleted records stay in the copy.")
                   .in("control/core/Mirror", "gone.forEach(key -> set(key, null));", ""),
