@@ -8,6 +8,7 @@ import io.quorate.fabric.nemesis.Coverage;
 import io.quorate.fabric.nemesis.Nemesis;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.paxos.Durability;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.LongFunction;
@@ -27,7 +28,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private static final int BLOCK_SEEDS = 256;
   private static final int PILOT_SEEDS = 4;
   private static final int BLOCKS_KEPT = 64;
-  private static final int RANDOM_ONE_IN = 4;
+  private static final int LOTS = 4;
   private static final int TACTICS_MOST = 20;
 
   /** Paxos is given short timeouts, so its runs need only a part of the duration. */
@@ -69,10 +70,14 @@ public final class FabricScenarios implements LongFunction<Scenario> {
         : aimed(seed, pilot(seed - place + PILOT_SEEDS - 1).covered().copy());
   }
 
+  /** A volatile group gets mostly random faults, which may restart several members at once. */
   private boolean isAimed(long seed) {
-    return Nemesis.canAimAt(fabric)
-        && (Math.floorMod(seed, BLOCK_SEEDS) < PILOT_SEEDS
-            || new SeededRandom(seed).split("whether aimed").nextInt(RANDOM_ONE_IN) > 0);
+    if (!Nemesis.canAimAt(fabric)) {
+      return false;
+    }
+    int lot = new SeededRandom(seed).split("whether aimed").nextInt(LOTS);
+    boolean isVolatile = fabric.group().durability() == Durability.VOLATILE;
+    return Math.floorMod(seed, BLOCK_SEEDS) < PILOT_SEEDS || lot >= (isVolatile ? LOTS - 1 : 1);
   }
 
   /** Each pilot is steered by those before it in its block. */
