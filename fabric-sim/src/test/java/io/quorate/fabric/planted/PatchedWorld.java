@@ -41,7 +41,7 @@ public final class PatchedWorld {
   static synchronized <T> T with(
       PlantedBug bug, Function<BiFunction<String, Long, List<String>>, T> use) {
     Map<String, byte[]> patched = Mutant.compile(bug);
-    if (!redefine(patched.keySet(), patched::get)) {
+    if (!redefine(patched.keySet(), name -> Objects.requireNonNull(patched.get(name)))) {
       return use.apply(Mutant.of(bug).trial());
     }
     try {
