@@ -57,7 +57,7 @@ final class RemoteEtcd implements EtcdCalls {
     int index = Math.floorMod(current, members.size());
     try {
       if (login != null && loggedInTurn != current) {
-        members.get(index).authenticate(login.user(), login.password());
+        members.get(index).authenticate(login.user(), login.password(), TIMEOUT);
         loggedInTurn = current;
       }
       return call.to(members.get(index));

@@ -68,6 +68,7 @@ public final class EtcdGateway implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(120);
+  private static final String AUTHENTICATE = "auth/authenticate";
   private static final String RESULT = "{\"result\":";
   private static final int REFUSAL_BYTES_MAX = 4096;
   private static final int QUOTED_CHARACTERS_MAX = 200;
@@ -100,8 +101,12 @@ public final class EtcdGateway implements AutoCloseable {
 
   /** Makes later calls as a user. */
   public void authenticate(String user, String password) throws IOException {
+    authenticate(user, password, ANSWER_TIMEOUT);
+  }
+
+  public void authenticate(String user, String password, Duration timeout) throws IOException {
     UserRequest request = UserRequest.newBuilder().setName(user).setPassword(password).build();
-    token = call("auth/authenticate", request, TokenResponse.newBuilder()).getToken();
+    token = call(AUTHENTICATE, request, TokenResponse.newBuilder(), timeout).getToken();
   }
 
   /** Posts a request to a path below {@code /v3/}, and fills in the response. */
@@ -178,7 +183,8 @@ public final class EtcdGateway implements AutoCloseable {
     HttpRequest.Builder post =
         HttpRequest.newBuilder(URI.create(url + "/v3/" + path))
             .POST(HttpRequest.BodyPublishers.ofString(PRINTER.print(request)));
-    String current = token;
+    // etcd 3.4 refuses even a login that comes with an expired token.
+    String current = path.equals(AUTHENTICATE) ? null : token;
     var answer =
         http.sendAsync(
             (current == null ? post : post.header("Authorization", current)).build(), body);
