@@ -6,6 +6,8 @@ import io.quorate.control.records.RecordSet;
 /** A number in the store that only grows. */
 record Counter(long value) {
 
+  static final String PREFIX = "counters/";
+
   /** The last generation of an OpenFlow role. */
   static final String GENERATION = "counters/generation";
 

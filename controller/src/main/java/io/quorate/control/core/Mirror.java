@@ -1,6 +1,5 @@
 package io.quorate.control.core;
 
-import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordMap;
@@ -8,7 +7,6 @@ import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStore.Commit;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -100,13 +98,13 @@ final class Mirror {
 
   private void follow(List<Commit> commits) {
     reachable();
+    int mine = attempt;
     commits.forEach(this::apply);
     if (commits.isEmpty() || commits.getLast().revision() > revision) {
-      int mine = attempt;
       // The pause keeps a store that compacts all the time from causing a busy loop.
       loop.after(RETRY, () -> during(mine, this::read));
     } else {
-      watch(commits.getLast().revision());
+      during(mine, () -> watch(commits.getLast().revision()));
     }
   }
 
@@ -124,22 +122,25 @@ final class Mirror {
     if (Objects.equals(json, records.get(key))) {
       return;
     }
-    boolean isRecord = json == null || isObject(json);
-    if (!isRecord || RecordMap.isIndexKey(key)) {
-      loop.report("ignoring " + Printable.visible(key) + " in the store: it is not a record");
+    if (RecordMap.isIndexKey(key)) {
+      ignore(key, "a key must not begin with @");
+      return;
     }
-    if (!RecordMap.isIndexKey(key)) {
-      records.set(key, isRecord ? json : null);
-      listener.changed(key);
+    try {
+      if (json != null) {
+        RecordCheck.require(key, json);
+      }
+      records.set(key, json);
+    } catch (RuntimeException e) {
+      // A module's index may throw anything at a record that somebody has edited.
+      ignore(key, e instanceof IllegalArgumentException ? e.getMessage() : "a field is invalid");
+      records.set(key, null);
     }
+    listener.changed(key);
   }
 
-  private static boolean isObject(String json) {
-    try {
-      return JsonText.parse(json) instanceof Map;
-    } catch (IllegalArgumentException _) {
-      return false;
-    }
+  private void ignore(String key, @Nullable String reason) {
+    loop.report("ignoring " + Printable.visible(key) + " in the store: " + reason);
   }
 
   /** The store is known to have reached a revision. */

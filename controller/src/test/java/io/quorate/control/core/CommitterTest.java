@@ -178,6 +178,41 @@ final class CommitterTest {
   }
 
   @Test
+  void aControllerThatHasStoppedLeavesTheStoreAlone() {
+    one.isWatchSilent = true;
+    var _ = rig.start("one").put("things/a", "n", 1);
+    rig.settle();
+    one.isWatchSilent = false;
+    rig.runSeconds(3);
+    assertThat(one.core.failure()).isDone();
+    assertThat(one.reads).isOne();
+  }
+
+  @Test
+  void damagedRecordsAreNamedAndIgnored() {
+    one.isDead = true;
+    Map<String, String> damaged =
+        Map.of(
+            "bindings/p", "{\"installed\":1}",
+            "controllers/two", "{}",
+            "counters/wait", "{\"value\":\"1\"}",
+            "interfaces/s1/tap1", "[]",
+            "owners/s1", "{\"controller\":\"two\"}",
+            "switches/s1", "{\"lost\":false}",
+            "things/a", "{");
+    rig.values.putAll(damaged);
+    Member two = rig.start("two");
+    RigSwitch s1 = new RigSwitch("s1");
+    s1.plug("tap1", 1, "p");
+    s1.connect(two);
+    var _ = two.put("ports/p", "name", "");
+    rig.runSeconds(3);
+    assertThat(two.status("p")).isEqualTo("ACTIVE");
+    assertThat(damaged.keySet())
+        .allMatch(key -> two.log.stream().anyMatch(line -> line.startsWith("ignoring " + key)));
+  }
+
+  @Test
   void recordsOfALaterFormatAreLeftAlone() {
     one.isDead = true;
     rig.values.put("counters/format", "{\"value\":2}");
