@@ -42,14 +42,17 @@ public final class ControlServer implements AutoCloseable {
     try {
       ControlStore store = config.openStore(failure);
       closers.push(store::close);
+      // Otherwise the loop would report that the closed store does not answer.
+      closers.push(loop::close);
       core = new ControlCore(settings.name, settings.modules, store, loop);
       closers.push(this::resign);
       SwitchDriver switches = SwitchDriver.open(settings.switches, settings.name, core, loop);
       closers.push(switches::close);
       var _ = core.failure().thenAccept(failure::complete);
       WebApi api = new WebApi(settings.modules, core);
-      ready = loop.call(core::start).thenRun(switches::admit);
       endpoint = serve(settings, api);
+      // Last, because a start stops any other controller of this name.
+      ready = loop.call(core::start).thenRun(switches::admit);
       var _ =
           failure.thenAccept(why -> ready.completeExceptionally(new IllegalStateException(why)));
     } catch (RuntimeException e) {
@@ -103,7 +106,8 @@ public final class ControlServer implements AutoCloseable {
 
   private void resign() {
     if (ready != null && ready.isDone() && !failure.isDone()) {
-      loop.call(() -> core.resign().handle((_, _) -> true))
+      loop.call(() -> core.resign().thenApply(_ -> true))
+          .exceptionally(_ -> false)
           .completeOnTimeout(false, RESIGN_SECONDS_MAX, TimeUnit.SECONDS)
           .join();
     }

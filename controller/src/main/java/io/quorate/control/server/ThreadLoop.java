@@ -4,7 +4,9 @@ import io.quorate.base.text.Printable;
 import io.quorate.control.core.ControlLoop;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,6 +23,7 @@ final class ThreadLoop implements ControlLoop, AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("quorate-control").daemon().factory(), (_, _) -> {});
   private final RandomGenerator random = new SecureRandom();
+  private final Set<CompletableFuture<?>> calls = ConcurrentHashMap.newKeySet();
   private final Consumer<String> log;
   private final CompletableFuture<String> failure;
 
@@ -50,9 +53,21 @@ final class ThreadLoop implements ControlLoop, AutoCloseable {
     }
   }
 
-  /** Calls the core from another thread. */
+  /** Calls the core from another thread. The future fails if the loop ends first. */
   <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call) {
-    return CompletableFuture.supplyAsync(call, this).thenCompose(Function.identity());
+    CompletableFuture<T> result =
+        CompletableFuture.supplyAsync(call, this).thenCompose(Function.identity());
+    calls.add(result);
+    var _ = result.whenComplete((_, _) -> calls.remove(result));
+    if (thread.isShutdown()) {
+      failCalls();
+    }
+    return result;
+  }
+
+  private void failCalls() {
+    calls.forEach(
+        call -> call.completeExceptionally(new IllegalStateException("the controller has stopped")));
   }
 
   @Override
@@ -78,5 +93,6 @@ final class ThreadLoop implements ControlLoop, AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
+    failCalls();
   }
 }

@@ -1,0 +1,75 @@
+package io.quorate.control.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.trunk.config.Address;
+import io.quorate.control.store.ControlStore;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** The start and the end of a controller. */
+final class ControlServerTest {
+
+  /** Its read ends only when it is closed. */
+  private static final class SilentStore implements ControlStore {
+    final CompletableFuture<Boolean> wasRead = new CompletableFuture<>();
+    private final CompletableFuture<Contents> contents = new CompletableFuture<>();
+
+    @Override
+    public CompletableFuture<Contents> read() {
+      wasRead.complete(true);
+      return contents;
+    }
+
+    @Override
+    public CompletableFuture<Long> revision() {
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> commit(Commit commit) {
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<List<Commit>> watch(long after) {
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public void close() {
+      contents.completeExceptionally(new IOException("the store is closed"));
+    }
+  }
+
+  private final SilentStore store = new SilentStore();
+  private final ControlConfig config = ControlConfig.of(() -> store);
+
+  @Test
+  void aSecondStartOnTheSamePortDoesNotReplaceTheFirstInTheStore() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Address address = new Address("127.0.0.1", taken.getLocalPort());
+      assertThatThrownBy(() -> ControlServer.open(config.withListen(address)))
+          .hasMessageContaining(address.toString());
+    }
+    assertThat(store.wasRead).isNotDone();
+  }
+
+  @Test
+  void closingEndsAllCallsAndLogsNothing() {
+    List<String> log = new CopyOnWriteArrayList<>();
+    ControlServer server = ControlServer.open(config.withLog(log::add));
+    var before = server.transact(_ -> true);
+    store.wasRead.join();
+    server.close();
+    assertThat(List.<CompletableFuture<?>>of(server.ready(), before, server.transact(_ -> true)))
+        .allSatisfy(call -> assertThatThrownBy(call::join).hasMessageContaining("has stopped"));
+    assertThat(log).isEmpty();
+  }
+}
