@@ -7,7 +7,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,16 +86,11 @@ final class ZooKeeperStore extends BlockingStore {
 
   @Override
   protected Contents readNow() throws IOException, InterruptedException, KeeperException {
-    while (true) {
-      try {
-        return contentsAt(revisionNow());
-      } catch (KeeperException.NoNodeException e) {
-        // Later snapshots have replaced ours, unless the nodes are damaged.
-        if (data(commits + "/" + revisionNow()) == null || latestSnapshot(Long.MAX_VALUE) < 0) {
-          throw e;
-        }
-        Thread.sleep(Duration.ofMillis(100));
-      }
+    try {
+      return contentsAt(revisionNow());
+    } catch (KeeperException.NoNodeException e) {
+      // If later snapshots have replaced ours, the next read succeeds.
+      throw new IOException(e.getPath() + " is missing; if this lasts, restore a backup", e);
     }
   }
 
