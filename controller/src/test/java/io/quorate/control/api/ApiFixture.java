@@ -8,6 +8,7 @@ import io.quorate.control.neutron.NeutronModule;
 import io.quorate.control.resource.AttributeMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,12 +30,17 @@ public final class ApiFixture {
   /** The operations that have succeeded, like {@code get /v2.0/ports}. */
   final Set<String> succeeded = new TreeSet<>();
 
-  final ApiLoop loop = new ApiLoop();
+  final ApiLoop loop;
   final WebApi api;
   private final AttributeMap paths;
   private final SchemaCheck check;
 
   public ApiFixture(ControlModule... more) {
+    this(Map.of(), more);
+  }
+
+  ApiFixture(Map<String, String> stored, ControlModule... more) {
+    loop = new ApiLoop(stored);
     List<ControlModule> modules =
         Stream.concat(Stream.of(new NeutronModule()), Stream.of(more)).toList();
     core = new ControlCore("c1", modules, loop, loop);

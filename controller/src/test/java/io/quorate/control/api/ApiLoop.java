@@ -25,12 +25,19 @@ final class ApiLoop implements ControlLoop, ControlStore {
 
   private final Queue<Task> tasks =
       new PriorityQueue<>(Comparator.comparingLong(Task::atNs).thenComparingLong(Task::order));
-  private final RandomGenerator random = new SplittableRandom(1);
+  private final RandomGenerator random;
+  private final Map<String, String> initial;
   private final List<Commit> commits = new ArrayList<>();
   private CompletableFuture<List<Commit>> watch = new CompletableFuture<>();
   private long nowNs;
   private long order;
   boolean isStoreDown;
+
+  /** The store starts with these records. The seed is not the one that has made their ids. */
+  ApiLoop(Map<String, String> initial) {
+    this.initial = initial;
+    this.random = new SplittableRandom(1L + initial.size());
+  }
 
   <T> T finish(CompletableFuture<T> future) {
     long deadline = nowNs + Duration.ofMinutes(2).toNanos();
@@ -76,7 +83,7 @@ final class ApiLoop implements ControlLoop, ControlStore {
   @Override
   public CompletableFuture<Contents> read() {
     return commits.isEmpty()
-        ? completedFuture(new Contents(0, Map.of()))
+        ? completedFuture(new Contents(0, initial))
         : new CompletableFuture<>();
   }
 
