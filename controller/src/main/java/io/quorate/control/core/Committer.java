@@ -36,6 +36,7 @@ final class Committer {
     final Commit commit;
     final long startNs;
     int attempts;
+    int ticks;
     int unansweredTicks;
 
     Round(List<PendingTransaction<?>> requests, Commit commit, long startNs) {
@@ -236,10 +237,24 @@ final class Committer {
       sent.requests.stream()
           .filter(PendingTransaction::isOverdue)
           .forEach(request -> request.fail(sent.writes()));
-      if (++sent.unansweredTicks > UNANSWERED_TICKS_MAX) {
+      if (++sent.ticks > PendingTransaction.PATIENCE_TICKS && sent.commit.writes().size() > 1) {
+        giveUp(sent);
+      } else if (++sent.unansweredTicks > UNANSWERED_TICKS_MAX) {
         send(sent);
       }
     }
+  }
+
+  /**
+   * The store may never take this commit, for example because of its size. Its clients have had
+   * their errors, so a heartbeat competes for its revision, and either may win.
+   */
+  private void giveUp(Round sent) {
+    runAgain(sent);
+    long revision = sent.commit.revision();
+    Commit heartbeat = new Commit(revision, Map.of(leases.ownKey(), leases.ownRecord(revision)));
+    round = new Round(new ArrayList<>(), heartbeat, loop.nowNs());
+    send(round);
   }
 
   /** Fails all requests. */

@@ -8,7 +8,7 @@ import java.util.function.Function;
 final class PendingTransaction<T> {
 
   /** Ticks, not time: while the controller computes large tables, the store is not to blame. */
-  private static final long PATIENCE_TICKS = 10;
+  static final long PATIENCE_TICKS = 10;
 
   private final Function<Edit, T> transaction;
   private final CompletableFuture<T> result = new CompletableFuture<>();

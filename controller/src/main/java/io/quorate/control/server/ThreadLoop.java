@@ -67,7 +67,8 @@ final class ThreadLoop implements ControlLoop, AutoCloseable {
 
   private void failCalls() {
     calls.forEach(
-        call -> call.completeExceptionally(new IllegalStateException("the controller has stopped")));
+        call ->
+            call.completeExceptionally(new IllegalStateException("the controller has stopped")));
   }
 
   @Override

@@ -113,6 +113,17 @@ final class CommitterTest {
   }
 
   @Test
+  void aCommitThatTheStoreNeverTakesDoesNotBlockLaterOnes() {
+    one.writesMax = 10;
+    var refused = putMany("a", 20);
+    rig.runSeconds(12);
+    var later = putMany("b", 2);
+    rig.settle();
+    assertThat(refused).isCompletedExceptionally();
+    assertThat(later).isCompletedWithValue(2);
+  }
+
+  @Test
   void withoutTheStoreARequestSaysWhetherItMayHaveHappened() {
     one.isCutOff = true;
     var sent = one.put("things/a", "n", 1);

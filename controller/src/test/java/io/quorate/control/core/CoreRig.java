@@ -105,6 +105,7 @@ final class CoreRig {
     boolean isCutOff;
     boolean losesAnswers;
     boolean isWatchSilent;
+    int writesMax = Integer.MAX_VALUE;
     int reads;
     private CompletableFuture<List<Commit>> watch = new CompletableFuture<>();
 
@@ -196,6 +197,9 @@ final class CoreRig {
 
     @Override
     public CompletableFuture<Boolean> commit(Commit commit) {
+      if (commit.writes().size() > writesMax) {
+        return CompletableFuture.failedFuture(new IOException("the request is too large"));
+      }
       return call(
           () -> {
             if (commit.revision() != commits.size() + 1) {

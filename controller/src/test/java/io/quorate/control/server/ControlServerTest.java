@@ -3,8 +3,8 @@ package io.quorate.control.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.trunk.config.Address;
 import io.quorate.control.store.ControlStore;
+import io.quorate.trunk.config.Address;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
