@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -23,7 +22,7 @@ final class ThreadLoop implements ControlLoop, AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("quorate-control").daemon().factory(), (_, _) -> {});
   private final RandomGenerator random = new SecureRandom();
-  private final Set<CompletableFuture<?>> calls = ConcurrentHashMap.newKeySet();
+  private final Set<Runnable> aborts = ConcurrentHashMap.newKeySet();
   private final Consumer<String> log;
   private final CompletableFuture<String> failure;
 
@@ -56,19 +55,15 @@ final class ThreadLoop implements ControlLoop, AutoCloseable {
   /** Calls the core from another thread. The future fails if the loop ends first. */
   <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call) {
     CompletableFuture<T> result =
-        CompletableFuture.supplyAsync(call, this).thenCompose(Function.identity());
-    calls.add(result);
-    var _ = result.whenComplete((_, _) -> calls.remove(result));
+        CompletableFuture.completedFuture(call).thenComposeAsync(Supplier::get, this);
+    Runnable abort =
+        () -> result.completeExceptionally(new IllegalStateException("the controller has stopped"));
+    aborts.add(abort);
+    var _ = result.whenComplete((_, _) -> aborts.remove(abort));
     if (thread.isShutdown()) {
-      failCalls();
+      abort.run();
     }
     return result;
-  }
-
-  private void failCalls() {
-    calls.forEach(
-        call ->
-            call.completeExceptionally(new IllegalStateException("the controller has stopped")));
   }
 
   @Override
@@ -94,6 +89,6 @@ final class ThreadLoop implements ControlLoop, AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-    failCalls();
+    aborts.forEach(Runnable::run);
   }
 }

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Controllers on one store in memory, in virtual time. Each call to the store takes 1 ms. */
+@SuppressWarnings({"JdkObsolete", "UndefinedEquals"}) // As RecordSet; a watch is only itself.
 final class CoreRig {
 
   private record Task(long atNs, long order, Runnable run) {}

@@ -67,7 +67,7 @@ public final class EtcdGateway implements AutoCloseable {
   }
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(120);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(2);
   private static final String AUTHENTICATE = "auth/authenticate";
   private static final String RESULT = "{\"result\":";
   private static final int REFUSAL_BYTES_MAX = 4096;
