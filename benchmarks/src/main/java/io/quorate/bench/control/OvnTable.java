@@ -5,9 +5,9 @@ import io.quorate.bench.control.Cloud.Vm;
 import io.quorate.ovs.lab.LabHost;
 import io.quorate.ovs.lab.LabSwitch;
 import io.quorate.ovs.lab.SwitchLab;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +22,7 @@ public final class OvnTable {
   /** Open vSwitch itself is slow with 10,000 interfaces, so each network has one on each switch. */
   private static final Cloud TENFOLD = new Cloud(2_000, 2);
 
+  private static final Duration PING_START = Duration.ofMillis(100);
   private static final int CHANGES = 7;
   private static final int INTERFACES_PER_COMMAND = 500;
   private static final List<String> FIGURES =
@@ -140,17 +141,15 @@ public final class OvnTable {
   /** The host pings every 5 ms, from before the request. */
   private double untilFirstPing(LabHost asking, Vm added, Vm target)
       throws IOException, InterruptedException {
-    String ping = "ping -n -c 1 -w 60 -i 0.005 " + target.ip() + " 2>&1";
+    String ping = "ip netns exec %s ping -n -c 1 -w 60 -i 0.005 %s";
     Process pinging =
-        new ProcessBuilder("ip", "netns", "exec", asking.namespace(), "sh", "-c", "exec " + ping)
-            .start();
-    try (BufferedReader lines = pinging.inputReader()) {
-      lines.readLine();
+        new ProcessBuilder(ping.formatted(asking.namespace(), target.ip()).split(" ", -1)).start();
+    try {
+      Thread.sleep(PING_START);
       long startNs = System.nanoTime();
       controller.add(added);
-      String reply = lines.readLine();
-      if (reply == null || !reply.contains("bytes from")) {
-        throw new IOException(added.name() + " got no answer: " + reply);
+      if (pinging.waitFor() != 0) {
+        throw new IOException(added.name() + " got no answer");
       }
       return (System.nanoTime() - startNs) / 1e6;
     } finally {

@@ -68,10 +68,6 @@ public final class LabSwitch {
       ip link set br-phy up
       """
             .formatted(number, tunnelIp()));
-    if (dummyPorts) {
-      // With dummies, Open vSwitch does not read the kernel's routes.
-      run("ovs-appctl ovs/route/add 192.168.77.0/24 br-phy");
-    }
   }
 
   public String name() {
