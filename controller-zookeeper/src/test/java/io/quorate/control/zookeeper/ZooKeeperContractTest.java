@@ -1,5 +1,7 @@
 package io.quorate.control.zookeeper;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
 import io.quorate.control.store.ServerProcess;
@@ -7,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's ZooKeeper. */
@@ -52,6 +56,17 @@ final class ZooKeeperContractTest extends ControlStoreContract {
   @AfterAll
   void stop() {
     Optional.ofNullable(server).ifPresent(ServerProcess::close);
+  }
+
+  @Test
+  void aReadNamesACommitThatSomebodyHasDeleted() throws Exception {
+    ZooKeeperSession session = new ZooKeeperSession(address, null);
+    try (ControlStore store = new ZooKeeperStore(session, "/damaged")) {
+      store.commit(new ControlStore.Commit(1, Map.of("a/1", "{}"))).get();
+      store.commit(new ControlStore.Commit(2, Map.of("a/2", "{}"))).get();
+      session.client().delete("/damaged/commits/1", -1);
+      assertThatThrownBy(store.read()::get).hasMessageContaining("/damaged/commits/1 is missing");
+    }
   }
 
   @Override
