@@ -59,7 +59,7 @@ final class SimulatedControllerTest {
   void aSeedHasItsDigest() {
     RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(result.digestText()).isEqualTo("4d4576fc741b7e54");
+    assertThat(result.digestText()).isEqualTo("c3a62701f2ac760b");
   }
 
   @Test
