@@ -34,7 +34,7 @@ public final class CacheLease {
   static final long CHANGING = -1;
 
   /** A process that dies during a change blocks the cache for this long. */
-  private static final long CHANGE_MAX_NS = 10_000_000_000L;
+  static final long CHANGE_MAX_NS = 10_000_000_000L;
 
   private static final VarHandle LONG = ValueLayout.JAVA_LONG.varHandle();
   private static final long LEASE_END = 0;
@@ -44,6 +44,9 @@ public final class CacheLease {
   private static final long FILE_BYTES = 32;
 
   private final MemorySegment shared;
+
+  /** The unfinished changes that the owner has stopped waiting for. */
+  private long abandoned;
 
   /** Opens the file, or creates it. */
   CacheLease(Path file) {
@@ -91,15 +94,24 @@ public final class CacheLease {
 
   /** For the owner, before it reads the tables: their version, or {@link #CHANGING}. */
   long version() {
+    return versionAt(System.nanoTime());
+  }
+
+  /** The end of a change counts too, because its process may only have been paused. */
+  synchronized long versionAt(long nowNs) {
     long ended = get(ENDED);
     long begun = get(BEGUN);
-    return begun == ended || System.nanoTime() - get(BEGUN_AT) > CHANGE_MAX_NS ? begun : CHANGING;
+    long unfinished = begun - ended;
+    if (unfinished < abandoned || nowNs - get(BEGUN_AT) > CHANGE_MAX_NS) {
+      abandoned = unfinished;
+    }
+    return unfinished == abandoned ? begun + ended : CHANGING;
   }
 
   /** True if the owner may keep a cache of this version open until then. */
   boolean extend(long version, long untilNs) {
     set(LEASE_END, untilNs);
-    return get(BEGUN) == version;
+    return get(BEGUN) + get(ENDED) == version;
   }
 
   /** The owner has shut the cache. */
