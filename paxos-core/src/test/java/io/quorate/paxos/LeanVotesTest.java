@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Node 1 leads, with a heartbeat every 5 ticks; repeats come after 8, and elections after 20. */
@@ -85,6 +86,18 @@ final class LeanVotesTest {
     start(Setup.of(5), Durability.VOLATILE);
 
     assertThat(votesOfACommit()).hasSize(4 * 4).noneMatch(vote -> vote.startsWith("1"));
+    assertAllHaveDelivered();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 3, 2", "3, 3, 1"})
+  void aFollowerWithoutALinkToTheLeaderLearnsFromAQuorumOfOthers(int n, int phase1, int phase2) {
+    start(Setup.of(n).quorums(phase1, phase2), Durability.DURABLE);
+    c.cut(1, n);
+
+    propose();
+    pass(5 * ELECTION);
+
     assertAllHaveDelivered();
   }
 

@@ -3,6 +3,7 @@ package io.quorate.paxos.consensus;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.QuorumSystem;
+import io.quorate.paxos.Quorums;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.message.Message.Learn;
 import io.quorate.paxos.state.ActiveMembers;
@@ -22,11 +23,13 @@ import java.util.List;
  *       proposal is cast later. A durable leader still sends LEARN, because its ACCEPT leaves
  *       before its vote is stored, so that all members sync at the same time.
  *   <li><b>Followers do not tell each other of their votes</b> if the leader's and their own make a
- *       quorum. To a learner that is a lost message, which is always safe.
+ *       quorum, and the other followers' do not. To a learner that is a lost message, which is
+ *       always safe.
  * </ul>
  *
- * <p>Every vote goes to every member again after an election, in a retransmission, and while a
- * member recovers, has recently missed a value, or runs a release that does not consent.
+ * <p>Every vote goes to every member again after an election, and while a member recovers, has
+ * recently missed a value, or runs a release that does not consent. So do the followers' votes for
+ * a retransmission.
  */
 public final class LeanVotes {
 
@@ -82,7 +85,16 @@ public final class LeanVotes {
   /** True if this follower may hear of the slot from nobody but the leader. */
   public boolean dependsOnLeader(long slot) {
     QuorumSystem quorums = configurations.at(slot);
-    return consents() && quorums.phase2() <= 2 && quorums.isAcceptor(members.selfIndex());
+    return consents() && !followersNeedEachOther(slot) && quorums.isAcceptor(members.selfIndex());
+  }
+
+  /**
+   * True if a follower needs a third vote, or if the other followers are a quorum, from which it
+   * learns while it is cut off from the leader.
+   */
+  private boolean followersNeedEachOther(long slot) {
+    Quorums quorums = configurations.epochAt(slot).configuration().quorums();
+    return quorums.phase2() > 2 || quorums.members() - 2 >= quorums.phase2();
   }
 
   /** Sends this member's vote for a lean proposal to those who need it. */
@@ -93,7 +105,8 @@ public final class LeanVotes {
       if (!isAcceptAVote()) {
         out.add(new Effect.Broadcast(vote));
       }
-    } else if (quorums.phase2() > 2 || !quorums.isAcceptor(members.indexOf(leader))) {
+    } else if (followersNeedEachOther(vote.slot())
+        || !quorums.isAcceptor(members.indexOf(leader))) {
       out.add(new Effect.Broadcast(vote));
     } else {
       out.add(new Effect.Send(leader, vote));
