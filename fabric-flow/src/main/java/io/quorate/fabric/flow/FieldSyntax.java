@@ -1,10 +1,13 @@
 package io.quorate.fabric.flow;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and prints the names of fields and of parts of them. */
 final class FieldSyntax {
+  private static final Pattern WIRE_PREFIX = Pattern.compile("^(nxm|oxm)_(of|nx)_");
+
   private FieldSyntax() {}
 
   /** The field of a name, for actions. */
@@ -61,7 +64,7 @@ final class FieldSyntax {
 
   /** A name that says tcp or udp in a flow that matches another protocol is a mistake. */
   static void checkTransport(String name, Match match) {
-    String plain = name.toLowerCase(Locale.ROOT).replaceFirst("^(nxm|oxm)_(of|nx)_", "");
+    String plain = WIRE_PREFIX.matcher(name.toLowerCase(Locale.ROOT)).replaceFirst("");
     int underscore = plain.indexOf('_');
     String said = underscore < 0 ? "" : plain.substring(0, underscore);
     boolean says = said.equals("tcp") || said.equals("udp") || said.equals("sctp");

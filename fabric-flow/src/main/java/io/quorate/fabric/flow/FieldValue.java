@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.util.Collection;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * A value of a field and the bits of it that count, read and printed.
@@ -20,6 +21,8 @@ record FieldValue(Bits128 bits, Bits128 maskBits) {
   static FieldValue of(long value, long mask) {
     return new FieldValue(Bits128.of(value), Bits128.of(mask));
   }
+
+  private static final Pattern NUMBER = Pattern.compile("(?i)0x[0-9a-f]{1,64}|[0-9]{1,64}");
 
   /** Of a field that has at most 64 bits. */
   long value() {
@@ -104,7 +107,7 @@ record FieldValue(Bits128 bits, Bits128 maskBits) {
     if (bits <= 64) {
       return Bits128.of(number(what, text, bits));
     }
-    if (!text.matches("(?i)0x[0-9a-f]{1,64}|[0-9]{1,64}")) {
+    if (!NUMBER.matcher(text).matches()) {
       throw noNumber(what, text);
     }
     boolean hex = text.length() > 1 && (text.charAt(1) | 0x20) == 'x';

@@ -41,6 +41,9 @@ record EntryParser(int table, Set<Integer> targets, Names names, Map<String, Flo
 
   /** True if a word of the text is the name of a port or a host. */
   private boolean hasName(String text) {
+    if (names.ports().isEmpty() && names.macs().isEmpty()) {
+      return false;
+    }
     for (int start = 0, end = 0; start < text.length(); start = ++end) {
       while (end < text.length() && isInName(text, end)) {
         end++;

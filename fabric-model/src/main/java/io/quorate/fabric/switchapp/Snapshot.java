@@ -103,7 +103,7 @@ public final class Snapshot {
     Snapshot snapshot = new Snapshot(pipeline, fabric, state);
     snapshot.facts.publish(new Facts.Origin(-1, null), List.of(given));
     for (App app : pipeline.apps()) {
-      state.store(app.name()).keySet().forEach(key -> snapshot.publishStored(app, key));
+      state.store(app.name()).forEach((key, value) -> snapshot.publishStored(app, key, value));
       snapshot.new Publisher(app).refresh();
     }
     snapshot.forEachFailedFacts(
@@ -124,8 +124,7 @@ public final class Snapshot {
     }
   }
 
-  private void publishStored(App app, String key) {
-    String value = state.store(app.name()).get(key);
+  private void publishStored(App app, String key, @Nullable String value) {
     publish(
         app, key, () -> value == null ? List.of() : pipeline.named(app.name()).factsOf(key, value));
   }
@@ -144,14 +143,14 @@ public final class Snapshot {
 
   /** A stored value has come, gone or changed; {@link #refresh} must follow. */
   public void storeChanged(App app, String key) {
-    store(app.name()).changed(key);
-    publishStored(app, key);
+    storeChanged(List.of(app), key);
   }
 
   /** As {@link #storeChanged(App, String)}, for apps that have one store. */
   public void storeChanged(List<App> apps, String key) {
     store(apps.getFirst().name()).changed(key);
-    apps.forEach(app -> publishStored(app, key));
+    String value = state.store(apps.getFirst().name()).get(key);
+    apps.forEach(app -> publishStored(app, key, value));
   }
 
   /** The state has other live links; {@link #refresh} must follow. */
