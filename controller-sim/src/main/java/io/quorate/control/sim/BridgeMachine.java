@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A machine whose Open vSwitch dials every controller, and grants OpenFlow roles to them. */
-final class BridgeMachine implements ProcessFaults {
+final class BridgeMachine implements DaemonFaults {
   private static final long REDIAL_NS = RunScope.SECOND;
 
   final String name;

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A machine that runs a controller with the shipped modules, and its web API. */
-final class ControllerMachine implements ProcessFaults {
+final class ControllerMachine implements DaemonFaults {
   private static final ApiCalls.Answer NO_ANSWER =
       new ApiCalls.Answer(0, new StoredObject("", Collections.emptyMap()));
 

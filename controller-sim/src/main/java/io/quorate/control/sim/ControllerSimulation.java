@@ -20,10 +20,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Runs a fabric with {@code machine: controller}: a run of nodes, with a {@link Deployment}. */
+/**
+ * Runs a fabric with {@code machine: controller}: a run of nodes, with a {@link ControlDeployment}.
+ */
 public final class ControllerSimulation implements ProvidedController {
 
-  /** The store's operator. Its timeout only makes the simulator wait for the {@link Recovery}. */
+  /**
+   * The store's operator. Its timeout only makes the simulator wait for the {@link HealingCheck}.
+   */
   private static final Workload OPERATOR =
       Workload.parse("kv:clients=1,reads=0,think=300ms,timeout-max=10s");
 
@@ -40,7 +44,7 @@ public final class ControllerSimulation implements ProvidedController {
       Scenario scenario, Outputs outputs, Progress progress, Budget budget, long endNs) {
     MachineRoles roles = MachineRoles.of(scenario.fabric());
     ControlFaults.requireSupported(scenario.faults(), roles);
-    Deployment deployment = new Deployment(roles, scenario.durationNs());
+    ControlDeployment deployment = new ControlDeployment(roles, scenario.durationNs());
     RunResult nodes =
         NodeRun.execute(
             scenario.with(OPERATOR).with(STORE), deployment, outputs, progress, budget, endNs);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A tenant's machine on one interface of a bridge. As under OpenStack, it runs only once the store
  * says that the interface's flows are installed; it stands still while its number changes.
  */
-final class Guest extends Endpoint {
+final class Guest extends TenantEndpoint {
   final BridgeMachine bridge;
   final String portId;
   final String tap;
@@ -23,7 +23,7 @@ final class Guest extends Endpoint {
   final int address;
 
   private final RunScope scope;
-  private final Traffic traffic;
+  private final TrafficCheck traffic;
   private final String tenant;
   private final String ifaceId;
   private final Set<Integer> numbers = new TreeSet<>();
@@ -54,7 +54,7 @@ final class Guest extends Endpoint {
     }
   }
 
-  Guest(RunScope scope, Traffic traffic, Plan plan, BridgeMachine bridge, boolean usesDhcp) {
+  Guest(RunScope scope, TrafficCheck traffic, Plan plan, BridgeMachine bridge, boolean usesDhcp) {
     super(scope, traffic, plan.on(bridge), frame -> bridge.datapath.receive(plan.tap, frame));
     this.scope = scope;
     this.traffic = traffic;

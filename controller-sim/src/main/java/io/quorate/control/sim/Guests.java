@@ -29,9 +29,9 @@ final class Guests {
 
   private final RunScope scope;
   private final CommitLog log;
-  private final Traffic traffic;
+  private final TrafficCheck traffic;
   private final List<BridgeMachine> bridges;
-  private final Endpoint outside;
+  private final TenantEndpoint outside;
   private final SeededRandom random;
   private final List<Guest> plugged = new ArrayList<>();
   private final Set<String> everDisabled = new TreeSet<>();
@@ -40,9 +40,9 @@ final class Guests {
   Guests(
       RunScope scope,
       CommitLog log,
-      Traffic traffic,
+      TrafficCheck traffic,
       List<BridgeMachine> bridges,
-      Endpoint outside) {
+      TenantEndpoint outside) {
     this.scope = scope;
     this.log = log;
     this.traffic = traffic;
@@ -174,7 +174,7 @@ final class Guests {
 
   /** Guests aim at the addresses of all guests, so also at those of other tenants. */
   private void talk() {
-    int port = pick(random, Traffic.PORTS);
+    int port = pick(random, TrafficCheck.PORTS);
     List<Guest> running = plugged.stream().filter(g -> g.isRunning() && g.hasAddress()).toList();
     if (random.nextInt(6) == 0) {
       any(random, log.all("floatingips"))

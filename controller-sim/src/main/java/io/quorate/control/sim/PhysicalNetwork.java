@@ -20,19 +20,19 @@ final class PhysicalNetwork {
   private static final int UPLINK_PORT = 2;
   private static final long LATENCY_NS = 50_000;
 
-  final Endpoint outside;
+  final TenantEndpoint outside;
   private final RunScope scope;
   private final List<Consumer<byte[]>> ports = new ArrayList<>();
   private final Map<Long, Integer> learned = new TreeMap<>();
 
-  PhysicalNetwork(RunScope scope, Traffic traffic, List<BridgeMachine> bridges) {
+  PhysicalNetwork(RunScope scope, TrafficCheck traffic, List<BridgeMachine> bridges) {
     this.scope = scope;
     int address = Ipv4Address.parse(OUTSIDE_IP);
     Host host =
         new Host(
             OUTSIDE, Host.Role.PLAIN, "wall", address, OUTSIDE_MAC, 0, PREFIX_LENGTH, 0, List.of());
     this.outside =
-        new Endpoint(scope, traffic, host, frame -> forward(0, frame)) {
+        new TenantEndpoint(scope, traffic, host, frame -> forward(0, frame)) {
           @Override
           String tenant() {
             return OUTSIDE;

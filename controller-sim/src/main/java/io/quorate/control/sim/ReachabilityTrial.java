@@ -11,7 +11,7 @@ final class ReachabilityTrial {
   private static final int FIRST_SOURCE_PORT = 10_000;
 
   private final RunScope scope;
-  private final Traffic traffic;
+  private final TrafficCheck traffic;
   private final List<Trip> trips = new ArrayList<>();
   private int sourcePort = FIRST_SOURCE_PORT;
 
@@ -21,13 +21,13 @@ final class ReachabilityTrial {
    * @param kind counts it if it is open
    */
   private record Trip(
-      Endpoint from,
-      Endpoint to,
+      TenantEndpoint from,
+      TenantEndpoint to,
       int address,
       int udpPort,
       boolean isOpen,
       Figure kind,
-      List<Traffic.Datagram> attempts) {
+      List<TrafficCheck.Datagram> attempts) {
 
     boolean isAnswered() {
       return attempts.stream().anyMatch(each -> each.answerers.contains(to));
@@ -45,7 +45,11 @@ final class ReachabilityTrial {
 
   /** The guests run, and have their ports. */
   ReachabilityTrial(
-      RunScope scope, CommitLog log, Traffic traffic, List<Guest> guests, Endpoint outside) {
+      RunScope scope,
+      CommitLog log,
+      TrafficCheck traffic,
+      List<Guest> guests,
+      TenantEndpoint outside) {
     this.scope = scope;
     this.traffic = traffic;
     Policy policy = new Policy(log);
@@ -55,14 +59,14 @@ final class ReachabilityTrial {
       for (Guest to : guests) {
         StoredObject other = log.find("ports", to.portId).orElseThrow();
         if (from.tenant().equals(to.tenant()) && from.address != to.address) {
-          int udp = RunScope.pick(random, Traffic.PORTS);
+          int udp = RunScope.pick(random, TrafficCheck.PORTS);
           Figure kind =
               Policy.isOneNetwork(port, other) ? Figure.PATHS_SWITCHED : Figure.PATHS_ROUTED;
           boolean isOpen = policy.allows(port, other, from.bridge.equals(to.bridge), udp);
           add(from, to, to.address, udp, isOpen, kind);
         }
       }
-      int udp = RunScope.pick(random, Traffic.PORTS);
+      int udp = RunScope.pick(random, TrafficCheck.PORTS);
       Figure nat = Figure.PATHS_TRANSLATED;
       add(from, outside, outside.stack.ipv4(), udp, policy.allowsOut(port, udp), nat);
       policy
@@ -72,7 +76,12 @@ final class ReachabilityTrial {
   }
 
   private void add(
-      Endpoint from, Endpoint to, int address, int udpPort, boolean isOpen, Figure kind) {
+      TenantEndpoint from,
+      TenantEndpoint to,
+      int address,
+      int udpPort,
+      boolean isOpen,
+      Figure kind) {
     trips.add(new Trip(from, to, address, udpPort, isOpen, kind, new ArrayList<>()));
   }
 

@@ -17,7 +17,7 @@ record Site(
     List<ControllerMachine> controllers,
     List<BridgeMachine> bridges,
     ApiCalls api,
-    Traffic traffic,
+    TrafficCheck traffic,
     PhysicalNetwork physical,
     Guests guests) {
 
@@ -38,7 +38,7 @@ record Site(
         roles.bridges().stream()
             .map(host -> new BridgeMachine(scope, node.apply(host), streams, controllers, log))
             .toList();
-    Traffic traffic = new Traffic(scope, log);
+    TrafficCheck traffic = new TrafficCheck(scope, log);
     PhysicalNetwork physical = new PhysicalNetwork(scope, traffic, bridges);
     Guests guests = new Guests(scope, log, traffic, bridges, physical.outside);
     ApiCalls api = new ApiCalls(scope, log, controllers);

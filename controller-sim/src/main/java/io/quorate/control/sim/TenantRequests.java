@@ -250,7 +250,7 @@ final class TenantRequests {
         object("security_group_id", group.get().id(), "direction", "ingress");
     rule.put("protocol", random.nextInt(5) == 0 ? "tcp" : "udp");
     if (random.nextBoolean()) {
-      int port = pick(random, Traffic.PORTS);
+      int port = pick(random, TrafficCheck.PORTS);
       rule.put("port_range_min", port - random.nextInt(3));
       rule.put("port_range_max", port + random.nextInt(3));
     }

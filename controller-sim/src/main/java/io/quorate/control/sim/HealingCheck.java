@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** After healing: waits until flows and statuses are right, and then tries every path. */
-final class Recovery {
+final class HealingCheck {
   /** Enough for a dead connection to be noticed, a lease to end, and DHCP to try again. */
   static final long PATIENCE_NS = 30 * SECOND;
 
@@ -34,7 +34,7 @@ final class Recovery {
   private int unansweredControllers;
   private boolean isOver;
 
-  Recovery(Site site) {
+  HealingCheck(Site site) {
     this.scope = site.scope();
     this.site = site;
     this.log = site.log();
@@ -170,7 +170,7 @@ final class Recovery {
     List<Guest> guests = working().stream().filter(Guest::hasAddress).toList();
     guests.forEach(Guest::forgetNeighbours);
     site.physical().age();
-    Endpoint outside = site.physical().outside;
+    TenantEndpoint outside = site.physical().outside;
     attempt(new ReachabilityTrial(scope, log, site.traffic(), guests, outside), ATTEMPTS);
   }
 

@@ -3,7 +3,7 @@ package io.quorate.control.sim;
 import io.quorate.fabric.sim.SwitchFaults;
 
 /** The faults of a machine that runs one program, and has no disk and no member of a group. */
-interface ProcessFaults extends SwitchFaults {
+interface DaemonFaults extends SwitchFaults {
   @Override
   default void handOver(String to) {}
 

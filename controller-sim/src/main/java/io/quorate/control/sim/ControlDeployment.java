@@ -19,13 +19,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One run: everything around the nodes of the store, whose cluster the simulator has already. */
-final class Deployment implements NodeProgram {
+final class ControlDeployment implements NodeProgram {
   private final MachineRoles roles;
   private final long durationNs;
   private @Nullable Site site;
-  private @Nullable Recovery recovery;
+  private @Nullable HealingCheck recovery;
 
-  Deployment(MachineRoles roles, long durationNs) {
+  ControlDeployment(MachineRoles roles, long durationNs) {
     this.roles = roles;
     this.durationNs = durationNs;
   }
@@ -69,7 +69,7 @@ final class Deployment implements NodeProgram {
   @Override
   public Optional<String> unfinished() {
     if (recovery == null) {
-      recovery = new Recovery(site());
+      recovery = new HealingCheck(site());
     }
     return recovery.isOver() ? Optional.empty() : Optional.of("a controller did not answer");
   }

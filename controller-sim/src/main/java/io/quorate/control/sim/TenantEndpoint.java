@@ -11,17 +11,17 @@ import io.quorate.fabric.sim.HostNode;
 import java.util.function.Consumer;
 
 /** A host on a cable, which sends numbered datagrams and answers those that it gets. */
-abstract class Endpoint implements FabricNode {
+abstract class TenantEndpoint implements FabricNode {
   private static final int MTU_BYTES = 1500;
   private static final long CABLE_NS = 20_000;
   private static final int QUEUE_FRAMES = 256;
 
   final HostNode stack;
-  private final Traffic traffic;
+  private final TrafficCheck traffic;
   private final Cable cable;
 
   /** {@code wire} gets the frames that the host sends. */
-  Endpoint(RunScope scope, Traffic traffic, Host host, Consumer<byte[]> wire) {
+  TenantEndpoint(RunScope scope, TrafficCheck traffic, Host host, Consumer<byte[]> wire) {
     this.traffic = traffic;
     this.stack = new HostNode(scope.simulator, scope.random("endpoint"), host, MTU_BYTES);
     Latency latency = new Latency.Constant(CABLE_NS);
@@ -70,7 +70,7 @@ abstract class Endpoint implements FabricNode {
   }
 
   private boolean take(byte[] frame, int ip) {
-    Traffic.Datagram datagram = traffic.datagramIn(frame);
+    TrafficCheck.Datagram datagram = traffic.datagramIn(frame);
     if (datagram != null && Ipv4.destination(frame, ip) == stack.ipv4()) {
       int udp = Udp.at(frame, ip);
       byte[] answer = traffic.received(this, datagram);

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Knows who has sent each datagram and who owns each MAC address, and so checks every frame. */
-final class Traffic {
+final class TrafficCheck {
   /** The UDP ports that rules name. */
   static final List<Integer> PORTS = List.of(80, 443);
 
@@ -24,15 +24,15 @@ final class Traffic {
 
   /** A request, or the answer to one. */
   static final class Datagram {
-    final Endpoint sender;
-    final Set<Endpoint> receivers = new LinkedHashSet<>();
+    final TenantEndpoint sender;
+    final Set<TenantEndpoint> receivers = new LinkedHashSet<>();
 
     /** Those whose answers have come back. */
-    final Set<Endpoint> answerers = new LinkedHashSet<>();
+    final Set<TenantEndpoint> answerers = new LinkedHashSet<>();
 
     private final @Nullable Datagram request;
 
-    private Datagram(Endpoint sender, @Nullable Datagram request) {
+    private Datagram(TenantEndpoint sender, @Nullable Datagram request) {
       this.sender = sender;
       this.request = request;
     }
@@ -45,7 +45,7 @@ final class Traffic {
   /** All ports that tenants' networks have ever had, by MAC address. */
   private final Map<Long, StoredObject> ports = new TreeMap<>();
 
-  Traffic(RunScope scope, CommitLog log) {
+  TrafficCheck(RunScope scope, CommitLog log) {
     this.scope = scope;
     this.log = log;
     log.watch(commit -> log.written(commit, "ports").forEach(this::remember));
@@ -57,7 +57,7 @@ final class Traffic {
         .ifPresent(network -> ports.put(MacAddress.parse(port.text("mac_address")), network));
   }
 
-  Datagram send(Endpoint from, int sourcePort, int address, int port) {
+  Datagram send(TenantEndpoint from, int sourcePort, int address, int port) {
     Datagram request = new Datagram(from, null);
     from.stack.send(sourcePort, address, port, register(request));
     return request;
@@ -78,7 +78,7 @@ final class Traffic {
   }
 
   /** A host has accepted a datagram. Returns the payload of its answer, if it needs one. */
-  byte @Nullable [] received(Endpoint at, Datagram datagram) {
+  byte @Nullable [] received(TenantEndpoint at, Datagram datagram) {
     Datagram request = datagram.request;
     if (request == null) {
       datagram.receivers.add(at);
@@ -91,7 +91,7 @@ final class Traffic {
   }
 
   /** Any frame has reached a guest's cable. Only the outside may talk to every tenant. */
-  void check(Endpoint guest, byte[] frame) {
+  void check(TenantEndpoint guest, byte[] frame) {
     scope.count(Figure.GUEST_FRAMES);
     Datagram datagram = datagramIn(frame);
     StoredObject network = ports.get(Ethernet.source(frame));
@@ -104,7 +104,7 @@ final class Traffic {
     }
   }
 
-  private void crossed(Endpoint guest, byte[] frame, String origin, String tenant) {
+  private void crossed(TenantEndpoint guest, byte[] frame, String origin, String tenant) {
     scope.violated(
         ControlInvariant.TENANTS_APART,
         "%s of tenant %s got a frame from %s of tenant %s: %s",
