@@ -6,6 +6,7 @@ import io.quorate.control.store.ControlStore.Commit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -252,7 +253,8 @@ final class Committer {
   private void giveUp(Round sent) {
     runAgain(sent);
     long revision = sent.commit.revision();
-    Commit heartbeat = new Commit(revision, Map.of(leases.ownKey(), leases.ownRecord(revision)));
+    Commit heartbeat =
+        new Commit(revision, Collections.singletonMap(leases.ownKey(), leases.ownRecord(revision)));
     round = new Round(new ArrayList<>(), heartbeat, loop.nowNs());
     send(round);
   }

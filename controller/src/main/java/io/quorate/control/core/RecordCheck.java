@@ -13,21 +13,20 @@ import java.util.Map;
 /** Keeps damaged records from the core, where one would stop every controller at each start. */
 final class RecordCheck {
 
-  /** By the prefix of their keys. */
-  private static final Map<String, Class<? extends Record>> TYPES =
-      Map.of(
-          Binding.PREFIX, Binding.class,
-          ControllerRecord.PREFIX, ControllerRecord.class,
-          InterfaceRecord.PREFIX, InterfaceRecord.class,
-          Ownership.PREFIX, Ownership.class,
-          SwitchRecord.PREFIX, SwitchRecord.class,
-          Counter.PREFIX, Counter.class);
-
   private RecordCheck() {}
 
   /** Throws {@link IllegalArgumentException} unless it is an object with the fields of its kind. */
   static void require(String key, String json) {
-    Class<? extends Record> type = TYPES.get(key.substring(0, key.indexOf('/') + 1));
+    Class<? extends Record> type =
+        switch (key.substring(0, key.indexOf('/') + 1)) {
+          case Binding.PREFIX -> Binding.class;
+          case ControllerRecord.PREFIX -> ControllerRecord.class;
+          case InterfaceRecord.PREFIX -> InterfaceRecord.class;
+          case Ownership.PREFIX -> Ownership.class;
+          case SwitchRecord.PREFIX -> SwitchRecord.class;
+          case Counter.PREFIX -> Counter.class;
+          default -> null;
+        };
     if (type == null) {
       if (!(JsonText.parse(json) instanceof Map)) {
         throw new IllegalArgumentException("it is not a JSON object");

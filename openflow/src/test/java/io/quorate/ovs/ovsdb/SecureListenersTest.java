@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,10 +60,14 @@ class SecureListenersTest {
           "set-manager",
           target(manager.address()));
 
-      assertThat(bridgeRefusals.poll(30, SECONDS))
-          .startsWith("the handshake with 127.0.0.1 failed: ")
-          .contains("certificat");
-      assertThat(databaseRefusals.poll(30, SECONDS)).contains("certificat");
+      for (BlockingQueue<String> refusals : List.of(bridgeRefusals, databaseRefusals)) {
+        // The switch may also give an attempt up by itself.
+        DummyOvs.await(
+            "no refusal names the certificate",
+            () -> refusals.stream().anyMatch(line -> line.contains("certificat")));
+        assertThat(refusals)
+            .allMatch(line -> line.startsWith("the handshake with 127.0.0.1 failed: "));
+      }
       assertThat(bridges).isEmpty();
       assertThat(databases).isEmpty();
 
