@@ -80,6 +80,7 @@ public final class Nemesis {
     add(2, () -> Laggard.play(stage));
     add(group.reads().lease().isOn() ? 2 : 0, paxos::strandWithReaders);
     add(group.hasReserve() ? 3 : 0, paxos::changeTheGroup);
+    add(group.hasReserve() ? 2 : 0, paxos::outgrowTheQuorum);
     // A run without requests for a hand-over shows whether a leader hands back too soon.
     boolean handsOver = group.handBackTicks() == 0 || random.nextBoolean();
     if (handsOver) {
@@ -92,7 +93,9 @@ public final class Nemesis {
     play(tactics, stage.scenario.durationNs() * 2 / 3);
     silence.run();
     stage.pass(stage.timeoutNs());
-    if (!(handsOver && random.nextInt(4) > 0 && paxos.exchangeADisk())) {
+    if (!stage.hasDisks() && random.nextInt(3) == 0) {
+      paxos.restartAnInformant();
+    } else if (!(handsOver && random.nextInt(4) > 0 && paxos.exchangeADisk())) {
       paxos.muteBriefly();
     }
   }

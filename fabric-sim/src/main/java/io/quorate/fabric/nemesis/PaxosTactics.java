@@ -12,6 +12,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 final class PaxosTactics {
   private static final int DRAWS_MAX = 64;
   private static final int COPIES = 8;
+  private static final int LOSSES = 6;
+  private static final String PREPARE = Message.Prepare.class.getSimpleName();
 
   /** The length of a drawn schedule, in the longest election timeouts. */
   private static final int EPISODE_ELECTIONS = 3;
@@ -130,6 +133,33 @@ final class PaxosTactics {
     restoreTheGroup();
   }
 
+  /**
+   * Adds a voter, and leaves the leader just a quorum of the old configuration, to which some
+   * proposals get lost. Slots on both sides of the change are then open at once.
+   */
+  void outgrowTheQuorum() {
+    List<Integer> leader = List.of(stage.roles.leader());
+    List<Integer> others = stage.except(leader);
+    List<Integer> quorum = others.subList(0, group.quorums().phase2() - 1);
+    int joining = others.getLast();
+    stage.isolate(FrameHarm.DROP, others.subList(quorum.size(), group.acceptors().size() - 1));
+    Change grow = new Change.Steps(List.of(), List.of(stage.name(joining)), List.of());
+    stage.begin(new Fault.Reconfigure(group.id(), grow));
+    stage.await(
+        each -> each.member() == joining && each.replies() && each.step().message().equals(PREPARE),
+        stage.timeoutNs());
+    stage.cutOneWay(FrameHarm.DROP, leader, List.of(joining));
+    for (int left = LOSSES; left > 0; left--) {
+      stage.awaitTimes(
+          1 + random.nextInt(3), each -> leader.contains(each.member()) && each.step().sends());
+      stage.harm(FrameHarm.DROP, 1, leader, quorum, true);
+    }
+    stage.pass(stage.timeoutNs() / 2);
+    stage.heal();
+    stage.await(_ -> !stage.isReconfiguring());
+    restoreTheGroup();
+  }
+
   /** Returns true once the first configuration is in force again. */
   private boolean restoreTheGroup() {
     Configuration first = group.initial();
@@ -167,6 +197,25 @@ final class PaxosTactics {
    */
   boolean exchangeADisk() {
     return stage.hasDisks() && play(Swarm::script, DISK_EPISODE_ELECTIONS, true);
+  }
+
+  /**
+   * A member without a disk restarts. Another answers it and restarts too, which the first can only
+   * hear from the rest. Nothing may follow, since too few may be left to recover from.
+   */
+  void restartAnInformant() {
+    List<Integer> order = stage.except(List.of());
+    List<Integer> asker = order.subList(0, 1);
+    List<Integer> informant = order.subList(1, 2);
+    List<Integer> rest = order.subList(2, order.size());
+    TimedFault late = stage.cutOneWay(stage.dropOrHold(), asker, rest);
+    stage.begin(new Fault.Reboot(stage.name(asker.getFirst())));
+    stage.pass(stage.timeoutNs() / 4);
+    stage.cutOneWay(FrameHarm.DROP, informant, asker);
+    stage.begin(new Fault.Reboot(stage.name(informant.getFirst())));
+    stage.pass(stage.timeoutNs() / 4);
+    stage.release(late);
+    stage.pass(2 * stage.timeoutNs());
   }
 
   private interface Drawing {
