@@ -132,7 +132,8 @@ final class StorePageTest {
     for (String line : section(heading).lines().filter(each -> each.startsWith("    ")).toList()) {
       String command = line.strip().replace(USUAL_ADDRESS, address);
       if (!command.equals("quorate store")) {
-        String script = "export ETCDCTL_ENDPOINTS=" + address + "\n" + command;
+        // On a busy machine, checking a password takes longer than etcdctl waits by default.
+        String script = "export ETCDCTL_DIAL_TIMEOUT=2m ETCDCTL_COMMAND_TIMEOUT=2m ETCDCTL_ENDPOINTS=" + address + "\n" + command;
         Invocation done =
             command.startsWith("quorate ")
                 ? quorate(command)
