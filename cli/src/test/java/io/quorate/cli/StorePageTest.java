@@ -133,7 +133,11 @@ final class StorePageTest {
       String command = line.strip().replace(USUAL_ADDRESS, address);
       if (!command.equals("quorate store")) {
         // On a busy machine, checking a password takes longer than etcdctl waits by default.
-        String script = "export ETCDCTL_DIAL_TIMEOUT=2m ETCDCTL_COMMAND_TIMEOUT=2m ETCDCTL_ENDPOINTS=" + address + "\n" + command;
+        String script =
+            "export ETCDCTL_DIAL_TIMEOUT=2m ETCDCTL_COMMAND_TIMEOUT=2m ETCDCTL_ENDPOINTS="
+                + address
+                + "\n"
+                + command;
         Invocation done =
             command.startsWith("quorate ")
                 ? quorate(command)

@@ -96,7 +96,11 @@ public final class SwitchDriver implements AutoCloseable {
           OpenFlowListener.listen(
               openFlow,
               settings(openFlow),
-              bridge -> Thread.startVirtualThread(() -> BridgeSide.follow(bridge, pairs, loop)));
+              bridge ->
+                  Thread.startVirtualThread(
+                      () -> {
+                        var _ = BridgeSide.follow(bridge, pairs, loop);
+                      }));
       bridges.onRefusal(line -> complain("OpenFlow: " + line));
       databases =
           OvsdbListener.listen(

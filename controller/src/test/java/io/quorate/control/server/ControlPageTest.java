@@ -63,12 +63,11 @@ final class ControlPageTest {
     String blue = create("network", "{'name':'blue','project_id':'shop'}");
     create(
         "subnet",
-        "{'network_id':'%s','project_id':'shop','ip_version':4,'cidr':'10.1.0.0/24'}",
-        blue);
-    String port = "{'network_id':'%s','project_id':'%s','name':'%s','fixed_ips':[%s]}";
-    String web = create("port", port, blue, "shop", "web", "{'ip_address':'10.1.0.5'}");
-    create("port", port, blue, "shop", "db", "{'ip_address':'10.1.0.6'}");
-    create("port", port, create("network", "{'name':'red','project_id':'lab'}"), "lab", MARKUP, "");
+        "{'network_id':'%s','project_id':'shop','ip_version':4,'cidr':'10.1.0.0/24'}"
+            .formatted(blue));
+    String web = createPort(blue, "shop", "web", "{'ip_address':'10.1.0.5'}");
+    createPort(blue, "shop", "db", "{'ip_address':'10.1.0.6'}");
+    createPort(create("network", "{'name':'red','project_id':'lab'}"), "lab", MARKUP, "");
     await(browser, "#headline", "Ports active: 0 of 3");
     assertThat(browser.text("#facts")).contains("2 tenants", "2 networks");
     assertThat(browser.text("#ports")).contains(MARKUP);
@@ -114,8 +113,16 @@ final class ControlPageTest {
     DummyOvs.await(selector + " never shows " + text, () -> browser.text(selector).contains(text));
   }
 
-  private String create(String kind, String fields, Object... values) throws Exception {
-    String body = ("{'" + kind + "':" + fields.formatted(values) + "}").replace('\'', '"');
+  private String createPort(String network, String project, String name, String address)
+      throws Exception {
+    return create(
+        "port",
+        "{'network_id':'%s','project_id':'%s','name':'%s','fixed_ips':[%s]}"
+            .formatted(network, project, name, address));
+  }
+
+  private String create(String kind, String fields) throws Exception {
+    String body = ("{'" + kind + "':" + fields + "}").replace('\'', '"');
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(endpoint + "/v2.0/" + kind + "s"))
             .headers("Content-Type", "application/json", "X-Auth-Token", TOKEN)
