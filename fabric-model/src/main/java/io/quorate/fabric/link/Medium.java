@@ -104,6 +104,8 @@ public final class Medium {
         struck.add(new NthFrame(sender, number));
         if (fault instanceof Fault.Reordering reordering) {
           var _ = draws.nextLong(reordering.holdNs());
+        } else if (fault instanceof Fault.Corruption) {
+          var _ = draws.nextInt(); // The bit.
         }
       }
     }

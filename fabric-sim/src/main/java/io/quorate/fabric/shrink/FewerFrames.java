@@ -92,6 +92,8 @@ final class FewerFrames {
   private Fault.@Nullable Frames predicted(Scenario scenario, long seed) {
     return switch (fault(scenario)) {
       case Fault.Loss loss -> struck(scenario, seed, loss, FrameHarm.DROP, 0);
+      // A checksum turns most damaged frames into lost ones.
+      case Fault.Corruption damage -> struck(scenario, seed, damage, FrameHarm.DROP, 0);
       case Fault.Duplication twice -> struck(scenario, seed, twice, FrameHarm.DUPLICATE, 0);
       case Fault.Reordering held ->
           struck(
