@@ -46,6 +46,7 @@ final class DemoTenants {
         SwitchLab.OUTSIDE_ADDRESS);
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation would be a dependency.
   private String id(String resource, String members, Object... values) {
     return api.create(resource, members.formatted(values)).text("id");
   }

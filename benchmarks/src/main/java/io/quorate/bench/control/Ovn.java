@@ -109,10 +109,12 @@ final class Ovn implements NetworkController {
 
   /** Unlike {@code ovn-nbctl}, this does not download the database first. */
   private void transact(String operations) throws IOException {
-    String request = "{\"id\":1,\"method\":\"transact\",\"params\":[\"OVN_Northbound\",%s]}";
+    String request =
+        "{\"id\":1,\"method\":\"transact\",\"params\":[\"OVN_Northbound\",%s]}"
+            .formatted(operations);
     try (SocketChannel socket =
         SocketChannel.open(UnixDomainSocketAddress.of(central.resolve("ovnnb_db.sock")))) {
-      socket.write(UTF_8.encode(request.formatted(operations)));
+      socket.write(UTF_8.encode(request));
       ByteBuffer bytes = ByteBuffer.allocate(1 << 16);
       socket.read(bytes);
       String answer = UTF_8.decode(bytes.flip()).toString();

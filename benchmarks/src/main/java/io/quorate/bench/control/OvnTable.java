@@ -141,9 +141,10 @@ public final class OvnTable {
   /** The host pings every 5 ms, from before the request. */
   private double untilFirstPing(LabHost asking, Vm added, Vm target)
       throws IOException, InterruptedException {
-    String ping = "ip netns exec %s ping -n -c 1 -w 60 -i 0.005 %s";
-    Process pinging =
-        new ProcessBuilder(ping.formatted(asking.namespace(), target.ip()).split(" ", -1)).start();
+    String ping =
+        "ip netns exec %s ping -n -c 1 -w 60 -i 0.005 %s"
+            .formatted(asking.namespace(), target.ip());
+    Process pinging = new ProcessBuilder(ping.split(" ", -1)).start();
     try {
       Thread.sleep(PING_START);
       long startNs = System.nanoTime();
