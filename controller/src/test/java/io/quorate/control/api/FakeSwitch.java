@@ -1,6 +1,5 @@
 package io.quorate.control.api;
 
-
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.quorate.control.core.SwitchConnection;
