@@ -1,6 +1,7 @@
 package io.quorate.control.apps;
 
 import static io.quorate.control.apps.Bits.FROM_OUTSIDE;
+import static io.quorate.control.apps.Bits.PORT;
 import static io.quorate.control.apps.Bits.REMOTE;
 import static io.quorate.control.apps.Bits.ROUTER;
 import static io.quorate.fabric.switchapp.Table.join;
@@ -11,6 +12,7 @@ import io.quorate.fabric.switchapp.Table;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
  * revisions the switches hold.
  */
 final class SwitchingStage extends LogicalStage {
+
+  /** An OpenFlow message has at most 65,535 bytes, and each receiver takes up to 80. */
+  private static final int RECEIVERS_PER_ENTRY = 256;
 
   @Override
   void fill(Table own, SwitchView now) {
@@ -79,32 +84,44 @@ final class SwitchingStage extends LogicalStage {
             .flatMap(port -> LocalPort.of(now, port.id()).stream())
             .toList();
     Predicate<LogicalPort> open = port -> !port.secured();
-    own.add(120, join(network.is(), "dl_dst=" + MULTICAST), flood(own, ports, _ -> true));
-    own.add(100, network.is(), flood(own, ports, open));
-    ports.stream()
-        .flatMap(port -> furtherMacs(port.logical()))
-        .distinct()
-        .forEach(
-            mac ->
-                own.add(
-                    110,
-                    join(network.is(), "dl_dst=" + mac),
-                    flood(own, ports, open.or(port -> furtherMacs(port).anyMatch(mac::equals)))));
+    flood(own, 120, join(network.is(), "dl_dst=" + MULTICAST), ports, _ -> true);
+    flood(own, 100, network.is(), ports, open);
+    for (Mac mac : ports.stream().flatMap(it -> furtherMacs(it.logical())).distinct().toList()) {
+      Predicate<LogicalPort> holds = port -> furtherMacs(port).anyMatch(mac::equals);
+      flood(own, 110, join(network.is(), "dl_dst=" + mac), ports, open.or(holds));
+    }
   }
 
   private static Stream<Mac> furtherMacs(LogicalPort port) {
     return port.pairs().stream().map(LogicalPort.Pair::mac).filter(mac -> !mac.equals(port.mac()));
   }
 
-  private static String flood(Table own, List<LocalPort> ports, Predicate<LogicalPort> receives) {
+  /** The entry names the first receivers, and searches the table again for each further part. */
+  private static void flood(
+      Table own,
+      int priority,
+      String match,
+      List<LocalPort> ports,
+      Predicate<LogicalPort> receives) {
     String deliver = own.call(LogicalPipeline.INGRESS_FIREWALL);
+    List<String> parts =
+        ports.stream()
+            .filter(port -> receives.test(port.logical()))
+            .map(port -> "clone(" + join(port.select(), deliver) + ")")
+            .gather(Gatherers.windowFixed(RECEIVERS_PER_ENTRY))
+            .map(copies -> String.join(",", copies))
+            .toList();
     StringJoiner actions = new StringJoiner(",").add(toUplink(own));
-    for (LocalPort port : ports) {
-      if (receives.test(port.logical())) {
-        actions.add("clone(" + join(port.select(), deliver) + ")");
-      }
+    parts.stream().limit(1).forEach(actions::add);
+    for (int n = 1; n < parts.size(); n++) {
+      actions.add(PORT.set(n)).add(Pass.FLOOD.in(own));
+      own.add(
+          1000 + priority,
+          join(Pass.FLOOD.is(), match, PORT.is(n)),
+          Pass.FIRST.set(),
+          parts.get(n));
     }
-    return actions.toString();
+    own.add(priority, match, actions.toString());
   }
 
   private static String toUplink(Table own) {

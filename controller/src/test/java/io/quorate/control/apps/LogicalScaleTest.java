@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -74,5 +75,37 @@ final class LogicalScaleTest {
     assertThat(cloud.wires.box("s2").entries().flows()).hasSizeGreaterThan(empty.flows().size());
     cloud.plug(b, "s1");
     assertThat(cloud.wires.box("s2").entries()).isEqualTo(empty);
+  }
+
+  @Test
+  void nothingStaysBehindADeletedTenant() {
+    Cloud cloud = new Cloud("s1", "s2");
+    List<Entries> empty = cloud.wires.boxes.values().stream().map(Wires.Box::entries).toList();
+    cloud.network("public", "flat", "203.0.113.0/24");
+    cloud.network("blue", "vxlan", "10.0.0.0/24");
+    cloud.router("r", "blue");
+    cloud.gateway("r", "public", 10);
+    cloud.group("g");
+    cloud.rule("peers", "g", "ingress", "remote_group_id", "g");
+    Machine a = cloud.vm("a", "blue", 2, "s1", "g");
+    cloud.floating("203.0.113.50", "r", cloud.vm("b", "blue", 3, "s2", "g"));
+    assertThat(a.udp(cloud.machine("outside", "public", 1).ip(), 7, 9)).hasSize(1);
+    List.of("floatingips/203.0.113.50", "ports/a", "ports/b", "ports/r-blue", "ports/r-gateway")
+        .forEach(cloud::remove);
+    assertThat(cloud.wires.boxes.values()).extracting(Wires.Box::entries).isEqualTo(empty);
+  }
+
+  @Test
+  void aBroadcastReachesMorePortsThanOneEntryNames() {
+    Cloud cloud = new Cloud("s1");
+    cloud.stopController();
+    cloud.network("blue", "vxlan", "10.0.0.0/16");
+    List<Machine> all =
+        IntStream.range(2, 302).mapToObj(n -> cloud.vm("vm" + n, "blue", n, "s1")).toList();
+    cloud.startController();
+    all.getFirst().resolve("10.0.9.9");
+    assertThat(all.subList(1, all.size())).allMatch(vm -> vm.received.size() == 1);
+    assertThat(cloud.controller.desired("s1").flows())
+        .allMatch(flow -> flow.actions().size() < all.size());
   }
 }
