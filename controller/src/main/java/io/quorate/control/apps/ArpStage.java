@@ -1,5 +1,6 @@
 package io.quorate.control.apps;
 
+import static io.quorate.control.apps.Bits.ADDRESS;
 import static io.quorate.control.apps.Bits.REMOTE;
 import static io.quorate.control.apps.Bits.ROUTED;
 import static io.quorate.fabric.switchapp.Table.join;
@@ -25,7 +26,7 @@ final class ArpStage extends LogicalStage {
     own.add(
         500,
         join(Pass.FIRST.is(), "arp"),
-        own.call(LogicalPipeline.NEIGHBOURS),
+        "clone(" + join(ADDRESS.copy("arp_spa[]"), own.call(LogicalPipeline.NEIGHBOURS)) + ")",
         Pass.DECIDED.in(own));
     own.add(1, "", Pass.FIRST.set(), own.next());
     addReplies(own);

@@ -51,7 +51,7 @@ record Bits(int register, int from, int width) {
   static final Bits GROUP = new Bits(4, 0, 16);
   static final Bits REMOTE_GROUP = new Bits(4, 16, 16);
 
-  /** The other end of the connection; in a router, the next hop. */
+  /** The other end of the connection; in a router, the next hop; for ARP, the sender. */
   static final Bits ADDRESS = new Bits(5, 0, 32);
 
   /** The port to which the connection was opened, or its ICMP code. */

@@ -35,16 +35,18 @@ final class DhcpStage extends LogicalStage {
         now,
         port -> {
           String id = port.network().id();
-          own.sharedPiece(
-              id, () -> TenantNetwork.of(now, id).ifPresent(it -> intercept(own, now, it)));
+          if (port.logical().dhcp()) {
+            own.sharedPiece(
+                id, () -> TenantNetwork.of(now, id).ifPresent(it -> intercept(own, it)));
+          } else {
+            own.add(200, join(port.is(), DHCP_REQUEST), own.next());
+          }
         });
   }
 
-  private static void intercept(Table own, SwitchView now, TenantNetwork network) {
-    if (Stored.subnets(Stored.in(now), network.id()).anyMatch(Stored.SubnetFields::dhcp)) {
-      String limit = own.limit(network.number() % METERS, REQUESTS_PER_SECOND);
-      own.add(100, join(network.is(), DHCP_REQUEST), limit, "CONTROLLER:65535");
-    }
+  private static void intercept(Table own, TenantNetwork network) {
+    String limit = own.limit(network.number() % METERS, REQUESTS_PER_SECOND);
+    own.add(100, join(network.is(), DHCP_REQUEST), limit, "CONTROLLER:65535");
   }
 
   @Override

@@ -32,7 +32,7 @@ final class FirewallStage extends LogicalStage {
     String zone = "zone=" + PORT;
     own.add(200, join(Pass.FIRST.is(), MARK.is(0)), next);
     own.add(150, join(Pass.FIRST.is(), "arp"), next);
-    own.add(150, join(Pass.FIRST.is(), towardsPort ? DHCP_REPLY : DHCP_REQUEST), next);
+    own.add(150, join(Pass.FIRST.is(), towardsPort ? DHCP_REPLY : DHCP_BROADCAST), next);
     own.add(100, join(Pass.FIRST.is(), "ip"), track(own, Pass.TRACKED, zone));
     own.add(
         100,

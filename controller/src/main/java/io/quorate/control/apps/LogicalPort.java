@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /**
  * A port that is up and bound to an interface of some switch.
  *
+ * @param dhcp whether the controller is its DHCP server
  * @param pairs the further addresses that it may use
  * @param groups the ids of its security groups
  */
@@ -26,6 +27,7 @@ record LogicalPort(
     String switchName,
     Mac mac,
     List<Ip> ips,
+    boolean dhcp,
     boolean secured,
     List<Pair> pairs,
     List<String> groups) {
@@ -44,10 +46,11 @@ record LogicalPort(
             binding ->
                 Stored.port(records, id)
                     .filter(fields -> fields.up() && fields.canBeBound())
-                    .map(fields -> from(id, binding.switchName(), fields)));
+                    .map(fields -> from(now, id, binding.switchName(), fields)));
   }
 
-  private static LogicalPort from(String id, String switchName, Stored.PortFields fields) {
+  private static LogicalPort from(
+      FabricView now, String id, String switchName, Stored.PortFields fields) {
     List<Pair> pairs = new ArrayList<>();
     for (Stored.PairFields pair : fields.pairs()) {
       Mac mac = Mac.parse(Objects.requireNonNullElse(pair.mac(), fields.mac()));
@@ -59,9 +62,14 @@ record LogicalPort(
         switchName,
         Mac.parse(fields.mac()),
         fields.fixedIps().stream().map(fixed -> Ip.parse(fixed.ip())).toList(),
+        fields.fixedIps().stream().anyMatch(it -> now.shared(LogicalPort::hasDhcp, it.subnetId())),
         fields.secured(),
         List.copyOf(pairs),
         fields.groups());
+  }
+
+  private static boolean hasDhcp(FabricView now, String subnetId) {
+    return Stored.subnet(Stored.in(now), subnetId).filter(Stored.SubnetFields::dhcp).isPresent();
   }
 
   /** A piece for each such port of a network. */

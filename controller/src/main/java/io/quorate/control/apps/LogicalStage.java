@@ -12,6 +12,7 @@ abstract class LogicalStage implements SwitchApp<SwitchApp.NoConfig> {
 
   static final String MULTICAST = "01:00:00:00:00:00/01:00:00:00:00:00";
   static final String DHCP_REQUEST = "udp,tp_src=68,tp_dst=67";
+  static final String DHCP_BROADCAST = DHCP_REQUEST + ",nw_dst=255.255.255.255";
   static final String DHCP_REPLY = "udp,tp_src=67,tp_dst=68";
 
   abstract void fill(Table own, SwitchView now);

@@ -50,6 +50,7 @@ final class NeighbourStage extends LogicalStage {
     own.piece(() -> addLearning(own, now, network));
   }
 
+  /** Below the known addresses, which would use up the limit and outlast their ports. */
   private static void addLearning(Table own, SwitchView now, TenantNetwork network) {
     String entry =
         join(
@@ -59,7 +60,7 @@ final class NeighbourStage extends LogicalStage {
             "load:arp_sha[]->eth_dst[]");
     for (Stored.SubnetFields subnet : Stored.subnets(Stored.in(now), network.id()).toList()) {
       own.add(
-          300,
+          150,
           join(
               network.is(),
               "arp,arp_sha=00:00:00:00:00:00/01:00:00:00:00:00",

@@ -29,7 +29,9 @@ final class PortSecurityStage extends LogicalStage {
 
   private static List<String> allowed(LogicalPort port) {
     List<String> matches = new ArrayList<>();
-    matches.add(join("dl_src=" + port.mac(), DHCP_REQUEST, "nw_src=0.0.0.0"));
+    // The controller must also see a request from a former address, to refuse its renewal.
+    String dhcp = port.dhcp() ? DHCP_REQUEST : join(DHCP_BROADCAST, "nw_src=0.0.0.0");
+    matches.add(join("dl_src=" + port.mac(), dhcp));
     matches.add(arp(port.mac(), "0.0.0.0"));
     for (LogicalPort.Pair source : port.sources()) {
       matches.add("ip,dl_src=" + source.mac() + ",nw_src=" + source.ips());

@@ -24,7 +24,10 @@ final class RouterInputStage extends LogicalStage {
   void fill(Table own, SwitchView now) {
     String first = Pass.FIRST.is();
     own.add(900, TOO_BIG.is(1), Pass.FRAGMENT.ask(own));
-    own.add(800, join(first, "ip,nw_dst=224.0.0.0/3"), "drop");
+    own.add(800, join(first, "ip,nw_dst=224.0.0.0/4"), "drop");
+    own.add(800, join(first, "ip,nw_dst=255.255.255.255"), "drop");
+    // No security group would stop it.
+    own.add(800, join(first, FROM_OUTSIDE.is(1), DHCP_REPLY), "drop");
     own.add(500, join(first, "ip,nw_ttl=0"), Pass.TIME_EXCEEDED.ask(own));
     own.add(500, join(first, "ip,nw_ttl=1"), Pass.TIME_EXCEEDED.ask(own));
     own.add(1, join(first, FROM_OUTSIDE.is(0)), own.next());
@@ -65,6 +68,10 @@ final class RouterInputStage extends LogicalStage {
   private static void addGateway(
       Table own, SwitchView now, LogicalRouter router, LogicalRouter.Leg gateway) {
     String inbound = join(Pass.FIRST.is(), router.is(), FROM_OUTSIDE.is(1), "ip");
+    // Security groups would take the sender for the port that has this address.
+    router.legs().stream()
+        .filter(leg -> !leg.external())
+        .forEach(leg -> own.add(800, join(inbound, "nw_src=" + leg.subnet()), "drop"));
     router.forEachFloating(
         own,
         now,

@@ -45,6 +45,7 @@ final class Cloud implements Wires.Ends {
 
   private final Map<String, Machine> machines = new LinkedHashMap<>();
   private final Map<String, Prefix> subnets = new LinkedHashMap<>();
+  private final Map<String, String> networks = new LinkedHashMap<>();
   private boolean running = true;
   private int numbers;
 
@@ -110,8 +111,6 @@ final class Cloud implements Wires.Ends {
   int network(String id, String type, String cidr) {
     int number = ++numbers;
     boolean physical = type.equals("flat") || type.equals("vlan");
-    Prefix subnet = Prefix.parse(cidr);
-    subnets.put(id, subnet);
     put(
         "networks/" + id,
         "quorate:number",
@@ -126,10 +125,18 @@ final class Cloud implements Wires.Ends {
         physical ? "physnet" : null,
         "provider:segmentation_id",
         type.startsWith("v") ? number : null);
+    subnet(id, id, cidr);
+    return number;
+  }
+
+  /** Its id can stand for the network wherever a port or a host is made. */
+  void subnet(String id, String network, String cidr) {
+    subnets.put(id, Prefix.parse(cidr));
+    networks.put(id, network);
     put(
         "subnets/" + id,
         "network_id",
-        id,
+        network,
         "cidr",
         cidr,
         "gateway_ip",
@@ -140,7 +147,6 @@ final class Cloud implements Wires.Ends {
         List.of(),
         "host_routes",
         List.of());
-    return number;
   }
 
   private Prefix address(String network, int host) {
@@ -158,7 +164,7 @@ final class Cloud implements Wires.Ends {
     put(
         "ports/" + id,
         "network_id",
-        network,
+        networks.get(network),
         "mac_address",
         macOf(address).toString(),
         "fixed_ips",

@@ -94,6 +94,60 @@ final class GatewayTest extends CloudScenarios {
     assertThat(server.answer()).containsExactly("red: udp 203.0.113.50:9 > 10.0.0.2:7");
   }
 
+  @Test
+  void aFloatingAddressOfAnotherSubnetWorksUntilItIsDisassociated() {
+    Machine blue = tenant("blue", 10);
+    cloud.subnet("more", "public", "198.51.100.0/24");
+    Machine far = cloud.machine("far", "more", 7);
+    cloud.floating("198.51.100.50", "blue", blue);
+    assertThat(far.udp("198.51.100.50", 7, 9)).hasSize(1);
+    assertThat(blue.answer()).containsExactly("far: udp 198.51.100.50:9 > 198.51.100.7:7");
+    byte[] next = far.datagram("198.51.100.50", 7, 9, 100);
+    Ethernet.setDestination(next, far.resolve("198.51.100.50").getFirst().bits());
+    cloud.put("floatingips/198.51.100.50", "router_id", null, "fixed_ip_address", null);
+    assertThat(cloud.send(far, next)).isEmpty();
+  }
+
+  @Test
+  void anotherTenantsHostDoesNotPassForTheMemberWithItsAddress() {
+    cloud.floating(FLOATING, "blue", tenant("blue", 10));
+    cloud.rule("peers", "g", "ingress", "remote_group_id", "g");
+    cloud.vm("member", "blue", 3, "s2", "g");
+    tenant("red", 11);
+    cloud.put("routers/red", "external_gateway_info", Cloud.fields("enable_snat", false));
+    assertThat(cloud.vm("twin", "red", 3, "s2").udp(FLOATING, 7, 22)).isEmpty();
+  }
+
+  @Test
+  void theUdpPortsOfDhcpOpenNoWayThroughTheGateway() {
+    Machine blue = tenant("blue", 10);
+    cloud.put("subnets/blue", "enable_dhcp", false);
+    byte[] anonymous = blue.datagram(outside.ip(), 68, 67, 100);
+    Ipv4.setSource(anonymous, Ipv4.at(anonymous), 0);
+    assertThat(blue.route(anonymous)).isEmpty();
+    assertThat(blue.udp(outside.ip(), 68, 67)).hasSize(1);
+    cloud.remove("security_group_rules/g-out");
+    assertThat(blue.udp(outside.ip(), 68, 67)).isEmpty();
+    cloud.floating(FLOATING, "blue", blue);
+    assertThat(outside.udp(FLOATING, 67, 68)).isEmpty();
+  }
+
+  @Test
+  void sourceNatServesANetworkBehindASecondRouterAndItsErrors() {
+    tenant("blue", 10);
+    cloud.network("back", "vxlan", "10.0.1.0/24");
+    cloud.router("inner", "back");
+    cloud.attach("inner", "blue", 9);
+    cloud.route("inner", "0.0.0.0/0", "10.0.0.1");
+    cloud.route("blue", "10.0.1.0/24", "10.0.0.9");
+    Machine deep = cloud.vm("deep", "back", 2, "s2", "g");
+    assertThat(deep.udp(outside.ip(), 7, 53))
+        .containsExactly("outside: udp 203.0.113.10:7 > 203.0.113.1:53");
+    assertThat(outside.route(Icmp.portUnreachable(outside.last(), Ethernet.HEADER_BYTES)))
+        .containsExactly("deep: icmp 3/3 203.0.113.1 > 10.0.1.2");
+    assertThat(quoted(deep.last())).isEqualTo("10.0.1.2 > 203.0.113.1");
+  }
+
   private static String quoted(byte[] error) {
     int quote = Icmp.at(error) + Icmp.BYTES;
     assertThat(Icmp.checksumVerifies(error, Ipv4.at(error), Icmp.at(error))).isTrue();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.switchapp.Ip;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +76,47 @@ final class LogicalRoutingTest extends CloudScenarios {
     b.furtherIps.clear();
     cloud.send(c, Arp.request(c.mac.bits(), shared.bits(), shared.bits()));
     assertThat(a.udp("10.0.1.50", 7, 9)).containsExactly("c: udp 10.0.0.2:7 > 10.0.1.50:9");
+  }
+
+  @Test
+  void theAddressOfADeletedPortIsNotRemembered() {
+    Machine a = a();
+    Machine b = cloud.vm("b", "red", 2, "s1");
+    assertThat(b.udp(a.ip(), 7, 9)).hasSize(1);
+    cloud.unplug(b);
+    cloud.remove("ports/b");
+    cloud.group("g");
+    cloud.rule("in", "g", "ingress");
+    cloud.vm("heir", "red", 3, "s2", "g").furtherIps.add(b.address.ip());
+    cloud.put("ports/heir", "allowed_address_pairs", List.of(Cloud.fields("ip_address", b.ip())));
+    assertThat(a.udp(b.ip(), 7, 9)).containsExactly("heir: udp 10.0.0.2:7 > 10.0.1.2:9");
+  }
+
+  @Test
+  void subnetsOfOneNetworkReachEachOtherThroughTheRouter() {
+    Machine a = a();
+    cloud.subnet("second", "blue", "240.0.0.0/24");
+    cloud.attach("r", "second", 1);
+    Machine b = cloud.vm("b", "second", 2, "s2");
+    assertThat(a.udp(b.ip(), 7, 9)).containsExactly("b: udp 10.0.0.2:7 > 240.0.0.2:9");
+    assertThat(b.answer()).containsExactly("a: udp 240.0.0.2:9 > 10.0.0.2:7");
+    assertThat(a.udp("224.0.0.9", 7, 9)).isEmpty();
+    assertThat(a.udp("255.255.255.255", 7, 9)).isEmpty();
+  }
+
+  @Test
+  void theLongestPrefixWinsInAnyOrder() {
+    Machine a = a();
+    List<Object> routes = new ArrayList<>();
+    for (int length : List.of(16, 8, 24)) {
+      Machine hop = cloud.vm("by" + length, "red", length, "s2");
+      routes.add(Cloud.fields("destination", "10.0.0.0/" + length, "nexthop", hop.ip()));
+    }
+    cloud.put("routers/r", "routes", routes);
+    assertThat(a.udp("10.0.9.9", 7, 9)).containsExactly("by16: udp 10.0.0.2:7 > 10.0.9.9:9");
+    assertThat(a.udp("10.9.9.9", 7, 9)).containsExactly("by8: udp 10.0.0.2:7 > 10.9.9.9:9");
+    assertThat(cloud.vm("b", "red", 2, "s2").udp(a.ip(), 7, 9))
+        .containsExactly("a: udp 10.0.1.2:7 > 10.0.0.2:9");
   }
 
   @Test

@@ -160,4 +160,39 @@ final class LogicalSwitchingTest extends CloudScenarios {
     cloud.put("subnets/blue", "enable_dhcp", false);
     assertThat(ask(a, Dhcp.of(Dhcp.DISCOVER, 1, mac))).isNull();
   }
+
+  @Test
+  void aRenewalByUnicastIsAnsweredAndRefusedOnceThePortHasAnotherAddress() {
+    cloud.network("blue", "vxlan", "10.0.0.0/24");
+    cloud.router("r", "blue");
+    cloud.group("g");
+    Machine a = cloud.vm("a", "blue", 2, "s1", "g");
+    long mac = a.mac.bits();
+    int ip = a.address.ip().bits();
+    byte[] request = Dhcp.of(Dhcp.REQUEST, 1, mac).withClientIp(ip).encode();
+    byte[] renewal = Udp.frame(0, mac, ip, Ip.parse("10.0.0.1").bits(), 68, 67, request);
+    assertThat(a.route(renewal)).containsExactly("a: udp 10.0.0.1:67 > 10.0.0.2:68");
+    assertThat(Dhcp.ofFrame(a.last())).extracting(Dhcp::type).isEqualTo(Dhcp.ACK);
+    cloud.put(
+        "ports/a",
+        "fixed_ips",
+        List.of(Cloud.fields("subnet_id", "blue", "ip_address", "10.0.0.9")));
+    assertThat(cloud.send(a, renewal)).containsExactly("a: udp 10.0.0.1:67 > 255.255.255.255:68");
+    assertThat(Dhcp.ofFrame(a.last())).extracting(Dhcp::type).isEqualTo(Dhcp.NAK);
+  }
+
+  @Test
+  void aSubnetWithoutDhcpCanHaveItsOwnServerBesideOneWithIt() {
+    cloud.network("blue", "vxlan", "10.0.0.0/24");
+    cloud.subnet("own", "blue", "10.0.1.0/24");
+    cloud.put("subnets/own", "enable_dhcp", false);
+    cloud.group("g");
+    cloud.remove("security_group_rules/g-out");
+    cloud.vm("served", "blue", 2, "s1", "g");
+    Machine server = cloud.vm("server", "own", 2, "s2");
+    Machine client = cloud.vm("client", "own", 3, "s1", "g");
+    assertThat(ask(client, Dhcp.of(Dhcp.DISCOVER, 1, client.mac.bits()))).isNull();
+    assertThat(cloud.receivers()).containsExactly("server");
+    assertThat(server.udp(client.ip(), 67, 68)).hasSize(1);
+  }
 }
