@@ -39,7 +39,9 @@ public final class NeutronModule implements ControlModule {
         PortAddresses.BY_ADDRESS,
         PortAddresses.BY_SUBNET,
         RouterInterfaces.BY_SUBNET,
+        RouterResource.BY_EXTERNAL_NETWORK,
         SecurityGroupResource.DEFAULTS,
+        SecurityRuleResource.WITH_REMOTE,
         SecurityRuleResource.BY_MEANING);
   }
 }

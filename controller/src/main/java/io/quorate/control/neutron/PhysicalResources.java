@@ -3,6 +3,7 @@ package io.quorate.control.neutron;
 import static io.quorate.control.resource.Attribute.optional;
 import static io.quorate.control.resource.Attribute.required;
 
+import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.neutron.Allocation.Span;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
@@ -58,7 +59,8 @@ final class PhysicalResources {
               "physical_port",
               NeutronValues.NAME,
               required("physical_network", WORD, "The name of the network that it leads to.")
-                  .editable(),
+                  .editable()
+                  .indexed(),
               required("interface", WORD, "The name of an interface of the switch's bridge.")
                   .editable()
                   .indexed(),
@@ -87,6 +89,16 @@ final class PhysicalResources {
 
   static List<AttributeMap> withTags(RecordSet records) {
     return NETWORKS.under(records, WITH_TAGS, "").toList();
+  }
+
+  /** True if a switch has an interface in a physical network, and its link is up. */
+  static boolean isLinked(RecordSet records, String switchName, String network) {
+    return PORTS
+        .under(records, PORTS.index("physical_network"), network)
+        .filter(port -> !port.has("switch") || port.text("switch").equals(switchName))
+        .map(port -> InterfaceRecord.key(switchName, port.text("interface")))
+        .flatMap(key -> records.find(InterfaceRecord.class, key).stream())
+        .anyMatch(InterfaceRecord::up);
   }
 
   static List<Span> tags(AttributeMap physical) {

@@ -125,6 +125,10 @@ final class PortAddresses {
       throw new ApiException(
           400, "InvalidIpForSubnet", address + " is not a host address of " + subnet.get("cidr"));
     }
+    if (PortResource.isExternal(port) && address.equals(subnet.get("gateway_ip"))) {
+      throw NeutronValues.badRequest(
+          address + " is the gateway of subnet " + subnet.id() + "; choose another address");
+    }
     if (!claimed.add(address)) {
       throw ApiException.invalid("the address " + address + " is given twice");
     }

@@ -18,6 +18,7 @@ import static io.quorate.control.resource.ValueType.listOf;
 
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.Bindings;
+import io.quorate.control.inventory.Ownership;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
@@ -134,7 +135,21 @@ final class PortResource {
     }
     AttributeMap router = RouterResource.TYPE.get(records, port.text(DEVICE));
     return NeutronValues.activeIf(
-        router.flag("admin_state_up") && (!isExternal(port) || switchOf(records, port) != null));
+        router.flag("admin_state_up")
+            && (!isExternal(port) || reaches(records, switchOf(records, port), network)));
+  }
+
+  /** True if a gateway switch has confirmed its flows, and can send into the external network. */
+  private static boolean reaches(
+      RecordSet records, @Nullable String switchName, AttributeMap network) {
+    return switchName != null
+        && records
+            .find(Ownership.class, Ownership.key(switchName))
+            .filter(Ownership::synced)
+            .isPresent()
+        && (!network.has(NetworkSegments.PHYSICAL)
+            || PhysicalResources.isLinked(
+                records, switchName, network.text(NetworkSegments.PHYSICAL)));
   }
 
   private static @Nullable String switchOf(RecordSet records, AttributeMap port) {

@@ -12,6 +12,7 @@ import static io.quorate.control.resource.ValueType.TEXT;
 
 import io.quorate.base.json.JsonText;
 import io.quorate.control.records.Edit;
+import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.AttributeMap;
@@ -21,6 +22,7 @@ import io.quorate.control.resource.ValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Routers and their gateways. {@link RouterInterfaces} and {@link ExtraRoutes} have the rest. */
@@ -28,6 +30,12 @@ final class RouterResource {
 
   static final String GATEWAY = "external_gateway_info";
   private static final String EXTERNAL_IPS = "external_fixed_ips";
+
+  static final Index BY_EXTERNAL_NETWORK =
+      new Index(
+          "routers",
+          "neutron-external",
+          router -> externalNetwork(AttributeMap.from(router)).stream().toList());
 
   /** Clients remove a gateway by null or by an empty object. */
   private static final ValueType GATEWAY_TYPE =
@@ -80,6 +88,10 @@ final class RouterResource {
     return router.has(GATEWAY)
         ? Optional.of(router.object(GATEWAY).text("network_id"))
         : Optional.empty();
+  }
+
+  static Stream<AttributeMap> withGatewayOn(RecordSet records, String networkId) {
+    return TYPE.under(records, BY_EXTERNAL_NETWORK, networkId);
   }
 
   private static void write(Edit edit, ResourceChange change) {

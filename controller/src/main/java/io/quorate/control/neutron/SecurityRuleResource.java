@@ -40,6 +40,16 @@ final class SecurityRuleResource {
   private static final int BYTE_MAX = 255;
   private static final int PORT_MAX = 65_535;
 
+  /** One flow names all remote groups of a group, and must fit in an OpenFlow message. */
+  private static final int WITH_REMOTE_MAX = 500;
+
+  /** Those that name a remote group, by their own group. */
+  static final Index WITH_REMOTE =
+      new Index(
+          "security_group_rules",
+          "neutron-with-remote",
+          rule -> rule.get(REMOTE) == null ? List.of() : List.of(String.valueOf(rule.get(GROUP))));
+
   /** Rules that allow the same packets in one group have the same value. */
   static final Index BY_MEANING =
       new Index("security_group_rules", "neutron-meaning", rule -> List.of(meaning(rule)));
@@ -127,6 +137,10 @@ final class SecurityRuleResource {
     }
     if (change.request().has(REMOTE)) {
       SecurityGroupResource.TYPE.get(edit, rule.text(REMOTE));
+      if (edit.ids(WITH_REMOTE, rule.text(GROUP)).size() >= WITH_REMOTE_MAX) {
+        throw ApiException.conflict(
+            "OverQuota", "a group can have at most " + WITH_REMOTE_MAX + " rules with " + REMOTE);
+      }
     }
     if (rule.has(MIN) || rule.has(MAX)) {
       checkRange(rule);

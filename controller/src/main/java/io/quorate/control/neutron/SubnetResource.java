@@ -24,6 +24,7 @@ import io.quorate.fabric.switchapp.Prefix;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,10 +101,17 @@ final class SubnetResource {
     Span hosts = hosts(subnet);
     if (change.isNew()) {
       checkPrefix(edit, subnet);
+      RouterResource.withGatewayOn(edit, subnet.text("network_id"))
+          .forEach(router -> RouterInterfaces.requireNoOverlap(edit, router, List.of(subnet)));
       change.choose(GATEWAY, hosts.first() < hosts.last() ? address(hosts.first()) : null);
       touchNetwork(edit, subnet);
-    } else if (change.changes(GATEWAY) && change.before().has(GATEWAY)) {
-      requireNoRouterAtGateway(edit, change.before());
+    } else if (change.changes(GATEWAY)) {
+      requireGatewayFree(
+          edit,
+          change.before(),
+          PortResource::isServicePort,
+          "remove the subnet from its router first");
+      requireGatewayFree(edit, subnet, PortResource::isExternal, "choose another address");
     }
     if (subnet.flag("enable_dhcp") && NeutronValues.prefix(subnet).length() > DHCP_PREFIX_MAX) {
       throw ApiException.invalid("a subnet with DHCP needs a prefix of at most /30");
@@ -137,15 +145,20 @@ final class SubnetResource {
     }
   }
 
-  private static void requireNoRouterAtGateway(RecordSet records, AttributeMap subnet) {
+  /** Refuses if a port of a certain kind has the gateway's address. */
+  private static void requireGatewayFree(
+      RecordSet records, AttributeMap subnet, Predicate<AttributeMap> kind, String advice) {
+    if (!subnet.has(GATEWAY)) {
+      return;
+    }
     Optional<String> port =
         PortAddresses.holder(records, subnet.text("network_id"), subnet.text(GATEWAY))
-            .filter(id -> PortResource.isServicePort(PortResource.TYPE.get(records, id)));
+            .filter(id -> kind.test(PortResource.TYPE.get(records, id)));
     if (port.isPresent()) {
       throw ApiException.conflict(
           "GatewayIpInUse",
-          "the gateway %s is in use by port %s; remove the subnet from its router first"
-              .formatted(subnet.get(GATEWAY), port.get()));
+          "the gateway %s is in use by port %s; %s"
+              .formatted(subnet.get(GATEWAY), port.get(), advice));
     }
   }
 

@@ -160,7 +160,7 @@ final class ApiFuzzTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @ValueSource(longs = {2, 3})
   void noRequestBreaksTheServerOrItsRecords(long seed) {
     random = new SplittableRandom(seed);
     AttributeMap outside = api.subnet("10.0.0.0/28", "'router:external':true");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.control.ControlModule;
+import io.quorate.control.apps.LogicalNetworks;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ResourceType;
@@ -195,5 +196,27 @@ final class WebApiTest {
             new ApiAnswer(answer.status(), answer.body()).isError(500, "HTTPInternalServerError"))
         .contains("a bug");
     assertThat(other.get("policies").is(200).objects("policies")).isEmpty();
+  }
+
+  @Test
+  void aFloatingAddressIsActiveOnlyIfItsGatewayHasALinkToTheExternalNetwork() {
+    ApiFixture cloud = new ApiFixture(new LogicalNetworks());
+    AttributeMap outside =
+        cloud.subnet(
+            "192.0.2.0/24",
+            "'router:external':true,'provider:network_type':'flat','provider:physical_network':'p'");
+    AttributeMap inside = cloud.subnet("10.0.0.0/24", "");
+    cloud.router(outside, inside);
+    AttributeMap port = cloud.port(inside);
+    AttributeMap floating =
+        cloud.create(
+            "floatingip",
+            "'floating_network_id':@,'port_id':@",
+            ApiFixture.networkOf(outside),
+            port);
+    new FakeSwitch(cloud, "s1", port.id(), "");
+    assertThat(cloud.show("floatingip", floating)).containsEntry("status", "DOWN");
+    cloud.create("physical_port", "'physical_network':'p','interface':'tap1'");
+    assertThat(cloud.show("floatingip", floating)).containsEntry("status", "ACTIVE");
   }
 }

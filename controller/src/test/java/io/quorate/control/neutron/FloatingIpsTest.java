@@ -50,6 +50,27 @@ final class FloatingIpsTest {
   }
 
   @Test
+  void neitherItNorARouterTakesTheAddressOfTheExternalGateway() {
+    api.post(TYPE, from + ",'floating_ip_address':'192.0.2.1'").isError(400, "BadRequest");
+    api.put(
+            "router",
+            router,
+            "'external_gateway_info':{'network_id':@,"
+                + "'external_fixed_ips':[{'ip_address':'192.0.2.1'}]}",
+            networkOf(outside))
+        .isError(400, "BadRequest");
+    api.put("subnet", outside, "'gateway_ip':'192.0.2.3','allocation_pools':[]")
+        .isError(409, "GatewayIpInUse");
+  }
+
+  @Test
+  void aFurtherExternalSubnetMustNotOverlapWhatItsRoutersReach() {
+    api.post("subnet", "'network_id':@,'cidr':'10.0.0.0/25'", networkOf(outside))
+        .isError(400, "BadRequest");
+    api.create("subnet", "'network_id':@,'cidr':'10.0.1.0/25'", networkOf(outside));
+  }
+
+  @Test
   void aRefusedRequestLeaksNoAddress() {
     AttributeMap unrouted = api.port(api.subnet("10.1.0.0/24", ""));
     for (int i = 0; i < 3; i++) {

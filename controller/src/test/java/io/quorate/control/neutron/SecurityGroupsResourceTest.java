@@ -153,4 +153,14 @@ final class SecurityGroupsResourceTest {
     api.post(RULE, "'security_group_id':@,'direction':'egress'", group)
         .isError(409, "SecurityGroupRuleExists");
   }
+
+  @Test
+  void rulesWithRemoteGroupsAreLimitedToWhatOneFlowCanName() {
+    String rule =
+        text("{'security_group_id':@,'remote_group_id':@,'direction':'ingress',", group, group)
+            + "'protocol':'tcp','port_range_min':1,'port_range_max':%d}";
+    List<String> rules = IntStream.rangeClosed(1, 501).mapToObj(rule::formatted).toList();
+    api.call("POST", path(RULE), "{'security_group_rules':" + rules + "}")
+        .isError(409, "OverQuota");
+  }
 }
