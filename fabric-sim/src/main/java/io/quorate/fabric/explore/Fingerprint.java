@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A 128-bit hash of everything that objects hold, found by reflection. Static and transient fields
  * are left out. It matters whether two references lead to the same object, unless that is an array,
- * a collection, or has an {@code equals} of its own.
+ * is of the JDK, or has an {@code equals} of its own.
  */
 final class Fingerprint {
 
@@ -42,7 +43,12 @@ final class Fingerprint {
     }
   }
 
-  /** How a class is read. Those of the JDK are not open, so their fields cannot be. */
+  /**
+   * How a class is read. The fields of the JDK's classes cannot be.
+   *
+   * @param reader adds all other fields
+   * @param isOpen true if those are all that it has
+   */
   private record Layout(long name, MethodHandle reader, boolean isOpen, boolean isValue) {}
 
   private static final MethodType READER =
@@ -59,6 +65,7 @@ final class Fingerprint {
   /** Only for lookups, so its order does not matter. */
   private final IdentityHashMap<Object, Integer> seen = new IdentityHashMap<>(128);
 
+  private int visited;
   private long high;
   private long low;
   private boolean isIgnoring;
@@ -99,7 +106,7 @@ final class Fingerprint {
       ignore(object);
       return;
     }
-    Integer earlier = seen.putIfAbsent(object, seen.size());
+    Integer earlier = seen.putIfAbsent(object, visited++);
     if (earlier != null) {
       add(~earlier.longValue() << 1 | 1);
       return;
@@ -107,10 +114,10 @@ final class Fingerprint {
     Layout layout = LAYOUTS.get(object.getClass());
     if (layout.isOpen()) {
       add(layout.name());
-      addFields(layout, object);
     } else {
       addClosed(layout, object);
     }
+    addFields(layout, object);
     if (layout.isValue()) {
       seen.remove(object);
     }
@@ -150,11 +157,19 @@ final class Fingerprint {
       default -> {
         if (TEXTUAL.matcher(object.getClass().getSimpleName()).matches()) {
           addArray(object.toString().toCharArray());
-        } else if (!object.getClass().isHidden() && object.getClass() != Object.class) {
+        } else if (!isStateless(object)) {
           throw new Opaque(object.getClass());
         }
       }
     }
+  }
+
+  /** A function that the JDK has composed, as with {@code andThen}, hides its parts. */
+  private static boolean isStateless(Object object) {
+    Class<?> type = object.getClass();
+    return type == Object.class
+        || (type.isHidden()
+            && (object instanceof Comparator || type.getDeclaredFields().length == 0));
   }
 
   private void addBuffer(ByteBuffer buffer) {

@@ -1,17 +1,20 @@
 package io.quorate.fabric.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,14 @@ final class FingerprintTest {
     @Nullable Object left;
     @Nullable Object right;
     transient int steps;
+  }
+
+  private static final class Log extends ArrayList<Integer> {
+    final int committed;
+
+    Log(int committed) {
+      this.committed = committed;
+    }
   }
 
   private static Cell cell(@Nullable Object left, @Nullable Object right) {
@@ -52,12 +63,17 @@ final class FingerprintTest {
     cycle.left = cycle;
     Cell heir = cell(null, null);
     heir.inherited = 0.5;
+    Cell other = cell(null, null);
     return Stream.of(
             shared,
             cycle,
             heir,
             cell(shared, shared),
             cell(shared, cell(null, null)),
+            cell(cell(List.of(shared), other), shared),
+            cell(cell(List.of(shared), other), other),
+            new Log(1),
+            new Log(2),
             cell(1, null),
             cell(null, 1),
             cell(1L, null),
@@ -92,6 +108,14 @@ final class FingerprintTest {
   @Test
   void differentStatesDifferAndCopiesDoNot() {
     assertThat(ofDifferentStates()).doesNotHaveDuplicates().isEqualTo(ofDifferentStates());
+  }
+
+  @Test
+  void aFunctionThatHidesItsPartsIsRefused() {
+    IntUnaryOperator step = number -> number + 1;
+
+    assertThatThrownBy(() -> of(step.andThen(step))).isInstanceOf(Fingerprint.Opaque.class);
+    assertThat(of(Comparator.comparingInt(String::length))).isNotEmpty();
   }
 
   @Test
