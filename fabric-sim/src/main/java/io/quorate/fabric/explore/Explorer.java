@@ -69,6 +69,16 @@ public final class Explorer {
    * @throws IllegalStateException if a violation does not repeat
    */
   public Explored run(boolean reduces, Budget budget, Consumer<Extent> progress) {
+    Extent[] last = {new Extent(0, 0, 0, 0, 0)};
+    try {
+      return search(reduces, budget, progress.andThen(extent -> last[0] = extent));
+    } catch (OutOfMemoryError spent) {
+      // The budget is held against an estimate. All that the search had is garbage here.
+      return new Explored(scope, last[0], Ending.OUT_OF_MEMORY, null);
+    }
+  }
+
+  private Explored search(boolean reduces, Budget budget, Consumer<Extent> progress) {
     long beganNs = budget.clockNs().getAsLong();
     LocalStates locals = new LocalStates(actors);
     StateSpace space = new StateSpace(scope, locals, reduces);

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * happens, so in any run it can be put off until just before its member's next step, or left out if
  * there is none (Lipton, "Reduction", CACM 1975). And a move is not needed if another one with the
  * same emission, followed by silent steps, reaches the same site in as few steps.
+ *
+ * <p>Silent steps may go on without end, as crashes can. So a move also ends when more than {@value
+ * #IDLE_MAX} of its steps have taken no message from the network.
  */
 final class Moves {
 
@@ -32,9 +35,11 @@ final class Moves {
   }
 
   private static final int STILL_SILENT = -1;
+  private static final int IDLE_MAX = 3;
 
   private final Sites sites;
   private final LocalStates locals;
+  private final int firstSiteLength;
   private final Tuples reached = new Tuples();
   private final List<Move> moves = new ArrayList<>();
 
@@ -43,7 +48,8 @@ final class Moves {
 
   private List<Move> following = new ArrayList<>();
 
-  private Moves(Sites sites, LocalStates locals) {
+  private Moves(Sites sites, LocalStates locals, int firstSiteLength) {
+    this.firstSiteLength = firstSiteLength;
     this.sites = sites;
     this.locals = locals;
   }
@@ -56,7 +62,7 @@ final class Moves {
 
   /** A breadth-first search from the site. */
   static List<Move> reduced(Sites sites, LocalStates locals, int[] site, int used) {
-    Moves search = new Moves(sites, locals);
+    Moves search = new Moves(sites, locals, site.length);
     search.isNew(site, used, STILL_SILENT);
     search.extend(null, site, used);
     while (!search.silent.isEmpty()) {
@@ -73,7 +79,9 @@ final class Moves {
   private void extend(@Nullable Move way, int[] site, int used) {
     int length = way == null ? 1 : way.length() + 1;
     for (SiteStep step : sites.steps(site, used)) {
-      Move move = new Move(way, step, length, isSilent(step) ? STILL_SILENT : step.emission());
+      int taken = firstSiteLength - step.site().length;
+      boolean goesOn = isSilent(step) && length - taken <= IDLE_MAX;
+      Move move = new Move(way, step, length, goesOn ? STILL_SILENT : step.emission());
       if (step.isBroken() || (move.leadsNowhere() && step.emission() != LocalStates.NOTHING)) {
         moves.add(move);
       }

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class StateSearch {
   private static final int NONE = -1;
 
-  /** States between two questions whether to go on. */
-  private static final int STRIDE = 64;
-
   /** Keeps the index of every number of every state within an {@code int}. */
   private static final int STATES_MAX = 200_000_000;
 
@@ -29,7 +26,6 @@ final class StateSearch {
   private final PagedInts distances = new PagedInts();
   private final List<PagedInts> queues = new ArrayList<>();
   private int distance;
-  private long visited;
   private @Nullable Edge violation;
   private int violationDistance = Integer.MAX_VALUE;
 
@@ -45,7 +41,7 @@ final class StateSearch {
       PagedInts queue = queues.get(distance);
       for (int i = 0; i < queue.size() && distance + 1 < violationDistance; i++) {
         if (distances.get(queue.get(i)) == distance) {
-          if (++visited % STRIDE == 0 && (size() > STATES_MAX || !goesOn.getAsBoolean())) {
+          if (distance > 0 && (size() > STATES_MAX || !goesOn.getAsBoolean())) {
             return false;
           }
           visit(queue.get(i));

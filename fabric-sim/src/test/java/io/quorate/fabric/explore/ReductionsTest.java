@@ -108,6 +108,39 @@ final class ReductionsTest {
         .containsOnlyKeys("none", "agreement", "apart", "no assertion fails, nothing is thrown");
   }
 
+  /** Each of its time-outs is silent, and leads to a new state. */
+  private static final class Brooding implements OrderingProtocol {
+    private ProtocolNode node;
+    private int timeouts;
+
+    @Override
+    public void start(ProtocolNode started, List<byte[]> saved) {
+      node = started;
+    }
+
+    @Override
+    public void tick() {
+      if (++timeouts == 20) {
+        node.send(1, new byte[0]);
+      } else {
+        node.save(new byte[0]);
+      }
+    }
+
+    @Override
+    public void receive(int from, byte[] frame) {
+      throw new IllegalStateException("late");
+    }
+  }
+
+  @Test
+  void silentStepsWithoutEndHideNoViolation() {
+    SearchScope scope = new SearchScope(1, 0, 0, 0, 0, SearchScope.ANY, 0);
+
+    assertThat(length(run(Explorer.ofProtocol(scope, Brooding::new, List.of()), true)))
+        .isEqualTo(21);
+  }
+
   @Test
   void theReplicaHasFewerStatesAndTheSameVerdict() {
     Explorer explorer = Explorer.ofReplicas(new SearchScope(3, 1, 0, 0, 0, 1, 0), false);
@@ -128,5 +161,22 @@ final class ReductionsTest {
 
     assertThat(explored.report().text())
         .contains("unknown, out of memory; no violation in any run of up to");
+  }
+
+  @Test
+  void aHeapThatIsFullBeforeTheBudgetIsSpentEndsItAlike() {
+    Explored explored =
+        Explorer.ofReplicas(new SearchScope(3, 1, 0, 0, 0, 1, 0), true)
+            .run(
+                false,
+                Budget.unlimitedTime(),
+                extent -> {
+                  if (extent.depth() == 3) {
+                    throw new OutOfMemoryError();
+                  }
+                });
+
+    assertThat(explored.report().text())
+        .contains("unknown, out of memory; no violation in any run of up to 2 steps");
   }
 }
