@@ -2,7 +2,15 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.explore.Explorer;
+import io.quorate.fabric.explore.SearchScope;
+import io.quorate.spi.OrderingProtocol;
+import io.quorate.spi.ProtocolNode;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ExploreVerbTest {
 
@@ -25,6 +33,33 @@ final class ExploreVerbTest {
 
     assertThat(explore.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(explore.out()).contains("\"out-of-time\"").containsPattern("\"depth\" : [1-9]");
+  }
+
+  private static final class Deaf implements OrderingProtocol {
+    @Override
+    public void start(ProtocolNode node, List<byte[]> saved) {
+      node.send(1, new byte[7]);
+    }
+
+    @Override
+    public void receive(int from, byte[] frame) {
+      throw new IllegalStateException("deaf");
+    }
+  }
+
+  @Test
+  void aViolationCanBeTracedButNotReplayed(@TempDir Path temp) {
+    Path run =
+        Explorer.ofProtocol(new SearchScope(2, 0, 0, 0, 0, 0, 0), Deaf::new, List.of())
+            .run(true, Budget.unlimitedTime(), _ -> {})
+            .save(temp.resolve("run"));
+
+    assertThat(Invocation.of("trace", run).out()).contains("VIOLATION");
+    for (String verb : List.of("replay", "shrink")) {
+      assertThat(Invocation.of(verb, run).err())
+          .hasLineCount(1)
+          .contains("is the run of an exploration, which has no seed");
+    }
   }
 
   @Test

@@ -102,6 +102,7 @@ public record Explored(
     try {
       StagedDirectory draft = StagedDirectory.reserve(wanted.toAbsolutePath().normalize());
       try {
+        draft.write(RunDirectory.SCOPE, scope + "\n");
         draft.write("fabric.yaml", found.fabric());
         try (TimelineWriter timeline = TimelineWriter.create(draft.file(RunDirectory.TIMELINE))) {
           found.timeline().forEach(timeline::log);

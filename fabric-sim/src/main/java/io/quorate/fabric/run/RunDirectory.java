@@ -59,6 +59,9 @@ public final class RunDirectory implements AutoCloseable {
 
   public static final String TIMELINE = "timeline.jsonl";
 
+  /** What the run of an exploration has in place of a scenario. */
+  public static final String SCOPE = "scope.txt";
+
   /** Most directories of one name that are numbered. */
   private static final int NUMBER_MAX = 10_000;
 
@@ -309,11 +312,19 @@ public final class RunDirectory implements AutoCloseable {
    * @throws BadFile if it is not a run directory, or the fabric file is damaged
    */
   public static Fabric fabric(Path directory) {
-    check(directory);
+    if (!Files.exists(directory.resolve(SCOPE))) {
+      check(directory);
+    }
     return FabricFile.read(directory.resolve(FABRIC));
   }
 
   private static void check(Path directory) {
+    if (Files.exists(directory.resolve(SCOPE))) {
+      throw BadFile.whole(
+          directory.toString(),
+          "is the run of an exploration, which has no seed",
+          "repeat the exploration, or read the run with explain, trace or view");
+    }
     String wrong =
         !Files.isDirectory(directory)
             ? "is not a directory"
