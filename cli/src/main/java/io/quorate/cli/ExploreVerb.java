@@ -20,7 +20,8 @@ import picocli.CommandLine.TypeConversionException;
     name = "explore",
     description = {
       "Runs the shipped replica through every order of deliveries, losses, time-outs, crashes and"
-          + " restarts that the counts allow; each count is for one run of the whole group. A"
+          + " restarts that the counts allow; each count is for one run of the whole group."
+          + " Messages from one member to another keep their order, except for --reorderings. A"
           + " violation is saved as a shortest run, for view and explain. Exits with 3 if time or"
           + " memory runs out. See docs/explore.md for what this proves."
     },

@@ -27,8 +27,9 @@ import java.util.function.Supplier;
  * }
  *
  * <p>Each count is for one run of the whole group, and is at most 31. By default there are three
- * members, one value, one time-out and no faults. States are compared by reflection, so a protocol
- * needs no {@code equals}; fields that are {@code transient} are left out.
+ * members, one value, one time-out and no faults, so frames from one member to another arrive once
+ * and in order. States are compared by reflection, so a protocol needs no {@code equals}; fields
+ * that are {@code transient} are left out.
  *
  * @param <P> the protocol
  */

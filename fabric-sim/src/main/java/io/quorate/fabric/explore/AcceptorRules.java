@@ -80,6 +80,7 @@ final class AcceptorRules {
         requirePromised(promise.ballot(), message);
         requireNotBelowPromise(promise.ballot(), "promised");
       }
+      case Message.Accept accept -> requireFirstValue(accept);
       case Message.Ack ack -> {
         requirePromised(ack.ballot(), message);
         requireStored(ack.deliveredBelow() <= deliveredBelow, message);
@@ -91,6 +92,16 @@ final class AcceptorRules {
         requireNotBelowPromise(learn.ballot(), "voted");
       }
       default -> {}
+    }
+  }
+
+  /** A leader votes for what it proposes, and acceptors take a second proposal for a repeat. */
+  private void requireFirstValue(Message.Accept accept) {
+    PaxosPast.Cast vote = votes.get(accept.slot());
+    if (vote != null) {
+      String value = ReplicaActor.name(accept.value());
+      PaxosPast.requireOneValue(
+          vote, new PaxosPast.Cast(node, accept.ballot(), accept.slot(), value));
     }
   }
 

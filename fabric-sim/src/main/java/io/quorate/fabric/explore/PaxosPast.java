@@ -39,17 +39,22 @@ record PaxosPast(int members, Set<Cast> votes) implements Past {
     return next;
   }
 
-  private void check(Cast one, Cast other) {
-    if (one.slot() != other.slot() || one.value().equals(other.value())) {
-      return;
-    }
-    if (one.ballot().equals(other.ballot())) {
+  private static boolean conflict(Cast one, Cast other) {
+    return one.slot() == other.slot() && !one.value().equals(other.value());
+  }
+
+  static void requireOneValue(Cast one, Cast other) {
+    if (conflict(one, other) && one.ballot().equals(other.ballot())) {
       throw new BrokenRule(
           "one value a ballot",
           "in ballot %s slot %s got %s and %s"
               .formatted(one.ballot(), one.slot(), one.value(), other.value()));
     }
-    if (one.ballot().compareTo(other.ballot()) < 0 && isChosen(one)) {
+  }
+
+  private void check(Cast one, Cast other) {
+    requireOneValue(one, other);
+    if (conflict(one, other) && one.ballot().compareTo(other.ballot()) < 0 && isChosen(one)) {
       throw new BrokenRule(
           "chosen stays chosen",
           "slot %s: %s was chosen in %s, and %s proposes %s"
