@@ -164,15 +164,25 @@ final class SoakVerb implements Callable<Integer> {
     }
   }
 
-  /** A worker's failure is run again here, which is cheaper than to send its files. */
+  /**
+   * A worker's failure is run again here, which is cheaper than to send its files. The campaign's
+   * report is printed whatever becomes of that.
+   */
   private List<Line> keep(Scenarios scenarios, SoakPart part) {
     SoakReport.Failure failure = part.failure();
     if (cluster == null || failure == null) {
       return List.of();
     }
-    SimulatedRuns.Saved saved =
-        new SimulatedRuns(console, options.budget())
-            .runNumbered(scenarios.bySeed().apply(failure.seed()), !json);
+    SimulatedRuns.Saved saved;
+    try {
+      saved =
+          new SimulatedRuns(console, options.budget())
+              .runNumbered(scenarios.bySeed().apply(failure.seed()), !json);
+    } catch (RuntimeException | Error e) {
+      String reason = e instanceof BadFile ? e.getMessage() : e.toString();
+      console.complain("warning: the run of seed " + failure.seed() + " was not saved: " + reason);
+      return List.of();
+    }
     if (saved.result().outcome() != RunResult.Outcome.VIOLATION) {
       console.complain("warning: seed " + failure.seed() + " failed on a worker, but not here");
     }
