@@ -35,7 +35,7 @@ record SoakTask(
     long digest = TextDigest.of(fabric + (faultFile == null ? faults : faultFile));
     return new SavedSoak(
         SavedSoak.FORMAT,
-        ProgramVersion.current(),
+        ProgramVersion.ofJarWith(SoakTask.class),
         scenarios.fabric().name(),
         scenarios.fabricName(),
         faults,

@@ -2,6 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.scenario.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +76,11 @@ final class MergeVerbTest {
     assertThat(gap.field("missing")).isEqualTo("seeds 2..4");
     assertThat(gap.field("seeds")).startsWith("3 of 0..5");
 
+    Invocation cut =
+        Invocation.of("merge", low, saved("cut", soak(FABRIC, "2..9", "--json", "--for", "0s")));
+    assertThat(cut.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(cut.field("missing")).isEqualTo("seeds 2..9");
+
     String next = soak(FABRIC, "2", "--json").out();
     assertRefused(low, soak(FABRIC, "1..2", "--json").out(), "seeds 1..1 are also in " + low);
     assertRefused(
@@ -98,6 +105,14 @@ final class MergeVerbTest {
 
     assertThat(merge.exitCode()).as(merge.err()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(merge.err()).hasLineCount(1).contains(reason);
+  }
+
+  /** The version of a run leaves out the store, the controller and the checkers. */
+  @Test
+  void theVersionOfAReportCoversTheCommandsWholeJar() {
+    assertThat(soak(FABRIC, "0", "--json", "--for", "0s").out())
+        .contains(ProgramVersion.ofJarWith(Main.class))
+        .doesNotContain(ProgramVersion.ofJarWith(Budget.class));
   }
 
   @Test

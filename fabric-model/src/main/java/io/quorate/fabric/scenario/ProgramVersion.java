@@ -38,7 +38,7 @@ public final class ProgramVersion {
 
   /** Computed on first use. */
   private static final class Current {
-    private static final String TEXT = released() + "+" + checksum();
+    private static final String TEXT = released() + "+" + checksum(DECISIVE, CLASSES);
   }
 
   private ProgramVersion() {}
@@ -54,6 +54,14 @@ public final class ProgramVersion {
     return Current.TEXT;
   }
 
+  /**
+   * As {@link #current}, with a second checksum of all our classes in the jar that has this one. So
+   * it also tells builds apart that differ in their checkers, nodes, store or controller.
+   */
+  public static String ofJarWith(Class<?> type) {
+    return current() + "." + checksum(List.of(type.getName()), List.of("io/quorate/"));
+  }
+
   /** What a run's file names; {@link #FIRST} if it names none. */
   public static String of(Entry scenario) {
     Entry.Keyed named = scenario.table("a scenario").get("version");
@@ -65,15 +73,15 @@ public final class ProgramVersion {
     return version == null ? NOT_PACKAGED : version;
   }
 
-  /** Covers all our classes in the jars or directories of the decisive ones. */
-  private static String checksum() {
+  /** Covers the classes with these prefixes in the jars or directories of the named ones. */
+  private static String checksum(List<String> named, List<String> prefixes) {
     TreeMap<String, Long> classes = new TreeMap<>();
     try {
-      for (Path place : places()) {
+      for (Path place : places(named)) {
         if (Files.isDirectory(place)) {
-          inFolder(place, classes);
+          inFolder(place, prefixes, classes);
         } else {
-          inJar(place, classes);
+          inJar(place, prefixes, classes);
         }
       }
     } catch (IOException | URISyntaxException e) {
@@ -84,9 +92,9 @@ public final class ProgramVersion {
     return String.format("%08x", all.getValue());
   }
 
-  private static Set<Path> places() throws URISyntaxException {
+  private static Set<Path> places(List<String> named) throws URISyntaxException {
     Set<Path> places = new LinkedHashSet<>();
-    for (String each : DECISIVE) {
+    for (String each : named) {
       CodeSource source = source(each);
       if (source != null) {
         places.add(Path.of(source.getLocation().toURI()));
@@ -105,19 +113,21 @@ public final class ProgramVersion {
   }
 
   /** A jar knows the checksums of what is in it. */
-  private static void inJar(Path jar, Map<String, Long> classes) throws IOException {
+  private static void inJar(Path jar, List<String> prefixes, Map<String, Long> classes)
+      throws IOException {
     try (ZipFile entries = new ZipFile(jar.toFile())) {
       entries.stream()
-          .filter(each -> isOurs(each.getName()))
+          .filter(each -> isOurs(each.getName(), prefixes))
           .forEach((ZipEntry each) -> classes.put(each.getName(), each.getCrc()));
     }
   }
 
-  private static void inFolder(Path folder, Map<String, Long> classes) throws IOException {
+  private static void inFolder(Path folder, List<String> prefixes, Map<String, Long> classes)
+      throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
-        if (isOurs(name)) {
+        if (isOurs(name, prefixes)) {
           CRC32 sum = new CRC32();
           sum.update(Files.readAllBytes(file));
           classes.put(name, sum.getValue());
@@ -126,7 +136,7 @@ public final class ProgramVersion {
     }
   }
 
-  private static boolean isOurs(String name) {
-    return CLASSES.stream().anyMatch(name::startsWith) && name.endsWith(".class");
+  private static boolean isOurs(String name, List<String> prefixes) {
+    return prefixes.stream().anyMatch(name::startsWith) && name.endsWith(".class");
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.Function;
  * to the lowest seed that failed.
  *
  * @param whole the sum; its time is that of all parts together
- * @param gaps the seeds between the parts that none of them has run
+ * @param gaps the seeds from the first to the last of all parts that none has run
  */
 public record SoakMerge(SavedSoak whole, List<SeedRange> gaps) {
 
@@ -42,18 +42,21 @@ public record SoakMerge(SavedSoak whole, List<SeedRange> gaps) {
                 .orElseThrow());
     SoakTally tally = new SoakTally();
     List<SeedRange> gaps = new ArrayList<>();
-    long next = all.first();
+    long last = all.first() - 1;
     long elapsedNs = 0;
     for (Source each : run) {
       if (tally.hasFailed()) {
         break;
       }
-      if (covered(each).first() > next) {
-        gaps.add(new SeedRange(next, covered(each).first() - 1));
+      if (covered(each).first() != last + 1) {
+        gaps.add(new SeedRange(last + 1, covered(each).first() - 1));
       }
-      next = covered(each).last() + 1;
+      last = covered(each).last();
       tally.add(each.soak().part());
       elapsedNs += each.soak().part().elapsedNs();
+    }
+    if (!tally.hasFailed() && last != all.last()) {
+      gaps.add(new SeedRange(last + 1, all.last()));
     }
     return new SoakMerge(sorted.getFirst().soak().with(tally.part(all, elapsedNs)), gaps);
   }
