@@ -185,6 +185,11 @@ public final class ClientProcesses {
     processes.forEach(ClosedLoopClient::hush);
   }
 
+  /** Each process sends its latest request once more, even if that was answered. */
+  public void repeat() {
+    processes.forEach(ClosedLoopClient::repeat);
+  }
+
   /** True if no process has a request pending or left to send. */
   public boolean isDone() {
     return processes.stream().allMatch(ClosedLoopClient::isDone);

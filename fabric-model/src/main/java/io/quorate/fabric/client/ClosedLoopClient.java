@@ -34,6 +34,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private boolean draining;
   private boolean stopped;
   private RequestSource.@Nullable Request pending;
+  private RequestSource.@Nullable Request latest;
   private long invokedNs;
   private long timeoutNs;
 
@@ -112,6 +113,13 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     stopped = true;
   }
 
+  void repeat() {
+    if (latest != null && latest.mayRepeat()) {
+      log(Kind.RETRY, latest.command());
+      transmit(latest);
+    }
+  }
+
   boolean isPending() {
     return pending != null;
   }
@@ -146,6 +154,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
   private void invoke(RequestSource.Request request) {
     pending = request;
+    latest = request;
     requestId++;
     sends = 0;
     answered = false;

@@ -25,12 +25,16 @@ public final class Run {
   /** The quiet period that ends a run. */
   private static final long CALM_NS = 200_000_000;
 
+  /** How long members of a user's protocol may lag before the clients repeat a request. */
+  private static final long REPEAT_NS = 500_000_000;
+
   private final RunContext context;
   private final Progress progress;
   private final long endNs;
   private final long patienceNs;
   private long drainedNs;
   private long caughtUpNs;
+  private long repeatedNs;
 
   private Run(RunContext context, Progress progress, long endNs) {
     this.context = context;
@@ -127,6 +131,9 @@ public final class Run {
         context.violated("convergence", "replicas have not caught up: " + positions());
         return;
       }
+      if (!calm && context.scenario.application().protocol() != null) {
+        repeatRequestsIfDue();
+      }
       runSlice(Long.MAX_VALUE);
       boolean was = calm;
       calm = caughtUp();
@@ -134,6 +141,17 @@ public final class Run {
         caughtUpNs = context.simulator.nowNs();
         before = slots();
       }
+    }
+  }
+
+  /**
+   * A new leader may need a request to learn what is decided, as in a Raft that appends no entry
+   * when it wins.
+   */
+  private void repeatRequestsIfDue() {
+    if (context.simulator.nowNs() >= Math.max(drainedNs, repeatedNs) + REPEAT_NS) {
+      repeatedNs = context.simulator.nowNs();
+      clients().forEach(ClientProcesses::repeat);
     }
   }
 

@@ -28,6 +28,9 @@ public record Scenario(
     long durationNs,
     Application application) {
 
+  /** The timeouts in a fabric file are those of Paxos; a user's protocol may have longer ones. */
+  private static final long UNKNOWN_TIMEOUTS_NS = 10_000_000_000L;
+
   /** Uses the built-in service that the fabric or the workload names. */
   public Scenario(
       Fabric fabric, Workload workload, FaultSchedule faults, long seed, long durationNs) {
@@ -55,7 +58,8 @@ public record Scenario(
    * again within which every replica must catch up.
    */
   public long patienceNs() {
-    return new LivenessBound(fabric, workload, faults).ns();
+    return new LivenessBound(fabric, workload, faults).ns()
+        + (application.protocol() == null ? 0 : UNKNOWN_TIMEOUTS_NS);
   }
 
   /** A scenario whose faults are drawn from its seed too, from boot until everything is healed. */
