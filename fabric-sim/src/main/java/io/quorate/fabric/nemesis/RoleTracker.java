@@ -18,6 +18,7 @@ final class RoleTracker {
   private final int[] bids;
 
   private final boolean[] followsItself;
+  private final boolean[] hasSavedItsBid;
   private final Map<Situation, Integer> seen = new LinkedHashMap<>();
   private int leader;
 
@@ -31,6 +32,7 @@ final class RoleTracker {
     this.manyReceivers = Math.min(2, members - 1);
     this.bids = new int[members + 1];
     this.followsItself = new boolean[members + 1];
+    this.hasSavedItsBid = new boolean[members + 1];
     this.leader = firstLeader;
   }
 
@@ -54,23 +56,38 @@ final class RoleTracker {
       wins++;
       seen.clear();
     }
-    if (step.cause() == MemberStep.Cause.START) {
-      followsItself[member] = false;
-      bids[member] = 0;
-    } else if (bid > 0) {
-      followsItself[member] = false;
-      bids[member] = bid;
-    } else if (won || step.decides() || step.follows() > 0) {
-      followsItself[member] =
-          won || (step.follows() <= 0 ? followsItself[member] : step.follows() == member);
-      bids[member] = 0;
-    }
+    update(step, bid, won);
     Sighting.Role role =
         bids[member] > 0
             ? Sighting.Role.CANDIDATE
             : member == leader ? Sighting.Role.LEADER : Sighting.Role.FOLLOWER;
     int repeats = seen.merge(Situation.of(step, role, 0), 1, Integer::sum) - 1;
     return new Sighting(step, role, bid, won, Math.min(repeats, REPEATS_MAX));
+  }
+
+  private void update(MemberStep step, int bid, boolean won) {
+    int member = step.member();
+    if (step.cause() == MemberStep.Cause.START || (bid == 0 && stepsDown(step))) {
+      followsItself[member] = false;
+      bids[member] = 0;
+    } else if (bid > 0) {
+      followsItself[member] = false;
+      bids[member] = bid;
+      hasSavedItsBid[member] = step.wasSynced();
+    } else if (won || step.decides() || step.follows() > 0) {
+      followsItself[member] =
+          won || (step.follows() <= 0 ? followsItself[member] : step.follows() == member);
+      bids[member] = 0;
+    }
+  }
+
+  /** Where nobody names a leader, a former one shows that it follows by saving what it hears. */
+  private boolean stepsDown(MemberStep step) {
+    return !namesLeaders
+        && followsItself[step.member()]
+        && step.member() != leader
+        && step.cause() == MemberStep.Cause.MESSAGE
+        && step.saves();
   }
 
   private boolean wins(MemberStep step) {
@@ -80,7 +97,8 @@ final class RoleTracker {
       namesLeaders = true;
       return !followsItself[member] || (isAnswer && member != leader);
     }
-    return !namesLeaders && isAnswer && bids[member] > 0 && isBroadcast(step);
+    boolean endsAPreVote = bids[member] == 1 && !hasSavedItsBid[member] && step.wasSynced();
+    return !namesLeaders && isAnswer && bids[member] > 0 && isBroadcast(step) && !endsAPreVote;
   }
 
   private int bid(MemberStep step) {

@@ -26,7 +26,9 @@ public final class Rehearsal {
   public Rehearsal(Scenario scenario) {
     this.scenario = scenario;
     this.context = new RunContext(expectingHandOvers(scenario), Outputs.NONE);
-    this.steps = new StepRecorder(scenario.fabric().group().members().size());
+    this.steps =
+        new StepRecorder(
+            scenario.fabric().group().members().size(), scenario.application().protocol() != null);
     context.serviceRuns.getFirst().watch.steps = steps;
     Run.reportingExceptions(context::start, context::violated);
   }

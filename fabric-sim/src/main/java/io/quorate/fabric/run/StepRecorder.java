@@ -20,16 +20,28 @@ final class StepRecorder {
   /** By node id, the origin of the first step that has saved since the last sync. */
   private final @Nullable Origin[] unsynced;
 
+  /**
+   * True while the protocol may be one that collects its input and answers at the next tick. Such a
+   * step has the origin of that input.
+   */
+  private boolean mayDefer;
+
+  /** By node id, the origin of what it has received since its last tick; a message goes first. */
+  private final @Nullable Origin[] collected;
+
   // The step under way.
   private int member;
   private Origin origin = OTHER;
+  private boolean isReceiving;
   private boolean wasSynced;
   private boolean saves;
   private final BitSet receivers = new BitSet();
   private boolean decides;
   private int follows = MemberStep.UNCHANGED;
 
-  StepRecorder(int members) {
+  StepRecorder(int members, boolean mayDefer) {
+    this.mayDefer = mayDefer;
+    this.collected = new Origin[members + 1];
     this.members = members;
     this.unsynced = new Origin[members + 1];
   }
@@ -51,7 +63,9 @@ final class StepRecorder {
   }
 
   void ticked(int node) {
-    begin(node, TIMER);
+    Origin input = collected[node];
+    collected[node] = null;
+    begin(node, mayDefer && input != null ? input : TIMER);
   }
 
   void received(int node, int from, Message message) {
@@ -61,6 +75,10 @@ final class StepRecorder {
         new Origin(
             isRequest ? MemberStep.Cause.REQUEST : MemberStep.Cause.MESSAGE,
             message.getClass().getSimpleName()));
+    isReceiving = true;
+    if (!isRequest || collected[node] == null) {
+      collected[node] = origin;
+    }
   }
 
   void synced(int node) {
@@ -103,6 +121,7 @@ final class StepRecorder {
   /** Finishes the step under way, and keeps it if it has done anything. */
   private void begin(int node, Origin next) {
     if (saves || decides || !receivers.isEmpty() || follows != MemberStep.UNCHANGED) {
+      mayDefer &= !isReceiving || receivers.isEmpty();
       finished.add(
           new MemberStep(
               member,
@@ -116,6 +135,7 @@ final class StepRecorder {
     }
     member = node;
     origin = next;
+    isReceiving = false;
     wasSynced = false;
     saves = false;
     receivers.clear();

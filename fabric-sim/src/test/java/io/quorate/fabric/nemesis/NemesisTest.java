@@ -104,6 +104,22 @@ final class NemesisTest {
   }
 
   @Test
+  void aPreVoteIsNoWinWhereNobodyNamesALeader() {
+    RoleTracker roles = new RoleTracker(3, 1);
+    List<Integer> all = List.of(1, 3);
+    int same = MemberStep.UNCHANGED;
+    MemberStep timeout =
+        new MemberStep(2, MemberStep.Cause.TIMER, "", false, false, all, false, same);
+    MemberStep answer =
+        new MemberStep(2, MemberStep.Cause.MESSAGE, "", true, false, all, false, same);
+
+    List<Sighting> seen = Stream.of(timeout, answer, answer, timeout).map(roles::see).toList();
+
+    assertThat(seen).extracting(Sighting::bid).containsExactly(1, 2, 0, 0);
+    assertThat(seen).extracting(Sighting::wins).containsExactly(false, false, true, false);
+  }
+
+  @Test
   void movesGoWhereCoverageIsThin() {
     Coverage coverage = new Coverage();
     SeededRandom random = new SeededRandom(1);
