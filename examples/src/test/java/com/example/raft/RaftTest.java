@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.build.Rounds;
+import io.quorate.spi.OrderingProtocol;
+import io.quorate.spi.ProtocolNode;
 import io.quorate.testkit.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +28,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A trial with default settings finds each mistake, and passes the Raft that makes none. */
 @Tag("slow")
 final class RaftTest {
-  private static final int RUNS = 200;
   private static final List<Long> STARTS = List.of(1L, 100_000L, 200_000L);
   private static final Pattern FAILURE = Pattern.compile("failed with seed (\\d+):\\s+([^:]+):");
   private static final Path PAGE =
@@ -34,13 +35,13 @@ final class RaftTest {
 
   @TempDir Path runs;
 
-  private Trial trial(Supplier<Raft> members) {
-    return Trial.protocol(members).runs(RUNS).named("raft").keptIn(runs);
+  private Trial trial(Supplier<OrderingProtocol> members) {
+    return Trial.protocol(members).named("raft").keptIn(runs);
   }
 
   @Test
   void theRightRaftPasses() {
-    assertThat(trial(Raft::new).runs(Rounds.of(RUNS / 2)).check().answered()).isPositive();
+    assertThat(trial(Raft::new).runs(Rounds.of(100)).check().answered()).isPositive();
   }
 
   @Tag("long")
@@ -49,6 +50,45 @@ final class RaftTest {
   void aMistakeIsFound(Mistake mistake) {
     assertThatThrownBy(trial(() -> new Raft(mistake)).shrinking(Duration.ZERO)::check)
         .hasMessageContainingAll("failed with seed", "Broken rule: ");
+  }
+
+  /** Takes an acknowledgment of an earlier term for one of the latest. */
+  private static final class Credulous implements OrderingProtocol {
+    private final Raft raft = new Raft();
+    private int term;
+
+    @Override
+    public void start(ProtocolNode node, List<byte[]> saved) {
+      raft.start(node, saved);
+    }
+
+    @Override
+    public void tick() {
+      raft.tick();
+    }
+
+    @Override
+    public void receive(int from, byte[] frame) {
+      if (from == ProtocolNode.CLIENT) {
+        raft.receive(from, frame);
+        return;
+      }
+      Rpc rpc = Rpc.decode(frame);
+      term = Math.max(term, rpc.term());
+      raft.receive(
+          from,
+          rpc instanceof Rpc.Appended(_, boolean matches, int index) && matches
+              ? Rpc.encode(new Rpc.Appended(term, true, index))
+              : frame);
+    }
+  }
+
+  /** Among three members, this does harm only after five elections with the right winners. */
+  @Tag("long")
+  @Test
+  void anAcknowledgmentOfAnEarlierTermIsFound() {
+    assertThatThrownBy(trial(Credulous::new).shrinking(Duration.ZERO)::check)
+        .hasMessageContaining("Broken rule: agreement");
   }
 
   /** Rewrites the mistake's row, which ends in the figures of the hunt. */

@@ -65,7 +65,7 @@ public final class Trial extends TrialSettings<Trial> {
    * @param members creates an instance each time a member starts
    */
   public static Trial protocol(Supplier<? extends OrderingProtocol> members) {
-    return new Trial().orderedBy(members);
+    return new Trial().orderedBy(members).runs(2 * RUNS);
   }
 
   /**
@@ -160,8 +160,9 @@ public final class Trial extends TrialSettings<Trial> {
       FaultSchedule written = FaultFile.read(schedule, fabric);
       drawn = seed -> new Scenario(fabric, Workload.DEFAULT, written, seed, longestNs, application);
     } else if (faults && protocol != null && givenRequests.isEmpty()) {
-      FabricScenarios campaign =
+      FabricScenarios limited =
           new FabricScenarios(fabric, Workload.DEFAULT, longestNs, application);
+      FabricScenarios campaign = isLongestRunGiven ? limited : limited.withTimeForElections();
       drawn = seed -> allowed(campaign.apply(seed));
     } else {
       // A service sees only the order of requests, and aimed faults would miss with given ones.

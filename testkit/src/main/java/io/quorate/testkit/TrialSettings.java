@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits Trial, NodeTrial {
 
-  private static final int RUNS = 100;
+  static final int RUNS = 100;
 
   final TrialNames names = new TrialNames();
   @Nullable String givenName;
@@ -34,6 +34,7 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   boolean faults = true;
   @Nullable Path schedule;
   Duration longestRun = Duration.ofSeconds(4);
+  boolean isLongestRunGiven;
   Duration shrinking = Duration.ofSeconds(60);
   Path directory = Path.of("runs");
 
@@ -72,7 +73,10 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
     return self();
   }
 
-  /** Sets the number of runs, each with its own seed; the default is {@value #RUNS}. */
+  /**
+   * Sets the number of runs, each with its own seed; the default is {@value #RUNS}, and twice that
+   * for {@link Trial#protocol}.
+   */
   public T runs(int count) {
     if (count < 1) {
       throw new IllegalArgumentException("a trial needs at least 1 run, not " + count);
@@ -105,12 +109,16 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
     return self();
   }
 
-  /** Limits the virtual time of a run's faults; most runs are shorter. The default is 4 seconds. */
+  /**
+   * Limits the virtual time of a run's faults; most runs are shorter. The default is 4 seconds, or
+   * for faults aimed at a protocol 30 of its election timeouts, if that is longer.
+   */
   public T longestRun(Duration time) {
     if (time.toMillis() < 1) {
       throw new IllegalArgumentException("a run lasts at least 1 ms, not " + time);
     }
     longestRun = time;
+    isLongestRunGiven = true;
     return self();
   }
 

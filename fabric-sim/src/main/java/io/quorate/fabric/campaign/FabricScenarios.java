@@ -35,10 +35,13 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private static final int PAXOS_SHARE = 4;
 
   private static final long MS = 1_000_000;
+  private static final long MEASURING_NS = 5_000 * MS;
+  private static final int TIMEOUTS_PER_RUN = 30;
 
   private final Fabric fabric;
   private final Workload workload;
   private final long durationNs;
+  private final long aimedNs;
   private final Application application;
 
   /** One of the first seeds of a block, and what it and those before it have covered. */
@@ -53,10 +56,23 @@ public final class FabricScenarios implements LongFunction<Scenario> {
    */
   public FabricScenarios(
       Fabric fabric, Workload workload, long durationNs, Application application) {
+    this(fabric, workload, durationNs, durationNs, application);
+  }
+
+  private FabricScenarios(
+      Fabric fabric, Workload workload, long durationNs, long aimedNs, Application application) {
     this.fabric = fabric;
     this.workload = workload;
     this.durationNs = durationNs;
+    this.aimedNs = aimedNs;
     this.application = application;
+  }
+
+  /** The same campaign, but aimed runs last longer if a user's protocol has long timeouts. */
+  public FabricScenarios withTimeForElections() {
+    long neededNs = TIMEOUTS_PER_RUN * Nemesis.startUpNs(calm(0, MEASURING_NS));
+    return new FabricScenarios(
+        fabric, workload, durationNs, Math.max(durationNs, neededNs), application);
   }
 
   @Override
@@ -105,10 +121,12 @@ public final class FabricScenarios implements LongFunction<Scenario> {
           Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, PAXOS_SHARE), application);
       return Nemesis.aim(calm, TACTICS_MOST, coverage);
     }
-    Scenario calm =
-        new Scenario(fabric, fewRequests(seed), FaultSchedule.NONE, seed, durationNs, application);
-    return Nemesis.aim(
-        calm, TACTICS_MOST >> new SeededRandom(seed).split("tactics").nextInt(2), coverage);
+    int tactics = TACTICS_MOST >> new SeededRandom(seed).split("tactics").nextInt(2);
+    return Nemesis.aim(calm(seed, aimedNs), tactics, coverage);
+  }
+
+  private Scenario calm(long seed, long lengthNs) {
+    return new Scenario(fabric, fewRequests(seed), FaultSchedule.NONE, seed, lengthNs, application);
   }
 
   /** Keeps logs short, and yet gives a leader a request soon after it has won. */

@@ -1,5 +1,7 @@
 package io.quorate.fabric.nemesis;
 
+import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * hears both in turn; it often restarts between them. If it forgets its vote, both lead.
  */
 final class Duel {
+  private static final double CHANCE_OF_A_COPY = 0.25;
+
   private final StagedRun stage;
   private final SeededRandom random;
 
@@ -27,6 +31,14 @@ final class Duel {
   Duel(StagedRun stage) {
     this.stage = stage;
     this.random = stage.random;
+  }
+
+  /** Links repeat frames meanwhile, so a candidate may get a vote twice. */
+  void playWithCopies() {
+    for (Link link : stage.scenario.fabric().switchLinks()) {
+      stage.begin(new Fault.Duplication(link.name(), CHANCE_OF_A_COPY));
+    }
+    play();
   }
 
   void play() {

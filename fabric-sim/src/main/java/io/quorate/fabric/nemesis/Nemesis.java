@@ -46,9 +46,20 @@ public final class Nemesis {
     } else {
       stage.measureTimeout(each -> each.step().decides());
       nemesis.addGeneralTactics(3);
+      nemesis.addLongerTactics();
       nemesis.play(tactics, scenario.durationNs());
     }
     return stage.result();
+  }
+
+  /**
+   * The time to the first decision, which is about an election timeout if the protocol begins with
+   * an election; 0 if there is none in the scenario's duration.
+   */
+  public static long startUpNs(Scenario scenario) {
+    StagedRun stage = new StagedRun(scenario, new SeededRandom(scenario.seed()), new Coverage());
+    Sighting first = stage.await(each -> each.step().decides(), scenario.durationNs());
+    return first == null ? 0 : stage.nowNs();
   }
 
   /**
@@ -67,6 +78,15 @@ public final class Nemesis {
     Restarts restarts = new Restarts(stage);
     add(1, restarts::playAgainstAMajority);
     add(1, restarts::playAnywhere);
+  }
+
+  /** A run of Paxos spends this time on tactics of its own. */
+  private void addLongerTactics() {
+    add(2, () -> new StaleAnswers(stage).playAgainstACandidate());
+    add(1, () -> new StaleAnswers(stage).playAgainstALeader());
+    add(3, () -> new StaleAnswers(stage).playAgainstAReturningLeader());
+    // Among three, one vote wins, however often it is counted.
+    add(stage.members().size() > 3 ? 2 : 0, () -> new Duel(stage).playWithCopies());
   }
 
   private void add(int weight, Runnable tactic) {

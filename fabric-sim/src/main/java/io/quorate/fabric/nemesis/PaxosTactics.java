@@ -1,7 +1,6 @@
 package io.quorate.fabric.nemesis;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
@@ -16,7 +15,6 @@ import io.quorate.paxos.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** Tactics with what only the shipped protocol has: hand-overs, reads, changes, and lost disks. */
 final class PaxosTactics {
@@ -45,7 +43,7 @@ final class PaxosTactics {
   /** Lets some links lose, repeat, damage or reorder a few frames. */
   void addNoise() {
     List<Link> between = fabric.switchLinks().stream().filter(each -> !each.backup()).toList();
-    List<Link> ofClients = clients().stream().flatMap(this::links).toList();
+    List<Link> ofClients = stage.clients().stream().flatMap(stage::links).toList();
     List<Fault> faults = new ArrayList<>();
     if (!between.isEmpty()) {
       faults.add(new Fault.Duplication(pick(between).name(), 0.1));
@@ -59,15 +57,6 @@ final class PaxosTactics {
 
   private <T> T pick(List<T> items) {
     return items.get(random.nextInt(items.size()));
-  }
-
-  private List<Host> clients() {
-    return fabric.hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).toList();
-  }
-
-  private Stream<Link> links(Host host) {
-    return fabric.links().stream()
-        .filter(each -> List.of(each.a(), each.b()).contains(host.name()));
   }
 
   /** Copies of a hand-over's messages arrive again just before the successor is cut off. */
@@ -92,10 +81,7 @@ final class PaxosTactics {
     int leader = stage.roles.leader();
     List<Integer> others = stage.except(leader);
     // A write that cannot be chosen would hold up all later reads.
-    clients().stream()
-        .skip(stage.scenario.workload().readers())
-        .flatMap(this::links)
-        .forEach(link -> stage.begin(new Fault.Loss(link.name(), 1)));
+    stage.silenceClients(stage.scenario.workload().readers());
     double drift = group.reads().lease().driftPpm() / 1e6;
     for (int member : drift > 0 ? stage.members() : List.<Integer>of()) {
       stage.begin(

@@ -1,5 +1,7 @@
 package io.quorate.fabric.nemesis;
 
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class StagedRun {
   static final long MS = 1_000_000;
 
+  /** Long enough for a message to be saved and answered. */
+  static final long ANSWER_NS = 2 * MS;
+
   /** A hurried member times out after about this long: many round trips, and a few requests. */
   private static final long HURRIED_NS = 20 * MS;
 
@@ -34,6 +39,7 @@ final class StagedRun {
   private static final double FAVOURED_RATE = 3;
 
   private static final int TIMEOUTS_TO_WAIT = 5;
+  private static final int RIVAL_BIDS_MAX = 6;
   private static final double CHANCE_OF_A_MOMENT = 0.12;
 
   final Scenario scenario;
@@ -127,13 +133,18 @@ final class StagedRun {
     return timeoutNs > 0 ? timeoutNs : durationNs / (2 * TIMEOUTS_TO_WAIT);
   }
 
-  /** Learns the timeout from the next bid, if it is unknown; nobody hears a leader meanwhile. */
+  /**
+   * Learns the timeout from the next bid or win, if it is unknown; nobody hears a leader meanwhile.
+   */
   void measureTimeout(Predicate<Sighting> orUntil) {
     long beganNs = rehearsal.nowNs();
     if (timeoutNs == 0) {
-      Sighting first = await(orUntil.or(Sighting::bids));
+      Sighting first = await(orUntil.or(Sighting::bids).or(Sighting::wins));
       long waitedNs = rehearsal.nowNs() - beganNs;
-      timeoutNs = first != null && first.bids() && waitedNs > HURRIED_NS / 2 ? waitedNs : 0;
+      timeoutNs =
+          first != null && (first.bids() || first.wins()) && waitedNs > HURRIED_NS / 2
+              ? waitedNs
+              : 0;
     }
   }
 
@@ -232,6 +243,26 @@ final class StagedRun {
     return cut(harm, side, except(side));
   }
 
+  List<Host> clients() {
+    return scenario.fabric().hosts().stream()
+        .filter(each -> each.role() == Host.Role.CLIENT)
+        .toList();
+  }
+
+  Stream<Link> links(Host host) {
+    return scenario.fabric().links().stream()
+        .filter(each -> List.of(each.a(), each.b()).contains(host.name()));
+  }
+
+  /** Cuts the clients off, but for the first so many. */
+  List<TimedFault> silenceClients(int spared) {
+    return clients().stream()
+        .skip(spared)
+        .flatMap(this::links)
+        .map(link -> begin(new Fault.Loss(link.name(), 1)))
+        .toList();
+  }
+
   /** Mostly a drop, since what is held comes all at once and takes a while to digest. */
   FrameHarm dropOrHold() {
     return random.nextInt(4) == 0 ? FrameHarm.HOLD : FrameHarm.DROP;
@@ -273,6 +304,28 @@ final class StagedRun {
     Sighting sighting = await(wanted);
     hurry(List.of());
     return sighting;
+  }
+
+  /**
+   * Hurries a member until a step that is wanted. Its rivals get no answers to their bids. The bids
+   * themselves arrive, or the member would fall behind in the rounds of the election.
+   */
+  @Nullable Sighting favour(int member, List<Integer> rivals, Predicate<Sighting> wanted) {
+    for (int left = RIVAL_BIDS_MAX; left > 0; left--) {
+      Sighting seen =
+          hurryUntil(
+              List.of(member), wanted.or(each -> each.bids() && rivals.contains(each.member())));
+      if (seen == null || wanted.test(seen)) {
+        return seen;
+      }
+      TimedFault deaf = cutOneWay(FrameHarm.DROP, except(seen.member()), List.of(seen.member()));
+      Sighting meanwhile = await(wanted, ANSWER_NS);
+      end(deaf);
+      if (meanwhile != null) {
+        return meanwhile;
+      }
+    }
+    return null;
   }
 
   /** Waits until one of these members has won, whom no leader may reach. */
