@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate collect}: a collector of sFlow, NetFlow and IPFIX. */
@@ -58,12 +59,7 @@ final class CollectVerb implements Callable<Integer> {
       description = "Time between tables. Default: 2s.")
   private @Nullable Long intervalNs;
 
-  @Option(
-      names = "--duration",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description = "Stop after this time. Default: run until Ctrl-C.")
-  private @Nullable Long durationNs;
+  @Mixin private RunningTime time = new RunningTime();
 
   @Option(names = "--by-sampler", description = "Sum the flows of each sampler.")
   private boolean bySampler;
@@ -93,7 +89,7 @@ final class CollectVerb implements Callable<Integer> {
         new Collector(bySampler ? Collector.Grouping.SAMPLER : Collector.Grouping.FLOW);
     if (capture == null) {
       listen(collector);
-    } else if (listen != null || intervalNs != null || durationNs != null) {
+    } else if (listen != null || intervalNs != null || time.isLimited()) {
       throw BadFile.whole(
           "--read",
           "prints one table for the whole file",
@@ -128,7 +124,7 @@ final class CollectVerb implements Callable<Integer> {
             (what, advice) -> BadFile.whole("--listen", what, advice),
             Objects.requireNonNullElse(listen, "127.0.0.1"));
     long everyNs = Objects.requireNonNullElse(intervalNs, INTERVAL_NS_DEFAULT);
-    long endNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
+    long endNs = time.ns();
     try (CollectorSocket socket = CollectorSocket.bind(at)) {
       long originNs = System.nanoTime();
       Runnable printTotal = () -> print(collector, true, seconds(System.nanoTime() - originNs));

@@ -21,9 +21,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate control demo}. */
@@ -47,12 +46,7 @@ final class ControlDemoVerb implements Callable<Integer> {
       description = "Where the API and the page are served. Default: 127.0.0.1:9696.")
   private String listen = ControlConfig.USUAL_ADDRESS.toString();
 
-  @Option(
-      names = "--duration",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description = "Stop after this time. Default: run until Ctrl-C.")
-  private long durationNs = Long.MAX_VALUE;
+  @Mixin private RunningTime time = new RunningTime();
 
   ControlDemoVerb(Console console) {
     this.console = console;
@@ -62,12 +56,7 @@ final class ControlDemoVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException, ExecutionException {
     ShutdownWork last = new ShutdownWork(this::remove);
     try {
-      ControlServer server = last.notDuring(this::build);
-      console.complain(
-          "the controller has stopped: " + server.failure().get(durationNs, TimeUnit.NANOSECONDS));
-      return ExitCode.VIOLATION;
-    } catch (TimeoutException _) {
-      return ExitCode.FINE;
+      return time.await("the controller", last.notDuring(this::build).failure(), console);
     } catch (TopologyException
         | IllegalArgumentException
         | IllegalStateException

@@ -11,11 +11,10 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -68,12 +67,7 @@ final class ControlVerb implements Callable<Integer> {
           "Without FILE, where their databases connect. Default: " + DriverConfig.USUAL_OVSDB + ".")
   private @Nullable String ovsdb;
 
-  @Option(
-      names = "--duration",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description = "Stop after this time. Default: run until Ctrl-C.")
-  private long durationNs = Long.MAX_VALUE;
+  @Mixin private RunningTime time = new RunningTime();
 
   ControlVerb(Console console) {
     this.console = console;
@@ -107,11 +101,7 @@ final class ControlVerb implements Callable<Integer> {
                       console
                           .out()
                           .print("serving the API and the page on " + server.endpoint() + "\n"));
-      String reason = server.failure().get(durationNs, TimeUnit.NANOSECONDS);
-      console.complain("the controller has stopped: " + reason);
-      return ExitCode.VIOLATION;
-    } catch (TimeoutException _) {
-      return ExitCode.FINE;
+      return time.await("the controller", server.failure(), console);
     }
   }
 

@@ -10,11 +10,10 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -55,12 +54,7 @@ final class StoreVerb implements Callable<Integer> {
       description = "Serve clients beyond the loopback interface without TLS.")
   private boolean insecure;
 
-  @Option(
-      names = "--duration",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description = "Stop after this time. Default: run until Ctrl-C.")
-  private long durationNs = Long.MAX_VALUE;
+  @Mixin private RunningTime time = new RunningTime();
 
   StoreVerb(Console console) {
     this.console = console;
@@ -91,11 +85,7 @@ final class StoreVerb implements Callable<Integer> {
     try (store;
         ShutdownWork _ = new ShutdownWork(store::close)) {
       console.out().print("serving clients on " + store.endpoint() + "\n");
-      String reason = store.failure().get(durationNs, TimeUnit.NANOSECONDS);
-      console.complain("the member has stopped: " + reason);
-      return ExitCode.VIOLATION;
-    } catch (TimeoutException _) {
-      return ExitCode.FINE;
+      return time.await("the member", store.failure(), console);
     }
   }
 

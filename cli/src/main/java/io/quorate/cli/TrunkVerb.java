@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,12 +43,7 @@ final class TrunkVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print the status as one line of JSON every second.")
   private boolean json;
 
-  @Option(
-      names = "--duration",
-      paramLabel = "TIME",
-      converter = TimeConverter.class,
-      description = "Stop after this time. Default: run until Ctrl-C.")
-  private long durationNs = Long.MAX_VALUE;
+  @Mixin private RunningTime time = new RunningTime();
 
   private TrunkVerb(Console console) {
     this.console = console;
@@ -79,14 +75,14 @@ final class TrunkVerb implements Callable<Integer> {
       screen.log("listening on " + relay.address());
       long start = System.nanoTime();
       do {
-        TimeUnit.NANOSECONDS.sleep(Math.min(INTERVAL_NS, durationNs - (System.nanoTime() - start)));
+        TimeUnit.NANOSECONDS.sleep(Math.min(INTERVAL_NS, time.ns() - (System.nanoTime() - start)));
         interruption.notDuring(() -> reloader.poll(relay));
         if (json) {
           console.out().printJson(TrunkStatus.json(interruption.notDuring(relay::stats)));
         } else if (status) {
           screen.show(TrunkStatus.text(interruption.notDuring(relay::stats)));
         }
-      } while (System.nanoTime() - start < durationNs && !console.out().hasFailed());
+      } while (System.nanoTime() - start < time.ns() && !console.out().hasFailed());
     }
     return ExitCode.FINE;
   }
