@@ -24,6 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int PENDING_MAX = 100_000;
+
+  /**
+   * A probe waits behind all that was sent before it. So one follows each so many messages, and a
+   * switch that is slowly reading a large bundle does not count as silent.
+   */
+  private static final int MESSAGES_PER_PROBE = 512;
+
   private static final int ERROR_HELLO = 0;
 
   private final List<OpenFlowVersion> versions;
@@ -203,7 +210,14 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     if (exchange != null) {
       pending.put(lastXid, exchange);
     }
+    if (lastXid % MESSAGES_PER_PROBE == 0) {
+      probe();
+    }
     return lastXid;
+  }
+
+  private void probe() {
+    write(new OpenFlowMessage.EchoRequest(Bytes.NONE), 0);
   }
 
   private void write(OpenFlowMessage message, int xid) {
@@ -223,7 +237,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
       }
     }
     var _ = open.write(out);
-    // The parts of a bundle leave together with the barrier behind them.
+    // The parts of a bundle leave together with the probe or barrier behind them.
     if (!(message instanceof OpenFlowMessage.BundleAdd
         || message instanceof OpenFlowMessage.BundleControl)) {
       open.flush();
@@ -273,11 +287,11 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   private void hear(NumberedMessage envelope) {
     OpenFlowMessage message = envelope.message();
+    probing = false;
     switch (message) {
       case OpenFlowMessage.EchoRequest(Bytes data) ->
           write(new OpenFlowMessage.EchoReply(data), envelope.xid());
-      case OpenFlowMessage.EchoReply _ -> probing = false;
-      case OpenFlowMessage.Hello _ -> {}
+      case OpenFlowMessage.EchoReply _, OpenFlowMessage.Hello _ -> {}
       default -> {
         PendingRequest exchange = pending.get(envelope.xid());
         if (exchange == null || isUnasked(message)) {
@@ -345,7 +359,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
         end(context.channel(), new OpenFlowException("the switch stopped responding"));
       } else {
         probing = true;
-        write(new OpenFlowMessage.EchoRequest(Bytes.NONE), 0);
+        probe();
       }
     }
   }

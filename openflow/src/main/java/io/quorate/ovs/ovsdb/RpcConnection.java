@@ -127,6 +127,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf in) {
+    probing = false;
     Object document;
     try {
       document = JsonText.parse(in.toString(StandardCharsets.UTF_8));
@@ -189,7 +190,7 @@ final class RpcConnection extends SimpleChannelInboundHandler<ByteBuf> {
         end(context.channel(), new OvsdbException("the database stopped responding"));
       } else {
         probing = true;
-        var _ = call("echo", List.of()).thenAccept(any -> probing = false);
+        var _ = call("echo", List.of());
       }
     }
   }

@@ -75,6 +75,21 @@ final class OpenFlowConnectionTest {
     assertThat(channel.isOpen()).isFalse();
   }
 
+  /** In each idle interval it reads 600 messages, and answers the probes among them. */
+  @Test
+  void aSwitchIsKeptWhileItReadsALongList() {
+    var _ = connection.tell(Collections.nCopies(6_000, new OpenFlowMessage.SetConfig(0, 0)));
+    List<Integer> waiting = said();
+
+    for (int from = 0; from < 6_000; from += 600) {
+      channel.pipeline().fireUserEventTriggered(IdleStateEvent.READER_IDLE_STATE_EVENT);
+      assertThat(channel.isOpen()).isTrue();
+      if (waiting.subList(from, from + 600).contains(ECHO_REQUEST)) {
+        hear(ECHO_REPLY, 0);
+      }
+    }
+  }
+
   @Test
   void whatIsToBeDoneIfAllWentWellIsDone() {
     var _ = tellInTwo();
