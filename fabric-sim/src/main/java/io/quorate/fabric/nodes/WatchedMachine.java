@@ -114,12 +114,13 @@ sealed class WatchedMachine implements StampedStateMachine, FrozenQueryMachine
   @Override
   public final byte[] apply(byte[] request, Stamp stamp) {
     byte[] result = reply("apply", request, () -> applyTo(machine, payload(request), stamp));
+    commands++;
+    // Even a machine that goes on to throw has executed the command, and may show its effect.
+    ledger.applied(this, operation(request), payload(request), stamp, result);
     if (throwsNext) {
       hasThrown = true;
       throw new IllegalStateException("the simulator makes this machine fail");
     }
-    commands++;
-    ledger.applied(this, operation(request), payload(request), stamp, result);
     overwrite(request);
     return result;
   }
