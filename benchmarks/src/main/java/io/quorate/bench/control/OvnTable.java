@@ -87,6 +87,9 @@ public final class OvnTable {
     double coldSeconds = (System.nanoTime() - startNs) / 1e9;
 
     DaemonUsage usage = new DaemonUsage(controller.processes());
+    DaemonUsage switches =
+        new DaemonUsage(
+            lab.switches().stream().map(each -> each.daemon("ovs-vswitchd").pid()).toList());
     Vm target = new Vm(0, Cloud.PORTS_PER_NETWORK + 1);
     LabHost answering = host(target);
     controller.add(target);
@@ -97,6 +100,8 @@ public final class OvnTable {
       LabHost asking = host(added);
       asking.run("ip neighbour add %s lladdr %s dev eth0".formatted(target.ip(), target.mac()));
       answering.run("ip neighbour add %s lladdr %s dev eth0".formatted(added.ip(), added.mac()));
+      // A new interface keeps a switch that has thousands busy for a second or two.
+      var _ = switches.quietNs();
       long beforeNs = usage.quietNs();
       pingMs.add(untilFirstPing(asking, added, target));
       processorMs.add((usage.quietNs() - beforeNs) / 1e6);
