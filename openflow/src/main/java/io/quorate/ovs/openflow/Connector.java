@@ -141,7 +141,7 @@ final class Connector {
 
   /** A peer that connects and says nothing must not be waited for until it is idle. */
   private void expireGreeting(OpenFlowConnection made, Channel channel) {
-    var _ =
+    var expiry =
         Sockets.loop()
             .schedule(
                 () -> {
@@ -154,6 +154,8 @@ final class Connector {
                 },
                 settings.timeout().toMillis(),
                 TimeUnit.MILLISECONDS);
+    // Or it would keep a closed connection, and all that its listeners hold, in memory.
+    var _ = made.greeted().whenComplete((_, _) -> expiry.cancel(false));
   }
 
   /**
