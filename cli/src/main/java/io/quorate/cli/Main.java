@@ -7,6 +7,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -16,10 +17,16 @@ public final class Main {
 
   private static final int COMPLAINTS_MAX = 20;
 
+  /** The commands that may run for days, and to which the launcher gives the serial collector. */
+  private static final List<String> DAEMONS = List.of("control", "trunk", "collect");
+
   private Main() {}
 
   public static void main(String[] args) {
     endOnFault(Thread.currentThread());
+    if (args.length > 0 && DAEMONS.contains(args[0])) {
+      HeapKeeper.start();
+    }
     System.exit(run(Console.ofProcess(), args));
   }
 
