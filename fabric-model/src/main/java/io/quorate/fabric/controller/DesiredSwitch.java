@@ -273,22 +273,16 @@ final class DesiredSwitch {
   }
 
   Update since(Entries installed) {
+    // An entry that learns goes on doing so until the update arrives.
     List<Long> stale =
-        installed.flows().stream()
-            .map(Flow::cookie)
+        Stream.concat(
+                installed.flows().stream().map(Flow::cookie),
+                templates(installed).map(LearnTemplate::cookie))
             .filter(Table::isLearned)
             .distinct()
             .filter(cookie -> !held.containsKey(new Installed.Learned(cookie).key()))
             .toList();
-    List<LearnTemplate> templates =
-        written.flows().stream()
-            .flatMap(flow -> flow.actions().stream())
-            .flatMap(
-                action ->
-                    action instanceof Action.Learn learn
-                        ? Stream.of(learn.template())
-                        : Stream.empty())
-            .toList();
+    List<LearnTemplate> templates = templates(written).toList();
     List<Flow> others =
         installed.flows().stream()
             .filter(
@@ -298,6 +292,16 @@ final class DesiredSwitch {
             .toList();
     return Update.between(
         name, new Entries(installed.groups(), others, installed.meters()), entries(), stale);
+  }
+
+  private static Stream<LearnTemplate> templates(Entries of) {
+    return of.flows().stream()
+        .flatMap(flow -> flow.actions().stream())
+        .flatMap(
+            action ->
+                action instanceof Action.Learn learn
+                    ? Stream.of(learn.template())
+                    : Stream.empty());
   }
 
   private boolean made(LearnTemplate template, Flow flow) {

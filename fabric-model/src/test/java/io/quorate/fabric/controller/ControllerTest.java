@@ -37,6 +37,7 @@ import io.quorate.fabric.switchapp.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
@@ -153,6 +154,19 @@ final class ControllerTest {
                   .contains("172.16.5.0/24");
               assertThat(update.staleCookies()).isEmpty();
             });
+  }
+
+  @Test
+  void aSyncAlsoDeletesWhatAnOutdatedEntryLearnsAfterTheTablesWereRead() {
+    TestNetwork net = new TestNetwork(CAMPUS);
+    List<Flow> flows = new ArrayList<>(Entries.of(net.pipeline("A")).flows());
+    flows.add(
+        FlowSyntax.flow(
+            "cookie=0xa990,table=0,priority=7,actions=learn(table=10,cookie=0xa99100000001,dl_dst=dl_src)",
+            Names.NONE));
+
+    assertThat(net.controller.sync("A", new Entries(List.of(), flows)).staleCookies())
+        .containsExactly(0xa99100000001L);
   }
 
   @Test

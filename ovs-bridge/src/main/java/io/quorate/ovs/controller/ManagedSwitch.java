@@ -264,7 +264,9 @@ final class ManagedSwitch implements SwitchListener {
                 target.scope(),
                 OpenFlowVersion.V13));
     repairs.removeIf(change -> synced && isExpired(change));
-    if (apply(repairs, List.of()) > 0 || !synced) {
+    // The switch may have learned more since its tables were read.
+    List<Long> staleCookies = sync == null ? List.of() : sync.update().staleCookies();
+    if (apply(repairs, staleCookies) > 0 || !synced) {
       owner.log(
           of.name()
               + " is synchronised: "
