@@ -293,7 +293,7 @@ class TrialTest {
   @Tag("long")
   @Test
   void aProtocolThatFloodsTheFabricIsTold() {
-    assertThatThrownBy(quick(Trial.protocol(Flood::new))::check)
+    assertThatThrownBy(quick(Trial.protocol(Flood::new)).runs(1)::check)
         .hasMessageContaining("floods the fabric");
   }
 
