@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.control.server.ControlConfig;
+import io.quorate.control.server.ControlServer;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import java.io.IOException;
@@ -12,7 +14,8 @@ import java.util.stream.IntStream;
 
 /**
  * The workload from which the launcher builds its ahead-of-time caches: one for short commands, one
- * for the store, and one for runs, with every class that a live fabric's processes load.
+ * each for the store and the controller, and one for runs, with every class that a live fabric's
+ * processes load.
  */
 final class CacheTraining {
 
@@ -28,6 +31,16 @@ final class CacheTraining {
           "io/quorate/trunk/",
           "io/quorate/node/");
 
+  /** Packages that the controller needs once a switch has connected. */
+  private static final List<String> SWITCHES =
+      List.of(
+          "io/quorate/control/",
+          "io/quorate/fabric/controller/",
+          "io/quorate/fabric/flow/",
+          "io/quorate/fabric/switchapp/",
+          "io/quorate/ovs/openflow/",
+          "io/quorate/ovs/ovsdb/");
+
   private static final int STORE_PUTS = 10_000;
 
   private CacheTraining() {}
@@ -39,6 +52,7 @@ final class CacheTraining {
     switch (args[0]) {
       case "short" -> forShortCalls(console, home);
       case "store" -> forStores(console, args[2]);
+      case "control" -> forControllers(console, args[2]);
       default -> forRuns(console, home, args[2]);
     }
     System.exit(0);
@@ -70,6 +84,20 @@ final class CacheTraining {
       var _ = store.list("/key/1").join();
     }
     loadAll(program, STORE);
+  }
+
+  private static void forControllers(Console console, String program) throws IOException {
+    var _ = Main.run(console, "control", "--help");
+    var _ = Main.run(console, "flows", "fabrics/campus.yaml");
+    try (ControlServer server = ControlServer.open(ControlConfig.temporary())) {
+      server.ready().join();
+      ControlClient api = new ControlClient(server.endpoint());
+      String network = "\"network_id\": \"" + api.create("network", "").text("id") + "\"";
+      var _ = api.create("subnet", network + ", \"cidr\": \"10.1.0.0/24\", \"ip_version\": 4");
+      var _ = api.isActive(api.create("port", network).text("id"));
+      api.awaitInstalled();
+    }
+    loadAll(program, SWITCHES);
   }
 
   private static void loadAll(String program, List<String> packages) throws IOException {
