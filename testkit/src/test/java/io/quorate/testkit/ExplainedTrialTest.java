@@ -2,13 +2,16 @@ package io.quorate.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.testkit.example.Raft;
 import io.quorate.testkit.example.Stock;
+import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -59,6 +62,54 @@ final class ExplainedTrialTest {
             "S3 receives RequestVote \\[[^]]*last term 1] from S1; it [^\\n]*last term 2\\)"
                 + "[^\\n]* sends Vote")
         .containsSubsequence("Fault: partition", "S2 crashes.", "it becomes leader");
+  }
+
+  /** Member 1 sends three frames to member 2, which throws when it has got two. */
+  @SuppressWarnings("NullAway.Init") // The trial calls start first.
+  private static final class Fragile implements OrderingProtocol {
+    private ProtocolNode node;
+    private int ticks;
+    private int frames;
+
+    @Override
+    public void start(ProtocolNode started, List<byte[]> saved) {
+      node = started;
+    }
+
+    @Override
+    public void tick() {
+      if (node.id() == 1 && ++ticks % 10 == 0 && ticks <= 30) {
+        node.send(2, new byte[ticks / 10]);
+      }
+    }
+
+    @Override
+    public void receive(int from, byte[] frame) {
+      if (from == 1) {
+        node.save(frame);
+        assertThat(++frames).isLessThan(2);
+      }
+    }
+  }
+
+  @Test
+  void theStoryShowsWhatBecameOfAMessage() throws IOException {
+    Path faults =
+        Files.writeString(
+            runs.resolve("faults.yaml"),
+            """
+            faults:
+              - {at: 1ms, for: 14ms, messages: {drop: 1, from: S1, to: S2}}
+              - {at: 15ms, for: 35ms, messages: {hold: 1, from: S1, to: S2}}
+            """);
+
+    assertThatThrownBy(quick(Trial.protocol(Fragile::new)).faults(faults)::check)
+        .hasMessageContaining("0.050001 s  S2 receives 2 bytes from S1 (held back by a fault)");
+
+    assertThat(Files.readAllLines(runs.resolve("case-1/timeline.jsonl")))
+        .filteredOn(line -> line.contains("\"text\":\"1 bytes") && !line.contains("\"send\""))
+        .singleElement(STRING)
+        .contains("\"drop\"", "dropped by a fault");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.sim.Inbox;
 import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.Tap;
 import io.quorate.fabric.switchprogram.Classifier;
@@ -64,8 +65,40 @@ final class LaneWatch implements Tap {
 
   @Override
   public void delivered(Lane lane, byte[] frame, int alterations) {
-    String comment = LaneRecorder.describe(alterations);
-    log(TraceEvent.Kind.RECEIVE, lane, frame, comment);
+    if (!context.timeline.isOn()) {
+      return;
+    }
+    Arrival arrival = new Arrival(lane, frame.clone(), lane.departedNs());
+    String to = names.getOrDefault(Ethernet.destination(frame), "");
+    context.fabric.members(classifier.serviceIndexOf(frame)).stream()
+        .filter(member -> member.name().equals(to) && to.equals(lane.to().name()))
+        .findFirst()
+        .ifPresentOrElse(
+            member -> member.inbox.announce(frame, alterations, arrival),
+            () -> arrival.received(alterations));
+  }
+
+  /** A frame at the end of its lane, where a fault of messages may still drop or hold it. */
+  private final class Arrival implements Inbox.Witness {
+    private final Lane lane;
+    private final byte[] frame;
+    private final long sentNs;
+
+    Arrival(Lane lane, byte[] frame, long sentNs) {
+      this.lane = lane;
+      this.frame = frame;
+      this.sentNs = sentNs;
+    }
+
+    @Override
+    public void received(int alterations) {
+      log(TraceEvent.Kind.RECEIVE, lane, frame, sentNs, LaneRecorder.describe(alterations));
+    }
+
+    @Override
+    public void dropped() {
+      log(TraceEvent.Kind.DROP, lane, frame, sentNs, "dropped by a fault");
+    }
   }
 
   @Override
@@ -73,7 +106,7 @@ final class LaneWatch implements Tap {
     if (reason != DropReason.CARRIER_LOST) {
       tellObserver(lane, frame);
     }
-    log(TraceEvent.Kind.DROP, lane, frame, reason.text());
+    log(TraceEvent.Kind.DROP, lane, frame, lane.departedNs(), reason.text());
   }
 
   /** Counts a frame once, when it is sent, even if the link loses it. */
@@ -92,7 +125,7 @@ final class LaneWatch implements Tap {
   }
 
   /** Only Paxos frames go to the timeline; requests and answers are logged separately. */
-  private void log(TraceEvent.Kind kind, Lane lane, byte[] frame, String comment) {
+  private void log(TraceEvent.Kind kind, Lane lane, byte[] frame, long sentNs, String comment) {
     if (!context.timeline.isOn() || !(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
       return;
     }
@@ -117,8 +150,7 @@ final class LaneWatch implements Tap {
             slot,
             ballot,
             type + beyond(lane, frame, to) + (comment.isEmpty() ? "" : TraceEvent.REASON + comment),
-            new TraceEvent.Detail(
-                lane.departedNs(), from, to, context.requests.of(message), "", "")));
+            new TraceEvent.Detail(sentNs, from, to, context.requests.of(message), "", "")));
   }
 
   /** Names the member that the frame is for, if that is not the next node. */

@@ -6,9 +6,20 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out the faults of the messages that reach one member. */
-final class Inbox {
+public final class Inbox {
+  /** Hears what becomes of one message, whenever that is settled. */
+  public interface Witness {
+    /**
+     * @param alterations as in {@link Tap#delivered}
+     */
+    void received(int alterations);
+
+    void dropped();
+  }
+
   /** Kept messages arrive one by one, so that a fault can come between two of them. */
   private static final long SPACING_NS = 1_000;
 
@@ -33,6 +44,9 @@ final class Inbox {
   /** The oldest first. */
   private final List<Active> faults = new ArrayList<>();
 
+  /** Of the message that is on its way through the switch's tables. */
+  private @Nullable Witness announced;
+
   Inbox(Simulator simulator, SwitchNode at, List<String> members) {
     this.simulator = simulator;
     this.at = at;
@@ -53,28 +67,58 @@ final class Inbox {
     }
   }
 
+  /**
+   * Call just before the switch receives a message for the member. If a fault holds or copies it,
+   * the witness hears of it when the fault ends.
+   */
+  public void announce(byte[] frame, int alterations, Witness witness) {
+    announced = at.isRunning() ? witness : null;
+    FrameHarm stop =
+        faults.stream()
+            .filter(each -> at.isRunning() && harms(each, frame))
+            .map(each -> each.fault.harm())
+            .filter(harm -> harm != FrameHarm.DUPLICATE)
+            .findFirst()
+            .orElse(null);
+    if (stop == null) {
+      witness.received(alterations);
+    } else if (stop == FrameHarm.DROP) {
+      witness.dropped();
+    }
+  }
+
   /** False if the member does not get this frame now. */
   boolean admits(int port, byte[] frame) {
-    if (faults.isEmpty()) {
-      return true;
-    }
-    int sender = Addressing.nodeOf(Ethernet.source(frame));
-    if (sender < 1 || sender > members.size()) {
-      return true;
-    }
+    Witness witness = announced;
+    announced = null;
     for (Active each : faults) {
-      if (each.harmed < each.fault.count()
-          && each.fault.between().cuts(members.get(sender - 1), at.name())) {
+      if (harms(each, frame)) {
         each.harmed++;
-        if (each.fault.harm() != FrameHarm.DROP && each.kept.size() < KEPT_MAX) {
+        FrameHarm harm = each.fault.harm();
+        if (harm != FrameHarm.DROP && each.kept.size() < KEPT_MAX) {
           byte[] copy = frame.clone();
-          each.kept.add(() -> at.receive(port, copy));
+          each.kept.add(() -> release(port, copy, harm, witness));
         }
-        if (each.fault.harm() != FrameHarm.DUPLICATE) {
+        if (harm != FrameHarm.DUPLICATE) {
           return false;
         }
       }
     }
     return true;
+  }
+
+  private boolean harms(Active active, byte[] frame) {
+    int sender = Addressing.nodeOf(Ethernet.source(frame));
+    return sender >= 1
+        && sender <= members.size()
+        && active.harmed < active.fault.count()
+        && active.fault.between().cuts(members.get(sender - 1), at.name());
+  }
+
+  private void release(int port, byte[] frame, FrameHarm harm, @Nullable Witness witness) {
+    if (witness != null) {
+      announce(frame, harm == FrameHarm.HOLD ? Lane.HELD : Lane.DUPLICATE, witness);
+    }
+    at.receive(port, frame);
   }
 }

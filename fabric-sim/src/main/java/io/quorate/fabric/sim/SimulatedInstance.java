@@ -28,7 +28,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** What a switch does for one service. The setup's disk, if any, is a {@link SimulatedDisk}. */
   record Assignment(int serviceIndex, SwitchInstance.Setup setup, SwitchWatcher watcher) {}
 
-  final Inbox inbox;
+  public final Inbox inbox;
 
   /** True while the replica belongs to another group, so that its doings are not this group's. */
   boolean isForeign;
