@@ -33,21 +33,33 @@ final class Duel {
     this.random = stage.random;
   }
 
-  /** Links repeat frames meanwhile, so a candidate may get a vote twice. */
-  void playWithCopies() {
+  /**
+   * For more than three members. Links repeat frames, so a candidate may get a vote twice. The
+   * voter restarts first: no pre-vote waits for it, so it might still be loyal to the leader.
+   */
+  void playAmongMany() {
     for (Link link : stage.scenario.fabric().switchLinks()) {
       stage.begin(new Fault.Duplication(link.name(), CHANCE_OF_A_COPY));
     }
-    play();
+    play(true);
   }
 
   void play() {
+    play(false);
+  }
+
+  private void play(boolean voterForgetsTheLeader) {
     int leader = stage.roles.leader();
     // A voter whose log is behind has no reason to refuse either candidate.
     int voter = stage.except(leader).getFirst();
     TimedFault lag = stage.isolate(FrameHarm.DROP, List.of(voter));
     stage.awaitTimes(1 + random.nextInt(3), Sighting::leaderDecides);
     stage.restart(leader);
+    if (voterForgetsTheLeader) {
+      // The leader's last messages must not reach it.
+      stage.pass(StagedRun.ANSWER_NS);
+      stage.restart(voter);
+    }
     stage.end(lag);
     List<Integer> hurried = stage.except(voter);
     Candidate first = candidate(hurried, 0);

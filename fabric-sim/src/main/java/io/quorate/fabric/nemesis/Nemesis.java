@@ -85,8 +85,7 @@ public final class Nemesis {
     add(2, () -> new StaleAnswers(stage).playAgainstACandidate());
     add(1, () -> new StaleAnswers(stage).playAgainstALeader());
     add(3, () -> new StaleAnswers(stage).playAgainstAReturningLeader());
-    // Among three, one vote wins, however often it is counted.
-    add(stage.members().size() > 3 ? 2 : 0, () -> new Duel(stage).playWithCopies());
+    add(stage.members().size() > 3 ? 2 : 0, () -> new Duel(stage).playAmongMany());
   }
 
   private void add(int weight, Runnable tactic) {
