@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class Inbox {
   /** Hears what becomes of one message, whenever that is settled. */
   public interface Witness {
-    /**
-     * @param alterations as in {@link Tap#delivered}
-     */
+    /** The member gets it; the alterations are as in {@link Tap#delivered}. */
     void received(int alterations);
 
     void dropped();
