@@ -10,7 +10,6 @@ import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
-import java.util.List;
 
 /**
  * Runs at the client's edge switch. Of the service hosts' replies, it unwraps one and forwards it
@@ -26,29 +25,18 @@ public final class Consolidation {
 
   /**
    * @param registers hold the highest reply number seen before a restart
-   * @param areMerged true if each switch merges its hosts' replies ({@link LocalReplies})
    */
   public Consolidation(
-      Directory directory,
-      String switchName,
-      ProgramCounters counters,
-      Registers registers,
-      boolean areMerged) {
+      Directory directory, String switchName, ProgramCounters counters, Registers registers) {
     this.directory = directory;
     this.switchName = switchName;
     this.counters = counters;
     this.registers = registers;
     this.ledger =
         new ReplyLedger(
-            senders(directory.serviceHosts(), areMerged),
+            directory.serviceHosts().size(),
             directory.fabric().service().agree(),
-            registers.get(Registers.Places.ANSWERED),
-            ReplyLedger.ANSWERS_MAX);
-  }
-
-  private static int[] senders(List<Host> hosts, boolean areMerged) {
-    List<String> names = hosts.stream().map(areMerged ? Host::attachedTo : Host::name).toList();
-    return names.stream().mapToInt(names.stream().distinct().toList()::indexOf).toArray();
+            registers.get(Registers.Places.ANSWERED));
   }
 
   Verdict run(Frame frame) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Merges the replies of one switch's service hosts, where the first reply is enough ({@code agree:
  * 1}). It applies the edge's rule, a {@link ReplyLedger}, so the switch sends no reply more often
- * than a single host would. The edge then counts all hosts of a switch as one.
+ * than a single host would. All replies leave as those of the first local host, so the edge need
+ * not know which switches merge.
  */
 final class LocalReplies {
 
@@ -25,6 +26,9 @@ final class LocalReplies {
   /** By edge switch; null until the first reply. */
   private final @Nullable ReplyLedger[] ledgers;
 
+  /** By edge switch, the number under which the last reply has left. */
+  private final long[] sent;
+
   LocalReplies(Directory directory, String switchName, AnswerNumbers numbers) {
     List<Host> all = directory.serviceHosts();
     int edges = directory.fabric().switches().size();
@@ -35,6 +39,7 @@ final class LocalReplies {
             .boxed()
             .toList();
     this.before = IntStream.range(0, edges).mapToLong(numbers::highest).toArray();
+    this.sent = before.clone();
     this.ledgers = new ReplyLedger[edges];
   }
 
@@ -60,5 +65,15 @@ final class LocalReplies {
     int payload = Ipv4.payloadAt(packet, 0) + Udp.BYTES;
     return ledger.add(hosts.indexOf(host), number, session, packet, payload, packet.length)
         == ReplyLedger.Ruling.PASS_ON;
+  }
+
+  /**
+   * The sequence of a REPLY that is sent on. A host that has lost replies numbers later ones too
+   * low, so its number may have been used.
+   */
+  long sequence(Host client, long number) {
+    int edge = directory.switchNumber(client);
+    sent[edge] = Math.max(sent[edge] + 1, number);
+    return OnReply.sequence(hosts.getFirst(), sent[edge]);
   }
 }

@@ -81,12 +81,16 @@ public final class OnReply {
       counters.count(Reason.REPEATED_REPLY);
       return Verdict.STOP;
     }
-    long sequence = (long) number << NUMBER_BITS | count;
+    long sequence = local == null ? sequence(number, count) : local.sequence(client, count);
     int group = directory.fabric().group().id();
     Envelope reply =
         new Envelope(group, node, 0, new Message.Reply(Value.of(session, sequence, packet)));
     frame.replace(PaxosFrame.of(client.mac(), Addressing.ofNode(group, node), reply));
     return Verdict.GO_ON;
+  }
+
+  static long sequence(int host, long number) {
+    return (long) host << NUMBER_BITS | number;
   }
 
   private boolean isOutOfStep(Host host) {

@@ -1,10 +1,8 @@
 package io.quorate.fabric.switchprogram;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Decides which of the service hosts' replies an edge switch forwards to its clients.
@@ -54,19 +52,14 @@ final class ReplyLedger {
     /** The ledger's {@code count} when this reply last arrived. */
     long age;
 
-    Tally(int senders) {
-      sent = new long[senders];
+    Tally(int hosts) {
+      sent = new long[hosts];
     }
   }
 
   private final int agree;
   private final int answersMax;
   private final AntiReplay[] seen;
-
-  /** By host, the sender whose replies it is counted among. */
-  private final int[] senderOf;
-
-  private final int senders;
   private final long before;
   private long furthest;
 
@@ -90,18 +83,6 @@ final class ReplyLedger {
   }
 
   ReplyLedger(int hosts, int agree, long before, int answersMax) {
-    this(IntStream.range(0, hosts).toArray(), agree, before, answersMax);
-  }
-
-  /**
-   * A ledger in which several hosts may count as one, because their switch merges their replies.
-   *
-   * @param senderOf by host, a number from 0 on that such hosts share
-   */
-  ReplyLedger(int[] senderOf, int agree, long before, int answersMax) {
-    int hosts = senderOf.length;
-    this.senderOf = senderOf;
-    this.senders = Arrays.stream(senderOf).max().orElse(-1) + 1;
     this.before = before;
     this.agree = agree;
     this.answersMax = answersMax;
@@ -137,10 +118,10 @@ final class ReplyLedger {
   private Ruling add(int host, Answer answer) {
     Tally tally = answers.get(answer);
     if (tally == null) {
-      tally = new Tally(senders);
+      tally = new Tally(seen.length);
       answers.put(answer, tally);
     }
-    long times = ++tally.sent[senderOf[host]];
+    long times = ++tally.sent[host];
     if (times > tally.most) {
       tally.most = times;
       count++;

@@ -53,8 +53,7 @@ public final class SwitchPrograms {
     this.group = directory.fabric().group();
     this.proxyArp = new ProxyArp(directory);
     this.ingress = new Ingress(directory, of.name(), host, counters, registers, valueBytesMax);
-    boolean merges = packets && LocalReplies.areMerged(directory, revision);
-    this.consolidation = new Consolidation(directory, of.name(), counters, registers, merges);
+    this.consolidation = new Consolidation(directory, of.name(), counters, registers);
     if (member == null) {
       this.delivery = null;
       this.member = null;
@@ -66,6 +65,7 @@ public final class SwitchPrograms {
               ? new PacketDelivery(directory, of.name(), host, counters, registers, numbers)
               : null;
       this.member = member.make(host, counters, registers, delivery);
+      boolean merges = packets && LocalReplies.areMerged(directory, revision);
       LocalReplies local = merges ? new LocalReplies(directory, of.name(), numbers) : null;
       this.onReply =
           new OnReply(

@@ -113,6 +113,24 @@ class ConsolidationTest {
   }
 
   @Test
+  void anAnswerPassesThoughItsHostHasLostTheOneBefore() {
+    assertThat(passesOn(wan, h1Says("first"))).isTrue();
+    assertThat(passesOn(wan, reply(s1, "h2", "c1", "second"))).isTrue();
+  }
+
+  /** As a switch of e45452b7 does, and one of a fabric in which two hosts must agree. */
+  @Test
+  void aSwitchThatSendsTheAnswersOfAllItsHostsCanBeBesideOneThatMerges() {
+    LoneSwitch sendsAll = new LoneSwitch(TestFabrics.agreeing(2), "S2").booted();
+
+    assertThat(passesOn(wan, reply(sendsAll, "h4", "c1", "ok"))).isTrue();
+    assertThat(passesOn(wan, reply(sendsAll, "h5", "c1", "ok"))).isFalse();
+    assertThat(passesOn(wan, h1Says("ok"))).isFalse();
+    assertThat(passesOn(wan, reply(s1, "h1", "c1", "ok"))).isTrue();
+    assertThat(passesOn(wan, reply(sendsAll, "h6", "c1", "ok"))).isFalse();
+  }
+
+  @Test
   void aSwitchThatStartsAgainSendsNoAnswerThatItMayHaveSent() {
     Fabric fabric = TestFabrics.shipped("wan-three");
     Registers kept = AskedBefore.times(2, new Directory(fabric));

@@ -42,8 +42,8 @@ final class ShortcutBugs {
                   "if (!deliversEarly || isReconfiguring",
                   "if (isReconfiguring"),
           named(
-                  "replies-merged-only-at-the-edge",
-                  "The edge counts the hosts of a switch as one, but the switch sends the replies of all.")
+                  "replies-renamed-but-not-merged",
+                  "A switch sends the replies of all its hosts as those of one.")
               .in(
                   "fabric/switchprogram/OnReply",
                   "if (local != null && !local.isFirst(",

@@ -60,9 +60,9 @@ class WholeRunsTest {
    */
   @ParameterizedTest
   @CsvSource({
-    "wan-three, 08381eb64da3dd40",
+    "wan-three, 3323c27df9813cea",
     "wan-three-kv, 5db29114af3e6abe",
-    "leaf-spine-five, 608015d200ab5326"
+    "leaf-spine-five, fb2bda7c87248224"
   })
   void theDigestOfASmallScenarioIsPinned(String fabric, String digest) {
     String leader = TestFabrics.shipped(fabric).group().leader();
