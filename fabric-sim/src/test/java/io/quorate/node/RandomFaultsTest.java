@@ -103,11 +103,13 @@ final class RandomFaultsTest {
   }
 
   private void finishChange(int id) {
-    if (members.getFirst() == id) {
-      // If it has also moved, only a member that has the group can take its new address.
-      var _ = cluster.group(members.get(1)).add(id, cluster.addresses.apply(id));
-    }
+    // If it has also moved, only a member that has the group can take its new address.
+    CompletableFuture<Void> atAnother =
+        members.getFirst() == id
+            ? cluster.group(members.get(1)).add(id, cluster.addresses.apply(id))
+            : CompletableFuture.completedFuture(null);
     cluster.get(cluster.group(members.getFirst()).add(id, cluster.addresses.apply(id)));
+    cluster.runUntil(atAnother::isDone); // Or it could undo the removal.
     if (members.size() > 3 && draw(3) > 0) {
       Group asked = cluster.group(anyMember());
       int leaving = members.remove(/* index */ draw(members.size()));
