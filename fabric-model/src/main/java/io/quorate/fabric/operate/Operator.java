@@ -51,6 +51,12 @@ public final class Operator {
     void settled(String change, @Nullable String why);
   }
 
+  /**
+   * How far above the horizon an expired operator resumes. While clients evict each other's
+   * sessions, the horizon rises between two attempts, and while a change waits for a new member.
+   */
+  private static final long LEAD = 1 << 20;
+
   private final PaxosGroup group;
   private final Outcome outcome;
   private final ArrayDeque<Change> changes = new ArrayDeque<>();
@@ -152,7 +158,9 @@ public final class Operator {
     }
     switch (refusal.reason()) {
       case UNFIT -> unfit = true;
-      case EXPIRED -> sequence = SessionId.goOn(sequence + 1, refusal.horizon());
+      case EXPIRED ->
+          sequence =
+              SessionId.goOn(Math.max(sequence, refusal.horizon()) + LEAD, refusal.horizon());
       case STALE -> sequence++;
       case NOT_LEADER, BUSY, TOO_LARGE, CHANGING, READ_ABANDONED -> {}
     }

@@ -7,6 +7,7 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.machine.Sessions;
 import io.quorate.paxos.message.Message.Refusal;
 import io.quorate.paxos.wire.ConfigurationBytes;
 import java.nio.file.Path;
@@ -170,6 +171,8 @@ final class OperatorTest {
         new Refusal(second.session(), second.sequence(), Refusal.Reason.EXPIRED, 0, 1_000);
     operator.answered(second.sequence(), expired);
     operator.goOn(leader);
-    assertThat(leader.asked.getLast().sequence()).isGreaterThan(1_000);
+    assertThat(leader.asked.getLast().sequence())
+        .as("ahead of a horizon that goes on rising")
+        .isBetween(100_000L, 1_000 + Sessions.LEAP_MAX);
   }
 }
