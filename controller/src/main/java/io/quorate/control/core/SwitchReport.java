@@ -65,6 +65,11 @@ final class SwitchReport {
     forgetWritten(records);
   }
 
+  /** Returns true if the record differs from the switch's, and was not yet to be written. */
+  boolean doubt(String key, RecordSet records) {
+    return !Objects.equals(records.get(key), json(key)) && unwritten.add(key);
+  }
+
   void confirm(Map<String, Binding> bindings) {
     confirmed.putAll(bindings);
   }

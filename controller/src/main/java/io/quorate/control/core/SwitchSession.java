@@ -232,6 +232,15 @@ final class SwitchSession {
     review();
   }
 
+  /**
+   * The store has another record of an interface. Returns true if that must be corrected: a commit
+   * of an earlier session may arrive after this one has compared the records.
+   */
+  boolean contradicts(String key) {
+    return (phase == Phase.ASKING_FOR_ROLE || overridesInterfaces())
+        && report.doubt(key, parts.stored());
+  }
+
   /** Somebody else has changed the tables, or has taken the master role. */
   void resync() {
     if (overridesInterfaces()) {

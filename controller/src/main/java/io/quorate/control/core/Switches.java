@@ -95,6 +95,9 @@ final class Switches implements AppRunner.Effects {
   void changed(String key) {
     String[] words = key.split("/", 3);
     SwitchSession session = words.length > 1 ? byName.get(words[1]) : null;
+    if (session != null && key.startsWith(InterfaceRecord.PREFIX) && session.contradicts(key)) {
+      toReview.add(session.name());
+    }
     if (session != null
         && key.startsWith(InterfaceRecord.PREFIX)
         && session.overridesInterfaces()) {
