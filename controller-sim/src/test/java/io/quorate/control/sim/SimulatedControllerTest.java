@@ -54,6 +54,14 @@ final class SimulatedControllerTest {
     }
   }
 
+  /**
+   * In this run a switch reconnects while a commit with an interface that has gone is on its way.
+   */
+  @Test
+  void anInterfaceThatAnEarlierSessionCommitsLateIsRemoved() {
+    assertThat(ControllerTrial.run(ControllerTrial.drawn(261_600_740)).violations()).isEmpty();
+  }
+
   /** A change to the controller, the nodes or this module may change it; nothing else may. */
   @Test
   void aSeedHasItsDigest() {
