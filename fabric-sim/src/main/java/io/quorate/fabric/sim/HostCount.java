@@ -21,6 +21,8 @@ public enum HostCount {
   DATAGRAMS_OUT,
   /** UDP datagrams to a port that nobody listens on; answered by ICMP. */
   PORT_UNREACHABLE,
+  /** UDP datagrams dropped because too many waited for a stalled server. */
+  SOCKET_FULL,
   /** ICMP messages that told that a datagram of ours was not delivered. */
   UNREACHABLE_IN,
   ECHOES_ANSWERED,

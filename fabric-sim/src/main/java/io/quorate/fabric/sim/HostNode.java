@@ -20,6 +20,8 @@ import io.quorate.paxos.wire.Decoded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A host with one interface and a small, real network stack: ARP, IPv4, ICMP echo and UDP. Packets
@@ -41,6 +43,7 @@ public final class HostNode implements FabricNode, ClientHost {
   private final List<PacketHandler> handlers = new ArrayList<>();
   private IpConfig config;
   private int identification;
+  private @Nullable ServedPort server;
   private final HostLinks links;
 
   /**
@@ -155,9 +158,20 @@ public final class HostNode implements FabricNode, ClientHost {
 
   /** Runs a service on a UDP port; its answers go back to where the request came from. */
   public ServedPort serve(int port, UdpService service) {
-    ServedPort served = new ServedPort(this, port, service);
+    return serve(port, () -> service);
+  }
+
+  /** As above, with a new service each time that its server starts. */
+  public ServedPort serve(int port, Supplier<? extends UdpService> services) {
+    ServedPort served = new ServedPort(this, port, services);
     listen(port, served);
+    server = served;
     return served;
+  }
+
+  /** The server that {@link #serve} has started last; null if there is none. */
+  public @Nullable ServedPort server() {
+    return server;
   }
 
   /**

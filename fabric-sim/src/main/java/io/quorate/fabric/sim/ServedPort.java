@@ -2,14 +2,23 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.client.DatagramHandler;
+import io.quorate.fabric.hosts.HostKeeper;
 import io.quorate.fabric.trace.TraceDigest;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service on a UDP port of a host, and what it has received so far. Hosts that received the same
- * datagrams in the same order have, at the same count, the same {@link #receivedDigest}.
+ * A server on a UDP port of a host, with its socket. Servers that received the same datagrams in
+ * the same order have, at the same count, the same {@link #receivedDigest}.
  */
 public final class ServedPort implements DatagramHandler {
+
+  /** About what Linux's default socket buffer holds of short datagrams. */
+  private static final int QUEUE_MAX = 256;
 
   /** Is told of each datagram, after the service handled it. */
   @FunctionalInterface
@@ -24,27 +33,109 @@ public final class ServedPort implements DatagramHandler {
     void received(ServedPort port, int sourceIp, int sourcePort, byte[] payload);
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Datagram(int sourceIp, int sourcePort, byte[] payload) {}
+
   private final HostNode host;
   private final int port;
-  private final UdpService service;
-  private final TraceDigest received = new TraceDigest();
-  private @Nullable Watcher watcher;
+  private final Supplier<? extends UdpService> services;
+  private final ArrayDeque<Datagram> queue = new ArrayDeque<>();
 
-  ServedPort(HostNode host, int port, UdpService service) {
+  /** What the present server has handled. They are its state, so any service can be saved. */
+  private final List<Datagram> handled = new ArrayList<>();
+
+  private UdpService service;
+  private TraceDigest received = new TraceDigest();
+  private @Nullable Watcher watcher;
+  private long socket = 1;
+  private long read;
+  private int crashes;
+  private int pauses;
+
+  ServedPort(HostNode host, int port, Supplier<? extends UdpService> services) {
     this.host = host;
     this.port = port;
-    this.service = service;
+    this.services = services;
+    this.service = services.get();
   }
 
   @Override
   public void received(int sourceIp, int sourcePort, byte[] payload) {
-    received.add(0, sourcePort, Integer.toUnsignedLong(sourceIp), 0, payload);
-    byte[] answer = service.answer(payload);
-    if (answer != null) {
-      host.send(port, sourceIp, sourcePort, answer);
+    if (crashes > 0 || queue.size() == QUEUE_MAX) {
+      host.count(crashes > 0 ? HostCount.PORT_UNREACHABLE : HostCount.SOCKET_FULL, 1);
+      return;
     }
-    if (watcher != null) {
-      watcher.received(this, sourceIp, sourcePort, payload);
+    queue.add(new Datagram(sourceIp, sourcePort, payload));
+    serve();
+  }
+
+  private void serve() {
+    while (pauses == 0 && !queue.isEmpty()) {
+      Datagram next = queue.remove();
+      read++;
+      byte[] answer = handle(next);
+      if (answer != null) {
+        host.send(port, next.sourceIp(), next.sourcePort(), answer);
+      }
+      if (watcher != null) {
+        watcher.received(this, next.sourceIp(), next.sourcePort(), next.payload());
+      }
+    }
+  }
+
+  private byte @Nullable [] handle(Datagram next) {
+    handled.add(next);
+    received.add(0, next.sourcePort(), Integer.toUnsignedLong(next.sourceIp()), 0, next.payload());
+    return service.answer(next.payload());
+  }
+
+  /** Ends the server or, when the last such fault ends, starts an empty one. */
+  public void crash(boolean on) {
+    crashes += on ? 1 : -1;
+    restart();
+  }
+
+  /** Stops the server, whose socket still takes datagrams, or lets it go on. */
+  public void pause(boolean on) {
+    pauses += on ? 1 : -1;
+    serve();
+  }
+
+  /** Replaces the server by an empty one at once; false if a crash keeps it from starting. */
+  public boolean restart() {
+    socket++;
+    queue.clear();
+    handled.clear();
+    received = new TraceDigest();
+    service = services.get();
+    return crashes == 0;
+  }
+
+  HostKeeper.Look look() {
+    return new HostKeeper.Look(crashes > 0 ? 0 : socket, !queue.isEmpty(), read);
+  }
+
+  /** True unless the server has crashed or is paused. */
+  public boolean isRunning() {
+    return crashes == 0 && pauses == 0;
+  }
+
+  byte[] save() {
+    int header = 3 * Integer.BYTES;
+    ByteBuffer out =
+        ByteBuffer.allocate(handled.stream().mapToInt(e -> header + e.payload().length).sum());
+    for (Datagram each : handled) {
+      out.putInt(each.sourceIp()).putInt(each.sourcePort()).putInt(each.payload().length);
+      out.put(each.payload());
+    }
+    return out.array();
+  }
+
+  void load(byte[] saved) {
+    for (ByteBuffer in = ByteBuffer.wrap(saved); in.hasRemaining(); ) {
+      Datagram next = new Datagram(in.getInt(), in.getInt(), new byte[in.getInt()]);
+      in.get(next.payload());
+      handle(next);
     }
   }
 
@@ -57,15 +148,17 @@ public final class ServedPort implements DatagramHandler {
     return host;
   }
 
+  /** The present server's service. */
   public UdpService service() {
     return service;
   }
 
+  /** The datagrams that the present server has handled, or has in its loaded state. */
   public long receivedCount() {
     return received.recordCount();
   }
 
-  /** Digest of all datagrams received, in order: senders' addresses and ports, and contents. */
+  /** Digest of those datagrams, in order: senders' addresses and ports, and contents. */
   public long receivedDigest() {
     return received.value();
   }

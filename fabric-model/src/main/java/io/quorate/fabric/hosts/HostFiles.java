@@ -1,0 +1,35 @@
+package io.quorate.fabric.hosts;
+
+import java.util.List;
+
+/**
+ * The directory in which one member keeps its packet log and the hosts' saved states. Files outlast
+ * the member's process, as its registers do, but need not outlast a power failure. A process that
+ * is killed may leave the beginning of its last append.
+ */
+public interface HostFiles {
+
+  /** The names of all files, in any order. */
+  List<String> names();
+
+  /** The length of a file; 0 if there is none. */
+  long size(String name);
+
+  /**
+   * Adds to the end of a file, which is created if necessary.
+   *
+   * @return false if there is no room; then nothing was added
+   */
+  boolean append(String name, byte[] bytes);
+
+  /** Reads up to {@code bytesMax} bytes; fewer only at the file's end. */
+  byte[] read(String name, long from, int bytesMax);
+
+  void truncate(String name, long size);
+
+  /** Renames a file in one step, replacing any other of the new name. */
+  void rename(String name, String newName);
+
+  /** Does nothing if there is no such file. */
+  void delete(String name);
+}

@@ -1,0 +1,40 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+import java.util.function.Consumer;
+
+/**
+ * Looks at the servers of service hosts from outside, as an operator would, and restarts, saves and
+ * loads them. Every call returns at once. Its callback runs exactly once, later, on the switch's
+ * thread; it gets an empty text for success, and otherwise one line with the reason.
+ */
+public interface HostKeeper {
+
+  /**
+   * What the host's kernel says of the service port.
+   *
+   * @param socket identifies the socket that is bound to the port; 0 if there is none
+   * @param hasQueue true if datagrams wait in that socket
+   * @param received the UDP datagrams that programs on the host have read, whichever socket they
+   *     came to; taken after {@code hasQueue}
+   */
+  record Look(long socket, boolean hasQueue, long received) {}
+
+  /** Takes a look that is no older than this call. */
+  void look(Host host, Consumer<Look> seen);
+
+  /** False if the user starts the servers. */
+  boolean canRestart();
+
+  /** Ends the host's server, if it runs, and starts an empty one, which need not listen yet. */
+  void restart(Host host, Consumer<String> done);
+
+  /** True if the user has named commands for {@link #save} and {@link #load}. */
+  boolean canSave();
+
+  /** Writes the state of an idle server to one of the switch's {@link HostFiles}. */
+  void save(Host host, String file, Consumer<String> done);
+
+  /** Gives an empty server the state in that file, which may come from another host. */
+  void load(Host host, String file, Consumer<String> done);
+}

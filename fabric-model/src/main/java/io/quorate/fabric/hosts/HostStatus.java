@@ -1,0 +1,39 @@
+package io.quorate.fabric.hosts;
+
+import java.util.Locale;
+
+/**
+ * What a switch knows of one of its service hosts.
+ *
+ * @param packets the requests that the host's present server has got, or has in its loaded state
+ * @param behind the requests in the switch's log that it has not got or not handled yet
+ * @param reason why it does not count, in one line; empty if it does
+ */
+public record HostStatus(String name, State state, long packets, long behind, String reason) {
+
+  public enum State {
+    /** Its replies count. */
+    IN_STEP,
+    /** It, or its switch, is getting what it lacks. */
+    CATCHING_UP,
+    /** Its server does not read its requests, or they do not reach it. */
+    SILENT,
+    /** No server listens. */
+    DOWN,
+    /** Its state is wrong, and it waits for a restart. */
+    OUT_OF_STEP,
+    /** The log no longer reaches back to what it needs, and no saved state does. */
+    GIVEN_UP,
+    /** Its switch is not a learner. */
+    NOT_SERVED;
+
+    public String words() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
+
+  /** True if it is in step and has handled the whole log. */
+  public boolean hasAll() {
+    return state == State.IN_STEP && behind == 0;
+  }
+}
