@@ -141,6 +141,20 @@ public final class Ipv4 {
     return (BigEndian.u16(frame, at + FRAGMENT) & OFFSET_MASK) != 0;
   }
 
+  /** Where a fragment's payload belongs in that of the whole packet, in bytes. */
+  static int fragmentOffset(byte[] frame, int at) {
+    return (BigEndian.u16(frame, at + FRAGMENT) & OFFSET_MASK) * OFFSET_UNIT_BYTES;
+  }
+
+  static boolean hasMoreFragments(byte[] frame, int at) {
+    return (BigEndian.u16(frame, at + FRAGMENT) & MORE_FRAGMENTS) != 0;
+  }
+
+  /** Leaves the checksum to the caller. */
+  static void setTotalBytes(byte[] frame, int at, int bytes) {
+    BigEndian.put16(frame, at + TOTAL, bytes);
+  }
+
   /** True if the header checksum is right. */
   public static boolean checksumVerifies(byte[] frame, int at) {
     return InternetChecksum.verifies(frame, at, payloadAt(frame, at));
