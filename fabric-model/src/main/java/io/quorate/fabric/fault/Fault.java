@@ -63,6 +63,22 @@ public sealed interface Fault {
     }
   }
 
+  /** A fault of the server on a service host, in a fabric with packet delivery. */
+  sealed interface OfHost extends Fault {
+
+    String host();
+
+    @Override
+    default String settings() {
+      return host();
+    }
+
+    @Override
+    default String target() {
+      return host();
+    }
+  }
+
   /** A fault of both directions of a link. */
   sealed interface OfLink extends Fault {
 
@@ -84,15 +100,20 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * The switch loses power, and restarts when the fault ends. Frames in it are lost, except those
-   * queued for a service host: a host that missed one would diverge permanently
-   * (docs/replication.md).
-   */
+  /** The switch loses power and the frames in it, and restarts when the fault ends. */
   record Crash(String node) implements OfSwitch {}
 
   /** The switch is paused: frames wait at its ports (bounded) and are handled when it ends. */
   record Pause(String node) implements OfSwitch {}
+
+  /** The server ends, and an empty one starts when the fault ends. */
+  record HostCrash(String host) implements OfHost {}
+
+  /** The server stalls: datagrams wait in its socket (bounded) and are handled when it ends. */
+  record HostPause(String host) implements OfHost {}
+
+  /** An empty server replaces the running one at once. */
+  record HostReboot(String host) implements OfHost, AtOnce {}
 
   /** The link loses carrier; both ends see the port go down. */
   record LinkDown(String link) implements OfLink {

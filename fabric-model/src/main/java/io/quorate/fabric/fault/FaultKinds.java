@@ -16,7 +16,10 @@ public final class FaultKinds {
   public record Kind(
       String word, Class<? extends Fault> type, BiFunction<FaultNames, Entry, Fault> read) {}
 
-  /** In the order in which messages name them; of two words for a type the first is written. */
+  /**
+   * In the order in which messages name them. Of two words for a type the first is written; of two
+   * types for a word the second is for hosts.
+   */
   public static final List<Kind> ALL =
       List.of(
           ofSwitch("crash", Fault.Crash.class, Fault.Crash::new),
@@ -47,7 +50,10 @@ public final class FaultKinds {
           ofMember("reboot", Fault.Reboot.class, Fault.Reboot::new),
           new Kind("frames", Fault.Frames.class, FramesReader::read),
           new Kind("messages", Fault.Messages.class, MessagesReader::read),
-          ofDisk("disk-foreign", Fault.DiskForeign.class, Fault.DiskForeign::new));
+          ofDisk("disk-foreign", Fault.DiskForeign.class, Fault.DiskForeign::new),
+          ofHost("crash", Fault.HostCrash.class, Fault.HostCrash::new),
+          ofHost("pause", Fault.HostPause.class, Fault.HostPause::new),
+          ofHost("reboot", Fault.HostReboot.class, Fault.HostReboot::new));
 
   /** The kinds that need no Paxos group. */
   static final List<String> OF_PLAIN_NETWORKS =
@@ -85,8 +91,16 @@ public final class FaultKinds {
     return new Kind(word, type, (names, entry) -> make.apply(names.diskOf(entry)));
   }
 
-  static Kind of(String word) {
-    return ALL.stream().filter(each -> each.word().equals(word)).findFirst().orElseThrow();
+  private static Kind ofHost(
+      String word, Class<? extends Fault> type, Function<String, Fault> make) {
+    return new Kind(word, type, (names, entry) -> make.apply(names.serviceHostName(entry)));
+  }
+
+  /** Switches and hosts share some words, so the target decides between their kinds. */
+  static Fault read(String word, FaultNames names, Entry entry) {
+    List<Kind> kinds = ALL.stream().filter(each -> each.word().equals(word)).toList();
+    Kind kind = kinds.size() > 1 && names.isHost(entry) ? kinds.getLast() : kinds.getFirst();
+    return kind.read().apply(names, entry);
   }
 
   static String word(Fault fault) {

@@ -108,6 +108,28 @@ final class FaultNames {
     return name;
   }
 
+  boolean isHost(Entry entry) {
+    return hosts.contains(nodeName(entry));
+  }
+
+  /** A host whose server is sent the ordered packets. */
+  String serviceHostName(Entry entry) {
+    String name = nodeName(entry);
+    List<String> serving =
+        fabric.perService().stream()
+            .filter(each -> each.service().delivery() == Service.Delivery.PACKETS)
+            .flatMap(each -> each.hosts().stream().filter(each::serves).map(Host::name))
+            .toList();
+    if (serving.isEmpty()) {
+      return switchName(entry); // Refuses a host.
+    } else if (!serving.contains(name)) {
+      throw entry.bad(
+          Entry.quoted(name) + " is not a service host",
+          "name a switch, or one of " + String.join(", ", serving));
+    }
+    return name;
+  }
+
   String nodeName(Entry entry) {
     String name = entry.text("the name of a switch or host");
     if (!switches.contains(name) && !hosts.contains(name)) {

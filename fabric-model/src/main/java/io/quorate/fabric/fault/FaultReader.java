@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class FaultReader {
 
   private static final List<String> KINDS =
-      FaultKinds.ALL.stream().map(FaultKinds.Kind::word).toList();
+      FaultKinds.ALL.stream().map(FaultKinds.Kind::word).distinct().toList();
   private static final List<String> FAULT_KEYS = faultKeys();
   private static final String EXAMPLE = "crash: S1";
 
@@ -71,7 +71,7 @@ final class FaultReader {
     if (after != null && kind.equals(ReloadReader.KEY)) {
       throw at.bad("a reload cannot wait for a moment", "write a time, like 2s");
     }
-    Fault fault = FaultKinds.of(kind).read().apply(names, fields.need(kind, EXAMPLE));
+    Fault fault = FaultKinds.read(kind, names, fields.need(kind, EXAMPLE));
     Entry duration = fields.get("for");
     Entry end = fields.get("until");
     if (fault.isInstant()) {

@@ -49,6 +49,9 @@ class FaultFileTest {
   void everyKindOfFaultIsRead() {
     assertThat(only("crash: S1")).isEqualTo(new Fault.Crash("S1"));
     assertThat(only("pause: WAN0")).isEqualTo(new Fault.Pause("WAN0"));
+    assertThat(only("crash: h1")).isEqualTo(new Fault.HostCrash("h1"));
+    assertThat(only("pause: h4")).isEqualTo(new Fault.HostPause("h4"));
+    assertThat(only("reboot: h9")).isEqualTo(new Fault.HostReboot("h9"));
     assertThat(only("flow-wipe: S2")).isEqualTo(new Fault.FlowWipe("S2"));
     assertThat(only("hand-over: {to: S2}")).isEqualTo(new Fault.HandOver("S2"));
     assertThat(only("clock-rate: {on: S1, rate: 1.3}")).isEqualTo(new Fault.ClockRate("S1", 1.3));
@@ -242,8 +245,11 @@ class FaultFileTest {
             "{at: 1s, crash: WAN1}",
             "x.yaml:2:21: fabric wan-three has no node \"WAN1\"; did you mean \"WAN0\"?"),
         Arguments.of(
-            "{at: 1s, crash: h1}",
-            "x.yaml:2:21: \"h1\" is a host; name a switch: WAN0, S1, S2, S3"),
+            "{at: 1s, crash: c1}",
+            "x.yaml:2:21: \"c1\" is not a service host; name a switch, or one of h1, h2, h3, h4, h5, h6, h7, h8, h9"),
+        Arguments.of(
+            "{at: 1s, flow-wipe: h1}",
+            "x.yaml:2:25: \"h1\" is a host; name a switch: WAN0, S1, S2, S3"),
         Arguments.of(
             "{at: 1s, crash: [S1, S2]}",
             "x.yaml:2:21: found a list; write the name of a switch or host"),

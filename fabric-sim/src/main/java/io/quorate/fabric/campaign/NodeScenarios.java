@@ -251,7 +251,7 @@ public final class NodeScenarios {
               && whole.phase2() == Change.DEFAULT
               && whole.acceptors().containsAll(whole.learners());
       case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
-      case Fault.Messages _, Fault.DiskForeign _ -> false;
+      case Fault.Messages _, Fault.DiskForeign _, Fault.OfHost _ -> false;
       case Fault.ControllerDelay _, Fault.LogLost _, Fault.DiskSetBack _, Fault.Reload _ -> false;
     };
   }

@@ -368,6 +368,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       case Fault.HandOver _ -> note("", TraceEvent.Kind.FAULT, "requested: " + fault.describe());
       case Fault.OfSwitch each ->
           note(each.node(), TraceEvent.Kind.FAULT, before + fault.describe());
+      case Fault.OfHost each -> note(each.host(), TraceEvent.Kind.FAULT, before + fault.describe());
       case Fault.OfLink _,
           Fault.Messages _,
           Fault.Partition _,

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries a fault schedule out: makes each fault act on links and switches at its time and undoes
- * it when it ends. Faults that overlap on the same link or switch compose; the end of one never
- * undoes another.
+ * Carries a fault schedule out: makes each fault act on links, switches and hosts at its time and
+ * undoes it when it ends. Faults that overlap on the same link or switch compose; the end of one
+ * never undoes another.
  */
 public final class FaultInjection implements EventTarget {
 
@@ -288,6 +288,9 @@ public final class FaultInjection implements EventTarget {
     switch (fault) {
       case Fault.Crash(String node) -> condition(node).crash(on ? 1 : -1);
       case Fault.Pause(String node) -> condition(node).pause(on ? 1 : -1);
+      case Fault.HostCrash(String host) -> server(host).crash(on);
+      case Fault.HostPause(String host) -> server(host).pause(on);
+      case Fault.HostReboot(String host) -> server(host).restart();
       case Fault.LinkDown(String link) -> carrier(cable(link), !on);
       case Fault.Partition partition -> partition(partition, on);
       case Fault.Loss(String link, double p) -> impair(link, new Impairment.Loss(p), on);
@@ -365,6 +368,7 @@ public final class FaultInjection implements EventTarget {
   private void checkNames(Fault fault) {
     switch (fault) {
       case Fault.OfSwitch each -> condition(each.node());
+      case Fault.OfHost each -> server(each.host());
       case Fault.OfLink each -> cable(each.link());
       case Fault.HandOver(String to) -> condition(to);
       case Fault.Messages messages -> members(messages).forEach(this::condition);
@@ -379,6 +383,17 @@ public final class FaultInjection implements EventTarget {
       throw new IllegalArgumentException("no link is named " + link);
     }
     return cable;
+  }
+
+  private ServedPort server(String name) {
+    return cables.values().stream()
+        .flatMap(cable -> Stream.of(cable.forth().from(), cable.forth().to()))
+        .map(
+            node ->
+                node instanceof HostNode host && host.name().equals(name) ? host.server() : null)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no service host is named " + name));
   }
 
   private SwitchCondition condition(String node) {

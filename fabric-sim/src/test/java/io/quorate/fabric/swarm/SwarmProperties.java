@@ -120,7 +120,7 @@ class SwarmProperties {
   @Test
   void everyKindIsReachedAndEveryKindIsSometimesOff() {
     Set<String> all = kinds(schedules(500).flatMap(schedule -> schedule.faults().stream()));
-    long types = FaultKinds.ALL.stream().map(FaultKinds.Kind::type).distinct().count();
+    long types = FaultKinds.ALL.stream().map(FaultKinds.Kind::word).distinct().count() - 1;
 
     assertThat(all)
         .as("all but changes, for nobody stands by, and those that are written or aimed")
@@ -317,6 +317,7 @@ class SwarmProperties {
     return switch (fault) {
       case Fault.Crash(String node) -> List.of(node);
       case Fault.Pause(String node) -> List.of(node);
+      case Fault.OfHost of -> List.of(of.host());
       case Fault.FlowWipe(String node) -> List.of(node);
       case Fault.Reboot(String node) -> List.of(node);
       case Fault.HandOver(String to) -> List.of(to);

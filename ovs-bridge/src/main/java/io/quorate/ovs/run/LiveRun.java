@@ -128,7 +128,9 @@ public final class LiveRun {
             "is not supported in a live run",
             "use `live up` and `live reload`, or run the file in the simulator");
       }
-      if (timed.fault() instanceof Fault.Messages || timed.fault() instanceof Fault.DiskForeign) {
+      if (timed.fault() instanceof Fault.Messages
+          || timed.fault() instanceof Fault.DiskForeign
+          || timed.fault() instanceof Fault.OfHost) {
         throw BadFile.whole(
             "fault \"" + timed.describe() + "\"",
             "is not supported on live fabrics",
