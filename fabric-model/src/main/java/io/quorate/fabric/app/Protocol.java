@@ -3,6 +3,9 @@ package io.quorate.fabric.app;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
+import io.quorate.fabric.packet.BigEndian;
+import io.quorate.fabric.server.DnsModel;
+import io.quorate.fabric.server.DnsZone;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.server.KeyValueService;
 import io.quorate.fabric.server.MemcachedFrame;
@@ -23,7 +26,13 @@ public enum Protocol implements Application {
    * Memcached's text protocol. It does not detect duplicates, so writes are never retried. Its
    * compare-and-set takes a version from an earlier read instead of a value.
    */
-  MEMCACHED("memcached", false, false);
+  MEMCACHED("memcached", false, false),
+
+  /** As {@link #MEMCACHED}, but writes are retried too: the fabric runs each request id once. */
+  MEMCACHED_RETRY("memcached-retry", true, false),
+
+  /** DNS queries whose right answers are known. */
+  DNS("dns", true, false);
 
   private final String text;
   private final boolean remembersAnswers;
@@ -54,7 +63,8 @@ public enum Protocol implements Application {
   public UdpService service() {
     return switch (this) {
       case KEY_VALUE -> new KeyValueService();
-      case MEMCACHED -> new MemcachedService();
+      case MEMCACHED, MEMCACHED_RETRY -> new MemcachedService();
+      case DNS -> new DnsZone();
     };
   }
 
@@ -70,18 +80,25 @@ public enum Protocol implements Application {
 
   @Override
   public Model<?> model() {
-    return Models.keyValue(null, Reading.PORCUPINE);
+    return this == DNS ? new DnsModel() : Models.keyValue(null, Reading.PORCUPINE);
   }
 
   @Override
   public String request(byte[] datagram) {
     return switch (this) {
       case KEY_VALUE -> DuplicateRequestCache.request(datagram);
-      case MEMCACHED -> {
-        MemcachedFrame frame = MemcachedFrame.read(datagram);
-        yield frame == null ? "" : "request " + frame.id();
-      }
+      case MEMCACHED, MEMCACHED_RETRY -> MemcachedFrame.isFirst(datagram) ? numbered(datagram) : "";
+      case DNS -> datagram.length < Short.BYTES ? "" : numbered(datagram);
     };
+  }
+
+  private static String numbered(byte[] datagram) {
+    return "request " + BigEndian.u16(datagram, 0);
+  }
+
+  /** The longest value that a workload may ask for. A request must fit one datagram. */
+  int valueBytesMax() {
+    return this == KEY_VALUE ? 1_000 : 60_000;
   }
 
   static Optional<Protocol> named(String text) {

@@ -1,5 +1,6 @@
 package io.quorate.fabric.app;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,11 @@ public interface UdpService {
    * @return the reply, owned by the caller; null for none
    */
   byte @Nullable [] answer(byte[] request);
+
+  /** The datagrams that carry a reply of {@link #answer}; by default one. */
+  default List<byte[]> datagrams(byte[] reply) {
+    return List.of(reply);
+  }
 
   /** A digest of all the state on which answers depend; equal states have equal digests. */
   long stateDigest();

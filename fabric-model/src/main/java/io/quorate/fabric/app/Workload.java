@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMaxNs {@code timeout-max}: maximum time between retries
  * @param sharing {@code sharing}: processes of a host per native session, and thus requests in
  *     flight per session, 1..32
- * @param valueBytes {@code bytes}: minimum length of written values, 0..1000
+ * @param valueBytes {@code bytes}: minimum length of written values, 0..1000; with memcached, up to
+ *     60000
  * @param listed the only requests that clients send; null to generate them from the settings. The
  *     text form omits them
  */
@@ -76,7 +77,7 @@ public record Workload(
           160_000_000);
 
   private static final String EXAMPLE =
-      "write something like kv:clients=2,keys=5,reads=50, or memcached";
+      "write something like kv:clients=2,keys=5,reads=50, memcached, memcached-retry or dns";
   private static final Pattern COUNT = Pattern.compile("\\d{1,18}");
   private static final long TIME_NS_MAX = 3_600_000_000_000L;
 
@@ -176,7 +177,7 @@ public record Workload(
     requireTime(timeoutNs, 1, "timeout");
     requireTime(timeoutMaxNs, timeoutNs, "timeout-max");
     require(sharing, 1, SHARING_MAX, "sharing");
-    require(valueBytes, 0, 1_000, "bytes");
+    require(valueBytes, 0, protocol.valueBytesMax(), "bytes");
   }
 
   /** Returns a copy with the same request mix but different concurrency and timing. */
@@ -244,6 +245,12 @@ public record Workload(
         sharing,
         bytes,
         listed);
+  }
+
+  /** Returns a copy with the same settings in another protocol. */
+  public Workload withProtocol(Protocol other) {
+    Workload copy = of(other, settings());
+    return listed == null ? copy : copy.listing(listed);
   }
 
   /** Returns a copy whose clients send exactly these requests. */

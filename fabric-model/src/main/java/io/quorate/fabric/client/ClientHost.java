@@ -14,7 +14,7 @@ public interface ClientHost {
   /**
    * Sends a datagram.
    *
-   * @return false if it is too long for one packet
+   * @return false if it is too long to be sent
    */
   boolean send(int sourcePort, int destinationIp, int destinationPort, byte[] payload);
 

@@ -46,6 +46,7 @@ public final class ClientProcesses {
       SeededRandom own = random.split("client/" + name);
       RequestSource requests =
           switch (application) {
+            case Protocol.DNS -> new DnsRequests(workload.keys(), own.split("requests"));
             case Protocol _ ->
                 new KeyValueRequests(name, workload, onlyReads, own.split("requests"));
             case ProvidedStore store -> store.requests(workload, onlyReads, own.split("requests"));
@@ -96,9 +97,13 @@ public final class ClientProcesses {
         random,
         host,
         i ->
-            application == Protocol.MEMCACHED
-                ? new MemcachedChannel(host, FIRST_PORT + i, service)
-                : new UdpChannel(host, FIRST_PORT + i, service, processName(host, i)),
+            switch (application) {
+              case Protocol.MEMCACHED -> new MemcachedChannel(host, FIRST_PORT + i, service, false);
+              case Protocol.MEMCACHED_RETRY ->
+                  new MemcachedChannel(host, FIRST_PORT + i, service, true);
+              case Protocol.DNS -> new DnsChannel(host, FIRST_PORT + i, service);
+              default -> new UdpChannel(host, FIRST_PORT + i, service, processName(host, i));
+            },
         application,
         workload,
         records,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client process with at most one outstanding request. It retries with capped exponential backoff
  * and jitter, and pauses between requests. A request that is unsafe to retry is abandoned after the
- * maximum timeout.
+ * maximum timeout, and any other when its channel allows no more retries.
  */
 final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
@@ -143,7 +143,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
       }
     } else if (pending == null || stopped || code != requestId) {
       // The timer is obsolete.
-    } else if (!pending.mayRepeat()) {
+    } else if (!pending.mayRepeat() || sends >= channel.sendsMax()) {
       lost(requestId, "no answer");
     } else {
       timeoutNs = retryTimeout.next();

@@ -4,48 +4,46 @@ import io.quorate.fabric.server.KeyValueService;
 import io.quorate.fabric.server.MemcachedFrame;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests as memcached text commands, one per datagram. Reads use {@code gets}, so that a
  * later compare-and-set can pass the version of the value it expects. If that version is unknown,
  * it passes {@value #NEVER}, which never matches.
  */
-final class MemcachedChannel implements RequestChannel, DatagramHandler {
+final class MemcachedChannel extends NumberedChannel {
 
   private static final String NEVER = "18446744073709551615";
-  private static final int ID_MASK = 0xffff;
 
   /** The result of the last read of a key. */
   private record Seen(String value, String version) {}
 
-  private final ClientHost host;
-  private final int port;
-  private final ClientProcesses.ServiceAddress service;
+  private final boolean retriesRunOnce;
   private final Map<String, Seen> seen = new LinkedHashMap<>();
-  private int latest;
   private String[] latestCommand = {};
-  private @Nullable Receiver receiver;
+  private MemcachedFrame.Parts parts = new MemcachedFrame.Parts();
 
-  MemcachedChannel(ClientHost host, int port, ClientProcesses.ServiceAddress service) {
-    this.host = host;
-    this.port = port;
-    this.service = service;
+  /** True if datagrams with the latest id may come from several executions of the request. */
+  private boolean mayMix;
+
+  MemcachedChannel(
+      ClientHost host, int port, ClientProcesses.ServiceAddress service, boolean retriesRunOnce) {
+    super(host, port, service);
+    this.retriesRunOnce = retriesRunOnce;
   }
 
   @Override
-  public void open(Receiver newReceiver) {
-    receiver = newReceiver;
-    host.listen(port, this);
+  public int sendsMax() {
+    return retriesRunOnce ? SENDS_MAX : Integer.MAX_VALUE;
   }
 
   @Override
-  public void send(int requestId, String command) {
-    latest = requestId;
+  byte[] datagram(int id, String command, boolean isRetry) {
+    mayMix = isRetry && !retriesRunOnce;
+    if (!isRetry) {
+      parts = new MemcachedFrame.Parts();
+    }
     latestCommand = command.split(" ", -1);
-    byte[] datagram = new MemcachedFrame(requestId & ID_MASK, text(latestCommand)).bytes();
-    boolean fits = host.send(port, service.ipv4(), service.port(), datagram);
-    assert fits : "a request must fit in a datagram";
+    return new MemcachedFrame(id, text(latestCommand)).bytes();
   }
 
   private String text(String[] words) {
@@ -70,30 +68,21 @@ final class MemcachedChannel implements RequestChannel, DatagramHandler {
   }
 
   @Override
-  public void received(int sourceIp, int sourcePort, byte[] payload) {
-    Receiver target = receiver;
-    if (target == null) {
+  void replied(Receiver target, int requestId, byte[] payload) {
+    MemcachedFrame frame = MemcachedFrame.read(payload);
+    if (frame == null && mayMix) {
+      target.lost(requestId, "answer in several datagrams after a retry");
       return;
     }
-    boolean fromService = sourceIp == service.ipv4() && sourcePort == service.port();
-    int id = payload.length < 2 ? 0 : (payload[0] & 0xff) << 8 | (payload[1] & 0xff);
-    int request = latest - ((latest - id) & ID_MASK);
-    if (!fromService || payload.length < 2 || request < 1) {
-      target.unmatched();
-    } else if (request < latest) {
-      target.answered(request, "");
-    } else {
-      handleReply(target, MemcachedFrame.read(payload));
+    String text = frame == null ? parts.add(payload) : frame.text();
+    if (text == null) {
+      return;
     }
-  }
-
-  /** Handles the reply to the latest request; the frame is null if it spans several datagrams. */
-  private void handleReply(Receiver target, @Nullable MemcachedFrame frame) {
-    String answer = frame == null ? "" : translate(frame.text());
+    String answer = translate(text);
     if (answer.isEmpty()) {
-      target.lost(latest, frame == null ? "answer in several datagrams" : frame.text().strip());
+      target.lost(requestId, text.strip());
     } else {
-      target.answered(latest, answer);
+      target.answered(requestId, answer);
     }
   }
 

@@ -34,6 +34,11 @@ interface RequestChannel {
   /** Sets the receiver. Call once, before the first send. */
   void open(Receiver receiver);
 
+  /** How often a request is sent before its client gives up. */
+  default int sendsMax() {
+    return Integer.MAX_VALUE;
+  }
+
   /** Sends or retries a request. Request ids count from 1. */
   void send(int requestId, String command);
 }

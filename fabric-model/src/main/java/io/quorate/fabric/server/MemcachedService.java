@@ -3,7 +3,9 @@ package io.quorate.fabric.server;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.random.TextDigest;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,11 @@ public final class MemcachedService implements UdpService {
     boolean returned = end > 0 && frame.text().charAt(end - 1) == '\r';
     String[] words = frame.text().substring(0, returned ? end - 1 : end).split(" +", -1);
     return new MemcachedFrame(frame.id(), answer(words, frame.text().substring(end + 1))).bytes();
+  }
+
+  @Override
+  public List<byte[]> datagrams(byte[] reply) {
+    return Objects.requireNonNull(MemcachedFrame.read(reply)).datagrams();
   }
 
   private String answer(String[] words, String rest) {

@@ -3,6 +3,7 @@ package io.quorate.fabric.traffic;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.server.DnsMessage;
 import io.quorate.fabric.traffic.Transcript.Invocation;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What clients sent and got, as a history.
  *
- * @param protocol {@code kv}, {@code memcached} or {@code other}
+ * @param protocol {@code kv}, {@code memcached}, {@code dns} or {@code other}
  * @param unknown operations that have no reply of their own
  * @param model what the history must satisfy; null if it cannot be checked
  * @param violations replies that are wrong in any order of operations
@@ -50,12 +51,26 @@ public record ObservedTraffic(
   public static ObservedTraffic of(List<Datagram> datagrams, Protocol protocol) {
     return switch (protocol) {
       case KEY_VALUE -> new KeyValueTraffic(datagrams).read();
-      case MEMCACHED -> MemcachedTraffic.read(datagrams);
+      case MEMCACHED, MEMCACHED_RETRY -> MemcachedTraffic.read(datagrams);
+      case DNS ->
+          of(datagrams.stream().map(ObservedTraffic::dns).toList(), "dns", protocol.model());
     };
+  }
+
+  /** The message as text, with a socket of its own for each id. */
+  private static Datagram dns(Datagram each) {
+    DnsMessage message = DnsMessage.read(each.bytes());
+    String socket = each.socket() + " " + Protocol.DNS.request(each.bytes());
+    String text = message == null ? DnsMessage.MALFORMED : message.text();
+    return new Datagram(each.request(), socket, each.timeNs(), text);
   }
 
   /** Reads each datagram as a request or reply of a user's model, paired by socket. */
   public static ObservedTraffic of(List<Datagram> datagrams, Model<?> model) {
+    return of(datagrams, "other", model);
+  }
+
+  private static ObservedTraffic of(List<Datagram> datagrams, String protocol, Model<?> model) {
     Transcript transcript = new Transcript();
     record(
         Exchange.pair(
@@ -68,7 +83,7 @@ public record ObservedTraffic(
                     Objects.requireNonNull(first.reply()).text(),
                     second.text())),
         transcript);
-    return transcript.finish("other", model);
+    return transcript.finish(protocol, model);
   }
 
   /** Records the exchanges without any claim about them. */

@@ -129,6 +129,9 @@ class MemcachedServiceTest {
     private final int port;
     private int asked;
 
+    /** Of the datagrams of the latest answer. */
+    private final List<Integer> lengths = new ArrayList<>();
+
     private RealMemcached(Process process, DatagramSocket socket, int port) {
       this.process = process;
       this.socket = socket;
@@ -166,13 +169,18 @@ class MemcachedServiceTest {
       asked++;
       byte[] bytes = new MemcachedFrame(asked, command).bytes();
       socket.send(new DatagramPacket(bytes, bytes.length, new InetSocketAddress(HERE, port)));
-      MemcachedFrame frame = null;
-      while (frame == null || frame.id() != asked) {
+      MemcachedFrame.Parts parts = new MemcachedFrame.Parts();
+      lengths.clear();
+      String text = null;
+      while (text == null) {
         DatagramPacket answer = new DatagramPacket(new byte[2000], 2000);
         socket.receive(answer);
-        frame = MemcachedFrame.read(Arrays.copyOf(answer.getData(), answer.getLength()));
+        if (Arrays.equals(answer.getData(), 0, 2, bytes, 0, 2)) {
+          lengths.add(answer.getLength());
+          text = parts.add(Arrays.copyOf(answer.getData(), answer.getLength()));
+        }
       }
-      return frame.text();
+      return text;
     }
 
     /** It may need a moment until it listens. */
@@ -206,6 +214,11 @@ class MemcachedServiceTest {
       for (String command : commands(1, 2_000)) {
         assertThat(ask(service, command)).as(command).isEqualTo(real.ask(command));
       }
+      String set = "set long 0 0 60000\r\n" + "x".repeat(60_000) + "\r\n";
+      assertThat(ask(service, set)).isEqualTo(real.ask(set));
+      assertThat(ask(service, "gets long\r\n")).isEqualTo(real.ask("gets long\r\n"));
+      byte[] reply = new MemcachedFrame(1, ask(service, "gets long\r\n")).bytes();
+      assertThat(service.datagrams(reply)).map(each -> each.length).isEqualTo(real.lengths);
     }
   }
 }

@@ -245,7 +245,7 @@ final class ObservedTrafficTest {
 
   /** Clients reuse sockets and ids, and the network loses, delays and reorders both ways. */
   @ParameterizedTest
-  @EnumSource(Protocol.class)
+  @EnumSource(names = {"KEY_VALUE", "MEMCACHED"})
   void noCaptureOfACorrectServerIsAViolation(Protocol protocol, @TempDir Path directory) {
     int checked = 0;
     for (int seed = 0; seed < 300; seed++) {

@@ -5,6 +5,7 @@ import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,6 +38,8 @@ public final class AnsweredOnce implements Observer {
 
   /** By the client's address and port, then by the request's name. */
   private final LongMap<Map<String, Count>> counts = new LongMap<>();
+
+  private final Reassembly reassembly = new Reassembly();
 
   private long answeredTooOften;
 
@@ -91,9 +94,17 @@ public final class AnsweredOnce implements Observer {
         .computeIfAbsent(request.name(), _ -> new Count());
   }
 
-  /** The request that a frame is, or answers; null if it is neither. */
+  /**
+   * The request that a frame is, or answers; null if it is neither. Of fragments, the one that
+   * completes the packet counts.
+   */
   private @Nullable Asked request(byte[] frame, boolean asks) {
     int ip = Ipv4.at(frame);
+    if (ip >= 0 && Ipv4.isFragment(frame, ip)) {
+      // An observer has no clock; the limit on memory clears away what stays unfinished.
+      byte[] whole = reassembly.add(frame, ip, 0);
+      return whole == null ? null : request(whole, asks);
+    }
     int udp = ip < 0 ? -1 : Udp.at(frame, ip);
     if (udp < 0 || !Udp.isIntact(frame, ip, udp)) {
       return null;

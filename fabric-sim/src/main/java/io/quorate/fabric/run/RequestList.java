@@ -35,7 +35,7 @@ public final class RequestList {
       for (int id = 0; id < service.history().size(); id++) {
         Operation each = service.history().operation(id);
         String text =
-            scenario.application() instanceof Protocol
+            scenario.application() instanceof Protocol shipped && shipped != Protocol.DNS
                 ? KeyValueRequests.command(each.call())
                 : String.valueOf(each.call().input());
         requests.add(new ListedRequest(clients.get(each.process()), each.invokedNs(), text));

@@ -11,6 +11,7 @@ import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
+import io.quorate.fabric.server.DnsZone;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -84,6 +85,8 @@ final class RequestListText {
         switch (scenario.application()) {
           case OwnService _ -> "";
           case ProvidedStore store -> store.isRequest(text) ? "" : "docs/workload.md lists them";
+          case Protocol.DNS ->
+              DnsZone.isQuery(text) ? "" : "write one like " + DnsZone.query(7, false);
           case Protocol _ ->
               KeyValueRequests.isCommand(text)
                   ? ""

@@ -23,6 +23,9 @@ final class RequestNames implements TraceLog {
   /** Older requests are forgotten, and their values are then named by session and sequence. */
   private static final int KEPT_MAX = 1 << 18;
 
+  /** The start of a datagram that identifies it. Its first fragment holds that much. */
+  private static final int KEY_BYTES_MAX = 128;
+
   private final TraceLog timeline;
   private final Map<String, String> latestOfHost = new LinkedHashMap<>();
   private final LinkedHashMap<String, String> names = new LinkedHashMap<>();
@@ -77,7 +80,10 @@ final class RequestNames implements TraceLog {
   /** Datagrams of text services begin with the request's name; others stand for themselves. */
   private String key(byte[] payload) {
     String name = DuplicateRequestCache.request(payload);
-    return name.equals(names.get(name)) ? name : new String(payload, StandardCharsets.ISO_8859_1);
+    return name.equals(names.get(name))
+        ? name
+        : new String(
+            payload, 0, Math.min(payload.length, KEY_BYTES_MAX), StandardCharsets.ISO_8859_1);
   }
 
   /** The requests that a message carries or answers; empty for none. */

@@ -76,7 +76,7 @@ final class ArpTable implements EventTarget {
         request(ip, entry);
       }
       Ethernet.setDestination(frame, entry.mac);
-      host.transmit(frame);
+      host.transmitIp(frame);
       return;
     }
     if (entry.waiting.size() == WAITING_MAX) {
@@ -175,7 +175,7 @@ final class ArpTable implements EventTarget {
     while (!entry.waiting.isEmpty()) {
       byte[] frame = entry.waiting.removeFirst();
       Ethernet.setDestination(frame, mac);
-      host.transmit(frame);
+      host.transmitIp(frame);
     }
   }
 

@@ -11,8 +11,10 @@ public enum HostCount {
   UNKNOWN_PROTOCOL,
   BAD_IP_CHECKSUM,
   WRONG_ADDRESS,
-  /** Fragments; the stack does not reassemble. */
+  /** Fragments that arrived. */
   FRAGMENTS,
+  /** Packets dropped because their fragments did not all arrive, or did not fit together. */
+  NOT_REASSEMBLED,
   BAD_ICMP_CHECKSUM,
   /** UDP datagrams with a wrong checksum or length. */
   BAD_DATAGRAM,

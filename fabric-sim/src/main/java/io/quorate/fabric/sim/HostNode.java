@@ -11,6 +11,7 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.MacAddress;
+import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.PaxosFrame;
@@ -29,13 +30,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Packets go out with a fresh IP identification and may be fragmented (DF is 0), as RFC 6864
  * wants of an ordinary sender, so that two datagrams differ even where their contents do not.
- * Fragments that come in are dropped: no link of a fabric is narrower than another.
+ * Packets that are longer than the MTU leave in fragments, and fragments that come in are
+ * reassembled.
  */
 @SuppressWarnings("EnumOrdinal") // Only as an index of the counters, on the path of every frame.
 public final class HostNode implements FabricNode, ClientHost {
 
+  /** What fits the longest IPv4 packet. */
+  private static final int DATAGRAM_BYTES_MAX = 65_507;
+
+  private final Simulator simulator;
   private final Host host;
-  private final int payloadBytesMax;
+  private final int mtuBytes;
+  private final Reassembly reassembly = new Reassembly();
   private final ArpTable arp;
   private final LongMap<DatagramHandler> ports = new LongMap<>();
   private final LongMap<ReplyHandler> sessions = new LongMap<>();
@@ -67,10 +74,11 @@ public final class HostNode implements FabricNode, ClientHost {
    * @param mtuBytes longest IPv4 packet that its link takes
    */
   public HostNode(Simulator simulator, SeededRandom random, Host host, int mtuBytes) {
+    this.simulator = simulator;
     this.host = host;
     this.links = new HostLinks(host.attachedTo());
     this.config = new IpConfig(host.ipv4(), host.prefixLength(), host.gateway());
-    this.payloadBytesMax = mtuBytes - Ipv4.HEADER_BYTES - Udp.BYTES;
+    this.mtuBytes = mtuBytes;
     this.arp = new ArpTable(simulator, this);
     SeededRandom own = random.split("host/" + host.name());
     this.identification = own.nextInt(1 << 16);
@@ -105,9 +113,9 @@ public final class HostNode implements FabricNode, ClientHost {
     return address == ipv4() || host.aliases().contains(address);
   }
 
-  /** The longest UDP payload that its link takes. */
+  /** The longest UDP payload that needs no fragments. */
   public int payloadBytesMax() {
-    return payloadBytesMax;
+    return mtuBytes - Ipv4.HEADER_BYTES - Udp.BYTES;
   }
 
   public IpConfig config() {
@@ -177,11 +185,11 @@ public final class HostNode implements FabricNode, ClientHost {
   /**
    * Sends a datagram.
    *
-   * @return false when it is too long for the link's MTU and was not sent
+   * @return false when it is too long for IPv4 and was not sent
    */
   @Override
   public boolean send(int sourcePort, int destinationIp, int destinationPort, byte[] payload) {
-    if (payload.length > payloadBytesMax) {
+    if (payload.length > DATAGRAM_BYTES_MAX) {
       count(HostCount.TOO_LONG, 1);
       return false;
     }
@@ -201,6 +209,15 @@ public final class HostNode implements FabricNode, ClientHost {
     identification = identification % 0xffff + 1; // 0 would say that it does not count.
     Ipv4.setIdentification(frame, Ethernet.HEADER_BYTES, identification, false);
     arp.send(nextHop, frame);
+  }
+
+  /** Sends an addressed IPv4 frame, in fragments if its link needs them. */
+  void transmitIp(byte[] frame) {
+    if (frame.length - Ethernet.HEADER_BYTES <= mtuBytes) {
+      transmit(frame);
+    } else {
+      Ipv4.fragments(frame, Ethernet.HEADER_BYTES, mtuBytes).forEach(this::transmit);
+    }
   }
 
   @Override
@@ -236,7 +253,6 @@ public final class HostNode implements FabricNode, ClientHost {
 
   @Override
   public void receive(int port, byte[] frame) {
-
     if (links.bfd.takes(port, frame)) {
       return;
     }
@@ -274,6 +290,11 @@ public final class HostNode implements FabricNode, ClientHost {
       count(HostCount.WRONG_ADDRESS, 1);
     } else if (Ipv4.isFragment(frame, ip)) {
       count(HostCount.FRAGMENTS, 1);
+      byte[] whole = reassembly.add(frame, ip, simulator.nowNs());
+      counts[HostCount.NOT_REASSEMBLED.ordinal()] = reassembly.dropped();
+      if (whole != null) {
+        receiveIp(whole, ip);
+      }
     } else {
       receiveIp(frame, ip);
     }

@@ -75,7 +75,9 @@ public final class ServedPort implements DatagramHandler {
       read++;
       byte[] answer = handle(next);
       if (answer != null) {
-        host.send(port, next.sourceIp(), next.sourcePort(), answer);
+        for (byte[] datagram : service.datagrams(answer)) {
+          host.send(port, next.sourceIp(), next.sourcePort(), datagram);
+        }
       }
       if (watcher != null) {
         watcher.received(this, next.sourceIp(), next.sourcePort(), next.payload());

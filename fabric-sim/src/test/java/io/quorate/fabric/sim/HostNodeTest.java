@@ -16,6 +16,7 @@ import io.quorate.fabric.server.KeyValueService;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.pcap4j.packet.EthernetPacket;
 import org.pcap4j.packet.IcmpV4CommonPacket;
@@ -274,13 +275,30 @@ class HostNodeTest {
   }
 
   @Test
-  void a_datagram_that_does_not_fit_is_not_sent() {
+  void a_long_datagram_travels_in_fragments_and_arrives_whole() {
     int fits = TestLan.MTU - Ipv4.HEADER_BYTES - Udp.BYTES;
+    List<byte[]> arrived = new ArrayList<>();
+    lan.right.listen(PORT, (_, _, payload) -> arrived.add(payload));
+    for (int bytes : new int[] {65_507, fits, fits + 1, 3_000}) {
+      byte[] payload = new byte[bytes];
+      new Random(bytes).nextBytes(payload);
+      long before = lan.right.count(HostCount.FRAGMENTS);
+      lan.left.send(1, lan.right.ipv4(), PORT, payload);
+      lan.run(100_000_000);
+      assertThat(arrived).hasSize(1);
+      assertThat(arrived.removeFirst()).isEqualTo(payload);
+      assertThat(lan.right.count(HostCount.FRAGMENTS) > before).isEqualTo(bytes > fits);
+    }
+  }
+
+  @Test
+  void a_datagram_that_does_not_fit_is_not_sent() {
+    int fits = 65_507;
     assertThat(lan.left.send(1, lan.right.ipv4(), PORT, new byte[fits])).isTrue();
     assertThat(lan.left.send(1, lan.right.ipv4(), PORT, new byte[fits + 1])).isFalse();
     assertThat(lan.left.count(HostCount.TOO_LONG)).isEqualTo(1);
     lan.right.listen(PORT, hearing("right"));
-    lan.run(1_000_000);
+    lan.run(100_000_000);
     assertThat(heard).hasSize(1);
   }
 

@@ -40,14 +40,18 @@ class MemcachedClientTest {
   private final HistoryRecorder history = new HistoryRecorder();
 
   private ClientProcesses client(UdpService service, String settings) {
+    return client(service, Workload.parse("memcached:" + settings));
+  }
+
+  private ClientProcesses client(UdpService service, Workload workload) {
     lan.right.serve(PORT, service);
     return ClientProcesses.udp(
         lan.simulator,
         lan.random,
         lan.left,
         new ServiceAddress(lan.right.ipv4(), PORT),
-        Protocol.MEMCACHED,
-        Workload.parse("memcached:" + settings),
+        workload.protocol(),
+        workload,
         new Records(history, new Histogram(3), new KeptTimeline(new ArrayList<>())),
         0,
         0);
@@ -145,13 +149,40 @@ class MemcachedClientTest {
   }
 
   @Test
-  void an_answer_in_several_datagrams_is_not_understood() {
+  void long_values_are_read_from_several_datagrams_in_any_order() {
+    ClientProcesses client = client(Protocol.MEMCACHED.service(), "keys=2,bytes=3000,requests=200");
+    lan.cable.back().impose(new Impairment.Reordering(0.3, 500_000));
+    client.start();
+    lan.run(SECOND_NS);
+
+    assertThat(client.counts().answered()).isEqualTo(400);
+    assertThat(calls().filter(call -> call.f().equals("get")).map(Call::output))
+        .anyMatch(value -> value instanceof String text && text.length() == 6_000);
+    assertThat(verdict()).isInstanceOf(Verdict.Valid.class);
+  }
+
+  @Test
+  void datagrams_that_may_come_from_two_executions_are_not_joined() {
     byte[] first = "\0\0\0\0\0\2\0\0VALUE k0 0 1400 1\r\nabc".getBytes(StandardCharsets.ISO_8859_1);
     ClientProcesses client = client(new Parrot(first), "clients=1,reads=100");
     client.start();
     lan.run(100_000_000);
     assertThat(client.counts().answered()).isZero();
     assertThat(client.counts().givenUp()).isPositive();
+  }
+
+  @Test
+  void retrying_clients_send_a_write_eight_times_and_then_give_up() {
+    ClientProcesses client =
+        client(
+            Protocol.MEMCACHED.service(),
+            Workload.parse("memcached-retry:clients=1,reads=0,requests=3,timeout=1ms"));
+    lan.cable.back().impose(new Impairment.Loss(1));
+    client.start();
+    lan.run(SECOND_NS);
+
+    assertThat(client.counts().retries()).isEqualTo(3 * 7);
+    assertThat(calls().map(Call::outcome)).hasSize(3).containsOnly(Outcome.INFO);
   }
 
   @Test

@@ -40,7 +40,7 @@ final class AttachedHistory {
     long requests = recorded.datagrams().stream().filter(Datagram::request).count();
     // The built-in clients take the first reply, so only the ports show that hosts disagree.
     problems.addAll(traffic.violations());
-    keyValue = !traffic.protocol().equals("other");
+    keyValue = List.of("kv", "memcached").contains(traffic.protocol());
     operations =
         "%d sent, %d received, %d with unknown outcome; protocol %s"
             .formatted(

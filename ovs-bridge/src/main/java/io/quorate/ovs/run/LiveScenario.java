@@ -55,11 +55,13 @@ public record LiveScenario(
    * @param server the command that service hosts run; null for the built-in server
    */
   public void requireServer(@Nullable String server) {
-    if (workload.protocol() == Protocol.MEMCACHED && server == null) {
+    if (workload.protocol() != Protocol.KEY_VALUE && server == null) {
       throw BadFile.whole(
-          "workload memcached",
+          "workload " + workload.protocol().text(),
           "the built-in servers do not support it",
-          "build the fabric with --server 'memcached …' (docs/live.md)");
+          workload.protocol() == Protocol.DNS
+              ? "build the fabric with --server 'dnsmasq …' (docs/workload.md)"
+              : "build the fabric with --server 'memcached …' (docs/live.md)");
     }
     if (application instanceof OwnService && server != null) {
       throw BadFile.whole(
