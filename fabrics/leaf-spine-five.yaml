@@ -21,7 +21,6 @@ service:
   ip: 10.0.0.100
   port: 7000
   delivery: packets
-  agree: 1
 
 paxos:
   members: [P1, P2, L1, L2, L3]

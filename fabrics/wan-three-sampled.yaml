@@ -15,7 +15,6 @@ service:
   ip: 10.0.0.100
   port: 7000
   delivery: packets
-  agree: 1
 
 paxos:
   members: [S1, S2, S3]

@@ -121,7 +121,7 @@ final class FabricWriter {
           case STATE_MACHINE -> "state machine";
         });
     if (service.delivery() == Service.Delivery.PACKETS) {
-      line("  agree: %d", service.agree());
+      line("  agree: %s", service.agree() == Service.MAJORITY ? "majority" : service.agree());
     }
     if (service.machine() != Service.Machine.KEY_VALUE) {
       line("  machine: %s", service.machine().word());

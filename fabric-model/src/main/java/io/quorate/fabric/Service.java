@@ -9,11 +9,15 @@ import java.util.Locale;
  * @param mac virtual MAC address, in the low 48 bits
  * @param udpPort UDP port of the service
  * @param delivery what a switch does with an ordered value
- * @param agree replies of distinct hosts that must agree before the client is answered; 1 = first
+ * @param agree replies of distinct hosts that must agree before the client is answered; 1 for the
+ *     first, or {@link #MAJORITY}
  * @param machine the state machine in the switches; unused if packets are delivered
  */
 public record Service(
     int ipv4, long mac, int udpPort, Delivery delivery, int agree, Machine machine) {
+
+  /** The default of {@code agree}: a majority of the hosts that are in step. */
+  public static final int MAJORITY = 0;
 
   /** A service whose state machine, if it has one, is {@link Machine#KEY_VALUE}. */
   public Service(int ipv4, long mac, int udpPort, Delivery delivery, int agree) {
@@ -22,7 +26,7 @@ public record Service(
 
   public Service {
     Checks.within("UDP port of a service", udpPort, 1, 65_535);
-    Checks.within("replies that must agree", agree, 1, Nodes.HOSTS_MAX);
+    Checks.within("replies that must agree", agree, MAJORITY, Nodes.HOSTS_MAX);
   }
 
   public enum Delivery {

@@ -84,8 +84,11 @@ final class ServiceReader {
       throw given.bad(
           "with state machine delivery, only the leader replies", "leave \"agree\" out");
     }
-    int agree = given == null ? 1 : (int) Units.count(given, "replies", 1, Nodes.HOSTS_MAX);
-    if (given != null && agree > serviceHosts) {
+    if (given == null || (given.isText() && given.word("a number").equals("majority"))) {
+      return delivery == Service.Delivery.PACKETS ? Service.MAJORITY : 1;
+    }
+    int agree = (int) Units.count(given, "replies", 1, Nodes.HOSTS_MAX);
+    if (agree > serviceHosts) {
       throw given.bad(
           agree + " replies must agree, but at most " + serviceHosts + " can arrive",
           "write at most " + serviceHosts);

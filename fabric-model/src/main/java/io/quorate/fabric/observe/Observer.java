@@ -7,8 +7,8 @@ import io.quorate.paxos.store.StoreRecord;
 import java.util.List;
 
 /**
- * Watches a running fabric. Nodes are named by Paxos node id, service hosts by their index in the
- * fabric. Called in the order in which things happen; an observer changes nothing.
+ * Watches a running fabric. Nodes are named by Paxos node id. Called in the order in which things
+ * happen; an observer changes nothing.
  */
 public interface Observer {
 
@@ -55,9 +55,6 @@ public interface Observer {
 
   /** A configuration is known to a replica, or in force there. */
   default void reconfigured(int node, Effect.Reconfigured told) {}
-
-  /** A service host was handed a datagram of the service. */
-  default void handed(int host, byte[] payload) {}
 
   /** A client sent a frame into the fabric. */
   default void asked(byte[] frame) {}

@@ -99,6 +99,8 @@ final class AdmissionApp extends PaxosApp {
     if (host.role() == Host.Role.SERVICE) {
       if (group.participants().learns(host.attachedTo())) {
         admit(own, 200, in + ",udp,tp_src=" + service.udpPort(), run(Programs.ON_REPLY), onward);
+        // Flows see no ports in fragments, not even in the first.
+        admit(own, 210, in + ",udp,nw_frag=yes", run(Programs.ON_REPLY), onward);
       }
     } else if (service.delivery() == Service.Delivery.PACKETS) {
       admit(

@@ -39,6 +39,9 @@ final class OrderingApp extends PaxosApp {
       Programs.control().forEach(type -> add(own, message(type, mac), run(Programs.ON_CONTROL)));
     }
     if (group.fabric().service().delivery() == Service.Delivery.PACKETS) {
+      if (node != 0) {
+        add(own, message(EtherType.REPLY, group.nodeMac(node)), run(Programs.CONSOLIDATE), onward);
+      }
       for (Host host : group.fabric().hosts()) {
         if (host.role() == Host.Role.CLIENT && host.attachedTo().equals(at.name())) {
           String mac = MacAddress.format(host.mac());

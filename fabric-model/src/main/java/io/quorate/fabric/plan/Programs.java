@@ -26,7 +26,7 @@ public final class Programs {
   /** A service host's answer enters the fabric. */
   public static final int ON_REPLY = 6;
 
-  /** Answers leave the fabric, one for each request. */
+  /** The hosts' votes at a client's edge, and other notes between switches about hosts. */
   public static final int CONSOLIDATE = 7;
 
   /** Answers ARP requests for the fabric's addresses. */

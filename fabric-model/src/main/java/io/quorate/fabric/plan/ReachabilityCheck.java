@@ -128,7 +128,7 @@ public final class ReachabilityCheck {
                       .stream();
                 })
             .toList();
-    return servers.size() - troubles.size() >= serviceFabric.service().agree()
+    return servers.size() - troubles.size() >= Math.max(1, serviceFabric.service().agree())
         ? Optional.empty()
         : Optional.of("too few service hosts can reply, because " + troubles.getFirst());
   }

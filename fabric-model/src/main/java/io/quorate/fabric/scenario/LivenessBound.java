@@ -3,11 +3,13 @@ package io.quorate.fabric.scenario;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.plan.GroupCapacity;
 
 /**
@@ -33,13 +35,25 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   /** Client timeouts allowed for an answer. */
   private static final long RETRIES_MAX = 10;
 
+  private static final long HOST_WAITS_MAX = 10;
+
   public long ns() {
     return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
             * fabric.group().tickNs()
         + RETRIES_MAX * workload.timeoutMaxNs()
         + changes() * changeNs()
+        + hostsNs()
         + BFD_INTERVALS * fabric.links().stream().mapToLong(Link::bfdIntervalNs).max().orElse(0)
         + GroupCapacity.backlogNs(fabric, workload.processesPerClient());
+  }
+
+  /** Finding a host's fault, and then restarting, loading and feeding it, take some waits each. */
+  private long hostsNs() {
+    return fabric.services().stream()
+        .filter(each -> each.service().delivery() == Service.Delivery.PACKETS)
+        .mapToLong(each -> HOST_WAITS_MAX * ServiceHosts.patienceNs(each.group()))
+        .max()
+        .orElse(0);
   }
 
   private long changes() {

@@ -2,6 +2,7 @@ package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
@@ -35,6 +36,7 @@ public final class SwitchInstance {
    * @param directory of the fabric with this service only
    * @param protocol creates a user's protocol in place of the replica; null for Paxos
    * @param disk null unless the switch is a durable member
+   * @param hosts null in a replay
    */
   public record Setup(
       Directory directory,
@@ -42,7 +44,8 @@ public final class SwitchInstance {
       ReplicaFactory replicas,
       MemberProgram.@Nullable Factory protocol,
       int valueBytesMax,
-      @Nullable LogDisk disk) {}
+      @Nullable LogDisk disk,
+      @Nullable HostSetup hosts) {}
 
   /** Carries out an instance's effects, and sees each event that is not a frame. */
   public interface Driver extends ProgramHost {
@@ -85,11 +88,13 @@ public final class SwitchInstance {
             : MemberProgram.paxos(setup.replicas().start(setup.at().name(), 1, Recovered.NOTHING));
     this.programs =
         new SwitchPrograms(
-            setup.directory(),
-            setup.at(),
-            setup.replicas().revision(),
+            new SwitchPrograms.Setup(
+                setup.directory(),
+                setup.at(),
+                setup.replicas().revision(),
+                setup.valueBytesMax(),
+                setup.hosts()),
             member,
-            setup.valueBytesMax(),
             driver,
             registers);
     this.paxos = programs.paxos();
@@ -97,7 +102,6 @@ public final class SwitchInstance {
     if (paxos != null && setup.disk() != null) {
       paxos.keepOn(setup.disk(), setup.replicas().revision());
     }
-    programs.resume();
   }
 
   /** Paxos node id; 0 if the switch is not a member. */
@@ -130,8 +134,7 @@ public final class SwitchInstance {
   // ---------------------------------------------------------------- start and stop
 
   /**
-   * Creates the replica from its log, without booting it. A volatile member that restarts gives up
-   * its service hosts, because it does not know which packets they got.
+   * Creates the replica from its log, without booting it.
    *
    * @param incarnation the number of this start, from 1, given what the log holds
    * @return what the log holds; null if it has lost synced records, in which case the member
@@ -185,10 +188,7 @@ public final class SwitchInstance {
     return journal != null ? journal.isFull() : protocol != null && protocol.isOut();
   }
 
-  /**
-   * Call this periodically. A restart waits for the packets queued for service hosts, because
-   * programs that start anew would lose them.
-   */
+  /** Call this periodically. */
   public DiskChange checkDisk() {
     LogDisk disk = setup.disk();
     if (disk == null || !isFull()) {
@@ -198,8 +198,7 @@ public final class SwitchInstance {
       reportedFull = true;
       return DiskChange.FULL;
     }
-    boolean canRestart = disk.hasRoom(ROOM_BYTES) && !programs.isWaiting();
-    return canRestart ? DiskChange.HAS_ROOM : DiskChange.NONE;
+    return disk.hasRoom(ROOM_BYTES) ? DiskChange.HAS_ROOM : DiskChange.NONE;
   }
 
   // ---------------------------------------------------------------- ticks

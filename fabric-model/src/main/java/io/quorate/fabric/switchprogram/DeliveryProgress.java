@@ -2,7 +2,6 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
-import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Envelope;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +40,9 @@ final class DeliveryProgress {
 
   private final Supplier<Replica> replica;
   private final ProgramHost host;
-  private final @Nullable PacketDelivery delivery;
+  private final @Nullable HostSide delivery;
 
-  /** Hold the service hosts' position, which survives the process as queued packets do. */
+  /** Hold the service hosts' position, which survives the process. */
   private final Registers registers;
 
   /** The next delivery to report to the program host. */
@@ -59,7 +58,7 @@ final class DeliveryProgress {
       Supplier<Replica> replica,
       ProgramHost host,
       Registers registers,
-      @Nullable PacketDelivery delivery) {
+      @Nullable HostSide delivery) {
     this.replica = replica;
     this.host = host;
     this.registers = registers;
@@ -75,6 +74,9 @@ final class DeliveryProgress {
     if (!isForeign()) {
       Registers.joinCluster(registers, replica.get().clusterId());
     }
+    if (delivery != null && !isForeign()) {
+      delivery.reached(Math.max(served().slot(), replica.get().nextSlot()), false);
+    }
     reported = reported.atMost(new Position(replica.get().nextSlot(), 0));
   }
 
@@ -88,33 +90,31 @@ final class DeliveryProgress {
   void redelivered(Effect.Deliver before) {
     if (!reported.isPast(before) && !isForeign()) {
       deliver(before);
+    } else if (delivery != null && !isForeign()) {
+      delivery.delivered(before, false);
     }
   }
 
   void deliver(Effect.Deliver deliver) {
     reported = Position.after(deliver);
-    if (served().isPast(deliver) || isForeign()) {
-      host.delivered(deliver);
-      return;
+    boolean isNew = !served().isPast(deliver) && !isForeign();
+    if (isNew) {
+      serveFrom(reported);
     }
-    PacketDelivery hosts = deliver.outcome() == Execution.Outcome.EXECUTED ? delivery : null;
-    if (hosts != null) {
-      hosts.begin(); // Before progress is recorded, so that a crash cannot hide a lost packet.
-    }
-    serveFrom(reported);
     host.delivered(deliver);
-    if (hosts != null) {
-      hosts.deliver(deliver.value());
+    if (delivery != null && !isForeign()) {
+      delivery.delivered(deliver, isNew);
     }
   }
 
   void install(Effect.Installed installed) {
     reported = new Position(installed.slot(), 0);
-    if (installed.slot() > served().slot() && !isForeign()) {
-      if (delivery != null) {
-        delivery.skip();
-      }
+    boolean hasSkipped = installed.slot() > served().slot() && !isForeign();
+    if (hasSkipped) {
       serveFrom(reported);
+    }
+    if (delivery != null && !isForeign()) {
+      delivery.reached(installed.slot(), hasSkipped);
     }
     host.installed(installed);
   }

@@ -2,10 +2,12 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.hosts.RequestPiece;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
@@ -16,18 +18,21 @@ import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs at the client's edge switch. It assigns a session and sequence number to each UDP packet for
  * the service address and wraps the packet in a CLIENT message for the leader.
  *
  * <p>Other packets get an ICMP error: "protocol unreachable" for TCP and other protocols, "port
- * unreachable" for other ports, and "fragmentation needed" for packets too long for a message.
- * Pings to the service address are answered.
+ * unreachable" for other ports. Pings to the service address are answered. Fragments are put
+ * together first, and a packet that is too long for a message is ordered in {@link RequestPiece}s.
  */
 public final class Ingress {
 
   private static final int SESSIONS_MAX = 1 << 16;
+  private static final long SECOND_NS = 1_000_000_000;
 
   private final Directory directory;
   private final String switchName;
@@ -42,25 +47,26 @@ public final class Ingress {
 
   private final Registers registers;
 
+  private final Reassembly fragments = new Reassembly();
+
+  /** True in the replay of a revision that took no packet longer than a message. */
+  private final boolean refusesLong;
+
+  private long unfinished;
   private long stamped;
 
   /**
    * @param registers hold an upper bound on all sequence numbers issued and horizons received
-   * @param valueBytesMax longest packet, IPv4 header included, that a message can carry
    */
-  public Ingress(
-      Directory directory,
-      String switchName,
-      ProgramHost host,
-      ProgramCounters counters,
-      Registers registers,
-      int valueBytesMax) {
-    this.directory = directory;
-    this.switchName = switchName;
+  Ingress(
+      SwitchPrograms.Setup setup, ProgramHost host, ProgramCounters counters, Registers registers) {
+    this.directory = setup.directory();
+    this.switchName = setup.at().name();
+    this.refusesLong = setup.revision() != ProgramRevision.LOGGED;
     this.registers = registers;
     this.host = host;
     this.counters = counters;
-    this.valueBytesMax = valueBytesMax;
+    this.valueBytesMax = setup.valueBytesMax();
   }
 
   /** Packets stamped and wrapped so far. */
@@ -82,18 +88,29 @@ public final class Ingress {
     if (client == null || !client.attachedTo().equals(switchName)) {
       return drop(Reason.BAD_PACKET);
     }
-    if (Ipv4.isFragment(bytes, ip)) {
+    if (Ipv4.isFragment(bytes, ip) && refusesLong) {
       return drop(Reason.FRAGMENT);
     }
-    return switch (Ipv4.protocol(bytes, ip)) {
-      case Ipv4.PROTOCOL_UDP -> datagram(frame, ip, client);
-      case Ipv4.PROTOCOL_ICMP -> ping(bytes, ip);
-      default -> refuse(bytes, ip, Icmp.CODE_PROTOCOL, Reason.NOT_UDP);
+    byte[] whole = Ipv4.isFragment(bytes, ip) ? reassembled(bytes, ip) : bytes;
+    if (whole == null) {
+      return Verdict.STOP;
+    }
+    return switch (Ipv4.protocol(whole, ip)) {
+      case Ipv4.PROTOCOL_UDP -> datagram(frame, whole, ip, client);
+      case Ipv4.PROTOCOL_ICMP -> ping(whole, ip);
+      default -> refuse(whole, ip, Icmp.CODE_PROTOCOL, Reason.NOT_UDP);
     };
   }
 
-  private Verdict datagram(Frame frame, int ip, Host client) {
-    byte[] bytes = frame.bytes();
+  private byte @Nullable [] reassembled(byte[] fragment, int ip) {
+    byte[] whole = fragments.add(fragment, ip, host.nowNs());
+    for (; unfinished < fragments.dropped(); unfinished++) {
+      counters.count(Reason.UNFINISHED_PACKET);
+    }
+    return whole;
+  }
+
+  private Verdict datagram(Frame frame, byte[] bytes, int ip, Host client) {
     int udp = Udp.at(bytes, ip);
     if (udp < 0 || !Udp.isIntact(bytes, ip, udp)) {
       return drop(Reason.BAD_PACKET);
@@ -101,7 +118,7 @@ public final class Ingress {
     if (Udp.destinationPort(bytes, udp) != directory.fabric().service().udpPort()) {
       return refuse(bytes, ip, Icmp.CODE_PORT, Reason.NOT_UDP);
     }
-    if (Ipv4.totalBytes(bytes, ip) > valueBytesMax) {
+    if (Ipv4.totalBytes(bytes, ip) > valueBytesMax && refusesLong) {
       return refuse(bytes, ip, Icmp.CODE_FRAGMENTATION_NEEDED, Reason.PACKET_TOO_LONG);
     }
     if (isCopy(bytes, ip, udp, client)) {
@@ -109,10 +126,23 @@ public final class Ingress {
     }
     long session = SessionId.ofPacket(client.ipv4(), Udp.sourcePort(bytes, udp));
     byte[] packet = Arrays.copyOfRange(bytes, ip, Ipv4.end(bytes, ip));
-    Value value = Value.of(session, stamp(session), packet);
-    host.submitted(value);
-    frame.replace(wrap(value));
-    return Verdict.GO_ON;
+    if (!refusesLong) {
+      // The identification has done its job; members tell a retry's age by this time.
+      int seconds = (int) (host.nowNs() / SECOND_NS) & 0xffff;
+      Ipv4.setIdentification(packet, 0, seconds, !Ipv4.allowsFragments(packet, 0));
+    }
+    stamped++;
+    long sequence = stamp(session);
+    if (packet.length <= valueBytesMax) {
+      frame.replace(submit(Value.of(session, sequence, packet)));
+      return Verdict.GO_ON;
+    }
+    List<byte[]> pieces = RequestPiece.cut(packet, session, sequence, valueBytesMax);
+    for (int index = 0; index < pieces.size(); index++) {
+      host.emit(
+          submit(Value.of(session, index == 0 ? sequence : stamp(session), pieces.get(index))));
+    }
+    return Verdict.STOP;
   }
 
   private boolean isCopy(byte[] bytes, int ip, int udp, Host client) {
@@ -141,7 +171,6 @@ public final class Ingress {
    */
   private long stamp(long session) {
     Long last = sequences.remove(session);
-    stamped++;
     long highest = registers.get(Registers.Places.STAMPED) + 1;
     registers.set(Registers.Places.STAMPED, highest);
     long sequence = last == null ? highest : last + 1;
@@ -185,7 +214,9 @@ public final class Ingress {
     return SessionId.goOn(sequence, horizon) == sequence;
   }
 
-  private byte[] wrap(Value value) {
+  /** Returns the value's CLIENT frame. */
+  private byte[] submit(Value value) {
+    host.submitted(value);
     int group = directory.fabric().group().id();
     Envelope envelope = new Envelope(group, 0, 0, new Message.Client(value));
     return PaxosFrame.of(Addressing.ofLeader(group), directory.fabric().service().mac(), envelope);
@@ -200,7 +231,14 @@ public final class Ingress {
     }
     byte[] answer = Icmp.echoReply(bytes, ip, icmp);
     Ethernet.setSource(answer, directory.fabric().service().mac());
-    host.emit(answer);
+    int mtuBytes = directory.fabric().mtuBytes();
+    if (Ipv4.totalBytes(bytes, ip) <= mtuBytes || refusesLong) {
+      host.emit(answer);
+    } else {
+      int at = Ipv4.at(answer);
+      Ipv4.setIdentification(answer, at, Ipv4.identification(bytes, ip), false);
+      Ipv4.fragments(answer, at, mtuBytes).forEach(host::emit);
+    }
     return Verdict.STOP;
   }
 

@@ -32,6 +32,6 @@ public sealed interface MemberProgram permits PaxosProcess, ProtocolProcess {
         ProgramHost host,
         ProgramCounters counters,
         Registers registers,
-        @Nullable PacketDelivery delivery);
+        @Nullable HostSide delivery);
   }
 }

@@ -80,16 +80,6 @@ public final class PacketDelivery {
     serving = on;
   }
 
-  /** False while packets are queued because the switch is not a learner. */
-  boolean isServing() {
-    return serving;
-  }
-
-  /** Records that packets may be in flight to the hosts. */
-  void begin() {
-    registers.set(Registers.Places.HANDING_OVER, 1);
-  }
-
   void deliver(Value value) {
     byte[] packet = value.bytes();
     if (!Ipv4.isValid(packet, 0)) {
@@ -165,26 +155,6 @@ public final class PacketDelivery {
   /** True if packets are queued and sending is not suspended. */
   boolean isWaiting() {
     return serving && queued > 0;
-  }
-
-  /** Confirms that all packets sent so far have left the switch. */
-  void handedOver() {
-    if (queued == 0) {
-      registers.set(Registers.Places.HANDING_OVER, 0);
-    }
-  }
-
-  /** After a process restart, gives up the hosts if packets were queued or in flight. */
-  void resume() {
-    if (registers.get(Registers.Places.HANDING_OVER) != 0) {
-      skip();
-      registers.set(Registers.Places.HANDING_OVER, 0);
-    }
-  }
-
-  /** MAC address of a client; -1 if there is none with the address. */
-  long mac(int clientIpv4) {
-    return directory.mac(clientIpv4);
   }
 
   /** True if the host has diverged, so its replies must be dropped. */

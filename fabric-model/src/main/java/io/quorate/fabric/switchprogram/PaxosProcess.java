@@ -34,7 +34,7 @@ public final class PaxosProcess implements MemberProgram {
   private Replica replica;
   private final ProgramHost host;
   private final ProgramCounters counters;
-  private final @Nullable PacketDelivery delivery;
+  private final @Nullable HostSide delivery;
   private final long ownMac;
 
   /** The recipients of a broadcast; {@code peerMacs} holds their addresses. */
@@ -57,7 +57,7 @@ public final class PaxosProcess implements MemberProgram {
       ProgramHost host,
       ProgramCounters counters,
       Registers registers,
-      @Nullable PacketDelivery delivery) {
+      @Nullable HostSide delivery) {
     this.replica = replica;
     this.progress = new DeliveryProgress(this::replica, host, registers, delivery);
     this.host = host;
@@ -84,7 +84,7 @@ public final class PaxosProcess implements MemberProgram {
   /** Creates the journal that stores the replica's records. Call before the first step. */
   public void keepOn(LogDisk disk, ProgramRevision revision) {
     journal = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
-    if (delivery == null && revision == ProgramRevision.LEAN) {
+    if (delivery == null && revision != ProgramRevision.FULL) {
       journal.deliverEarly();
     }
   }

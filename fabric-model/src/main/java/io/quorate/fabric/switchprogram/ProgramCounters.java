@@ -30,7 +30,17 @@ public final class ProgramCounters {
     HOST_GIVEN_UP("service hosts given up because they could not be handed packets"),
     BAD_REPLY("answers of service hosts that could not be used"),
     REPEATED_REPLY("answers not passed on because the client has them"),
-    LATE_REPLY("answers not passed on because their host is too far behind");
+    LATE_REPLY("answers not passed on because their host is too far behind"),
+    UNFINISHED_PACKET("client packets of which fragments were missing"),
+    UNFINISHED_REPLY("answers of which fragments were missing"),
+    UNASKED_REPLY("datagrams of service hosts that answer no request"),
+    WITHHELD_REPLY("answers not passed on because their host was out of step or catching up"),
+    UNDECIDED_REPLY("answers not passed on because too few hosts had sent them"),
+    DIFFERING_REPLIES("requests that no majority of the hosts answered alike"),
+    RETRY_ANSWERED("times that a host's first answer was repeated for a retry"),
+    RETRY_UNANSWERED("times that a host's first answer to a retry was not known"),
+    NOT_LOGGED("ordered values for which the packet log had no room"),
+    PACKET_LOG_DAMAGED("times that the packet log was damaged and begun anew");
 
     private final String meaning;
 
@@ -40,6 +50,24 @@ public final class ProgramCounters {
 
     public String meaning() {
       return meaning;
+    }
+
+    /** True if a client or host may have lost a datagram by it, so that a verdict must show it. */
+    public boolean isLoss() {
+      return switch (this) {
+        case DUPLICATE_PACKET,
+            SESSION_EXPIRED,
+            REFUSED_READ_ABANDONED,
+            REFUSED_CHANGING,
+            REFUSED_UNFIT,
+            REPEATED_REPLY,
+            LATE_REPLY,
+            WITHHELD_REPLY,
+            DIFFERING_REPLIES,
+            RETRY_ANSWERED ->
+            false;
+        default -> true;
+      };
     }
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -19,6 +20,16 @@ public interface ProgramHost {
    * @param frame must not be modified afterwards
    */
   void emit(byte[] frame);
+
+  /** As {@link #emit}, for a frame of the {@link HostSide}, which recordings do not reproduce. */
+  default void relay(byte[] frame) {
+    emit(frame);
+  }
+
+  /** A monotonic clock. */
+  long nowNs();
+
+  default void noted(HostEvent event) {}
 
   /**
    * Tries to send an ordered packet to a local service host through the flow tables. Never called

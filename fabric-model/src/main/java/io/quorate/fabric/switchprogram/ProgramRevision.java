@@ -9,5 +9,8 @@ public enum ProgramRevision {
   FULL,
 
   /** With lean votes, {@link LocalReplies} and {@link Journal#deliverEarly}. */
-  LEAN
+  LEAN,
+
+  /** Hosts are fed from a log, and vote; long packets travel in pieces. The present one. */
+  LOGGED
 }

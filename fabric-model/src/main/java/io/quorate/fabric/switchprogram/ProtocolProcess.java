@@ -64,7 +64,7 @@ public final class ProtocolProcess implements MemberProgram {
   private final ProgramHost host;
   private final ProgramCounters counters;
   private final Registers registers;
-  private final PacketDelivery delivery;
+  private final HostSide delivery;
   private Member member;
   private long framesSent;
 
@@ -86,7 +86,7 @@ public final class ProtocolProcess implements MemberProgram {
       ProgramHost host,
       ProgramCounters counters,
       Registers registers,
-      PacketDelivery delivery) {
+      HostSide delivery) {
     this.place = place;
     this.protocols = protocols;
     this.disk = disk;
@@ -297,17 +297,11 @@ public final class ProtocolProcess implements MemberProgram {
     /** As with Paxos, service hosts do not get a slot again after a restart. */
     private void deliver(Effect.Deliver decided) {
       boolean isNew = decided.slot() >= registers.get(Registers.Places.NEXT_SLOT);
-      boolean isForHosts = isNew && decided.outcome() == Execution.Outcome.EXECUTED;
-      if (isForHosts) {
-        delivery.begin();
-      }
       if (isNew) {
         registers.set(Registers.Places.NEXT_SLOT, decided.slot() + 1);
       }
       host.delivered(decided);
-      if (isForHosts) {
-        delivery.deliver(decided.value());
-      }
+      delivery.delivered(decided, isNew);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.fabric.hosts.ServiceHosts;
+
 /**
  * The state of a switch's programs that survives a restart: delivery progress and the last numbers
  * assigned to packets and replies. Each service has its own registers, initially 0.
@@ -13,7 +15,7 @@ public interface Registers {
   /** Writes the register at an index from 0 to {@link Places#count} - 1. */
   void set(int index, long value);
 
-  /** Marks all local service hosts as diverged, so that they get no more packets. */
+  /** Marks all local service hosts as diverged, so that they are restarted and fed anew. */
   static void giveHostsUp(Registers registers) {
     registers.set(Places.GIVEN_UP, -1);
   }
@@ -31,7 +33,7 @@ public interface Registers {
 
   /** Makes an edge switch accept replies whose numbers it has seen from other hosts before. */
   static void forgetReplies(Registers registers) {
-    registers.set(Places.ANSWERED, 0);
+    registers.set(Places.HOSTS, 0);
   }
 
   /** True if the local service hosts have been given a packet of this slot, or of a later one. */
@@ -66,21 +68,24 @@ public interface Registers {
 
     static final int NEXT_INDEX = 2;
 
-    /** Nonzero while delivered packets may not have left the switch. */
+    /** In earlier revisions, nonzero while packets may not have left the switch. */
     static final int HANDING_OVER = 3;
 
-    /** Bit set of the local service hosts that were given up. */
+    /** Nonzero if the local service hosts have diverged; in earlier revisions, a bit for each. */
     static final int GIVEN_UP = 4;
 
-    /** Highest reply number received at this edge. */
+    /** In earlier revisions, the highest reply number received at this edge. */
     static final int ANSWERED = 5;
 
     /** The cluster id of the group whose slots are counted here; 0 if it is unknown. */
     static final int CLUSTER = 6;
 
+    /** Start of the registers of {@link ServiceHosts}, the first of which is the edge's. */
+    static final int HOSTS = 8;
+
     /**
-     * Start of two arrays indexed by edge switch and service host: replies sent, then requests
-     * delivered.
+     * In recordings of earlier revisions, the start of two arrays indexed by edge switch and
+     * service host: replies sent, then requests delivered.
      */
     static final int ANSWERS = 8;
 
@@ -88,7 +93,10 @@ public interface Registers {
 
     /** How many registers the programs of a switch need for one service of a fabric. */
     public static int count(Directory directory) {
-      return ANSWERS + 2 * directory.fabric().switches().size() * directory.serviceHosts().size();
+      int hosts = directory.serviceHosts().size();
+      return Math.max(
+          HOSTS + ServiceHosts.registers(hosts),
+          ANSWERS + 2 * directory.fabric().switches().size() * hosts);
     }
   }
 }

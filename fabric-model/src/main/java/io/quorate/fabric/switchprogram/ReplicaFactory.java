@@ -54,7 +54,7 @@ public final class ReplicaFactory {
       int serviceIndex,
       SeededRandom random,
       Supplier<StateMachine> machines) {
-    this(serviceFabric, serviceIndex, random, machines, ProgramRevision.LEAN);
+    this(serviceFabric, serviceIndex, random, machines, ProgramRevision.LOGGED);
   }
 
   private ReplicaFactory(
@@ -128,7 +128,7 @@ public final class ReplicaFactory {
         group.durability(),
         succession(group),
         new ReadRules(READS_MAX, group.reads().lease()),
-        revision == ProgramRevision.LEAN);
+        revision != ProgramRevision.FULL);
   }
 
   private Limits limits() {

@@ -1,10 +1,11 @@
 package io.quorate.fabric.switchprogram;
 
-import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
@@ -13,7 +14,9 @@ import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches frames to a switch's programs by number. An unknown number drops the frame. */
@@ -24,67 +27,71 @@ public final class SwitchPrograms {
   private static final Set<EtherType> ACCEPT = EnumSet.of(EtherType.ACCEPT);
   private static final Set<EtherType> LEARN = EnumSet.of(EtherType.LEARN);
 
+  /**
+   * What the programs of one service are made from.
+   *
+   * @param valueBytesMax longest value that a message can carry
+   * @param hosts null with state-machine delivery, and in a replay
+   */
+  public record Setup(
+      Directory directory,
+      Switch at,
+      ProgramRevision revision,
+      int valueBytesMax,
+      @Nullable HostSetup hosts) {}
+
   private final ProgramCounters counters = new ProgramCounters();
   private final boolean packets;
   private final PaxosGroup group;
   private final ProxyArp proxyArp;
-  private final Ingress ingress;
-  private final Consolidation consolidation;
-  private final @Nullable PacketDelivery delivery;
+  private final Supplier<Ingress> ingresses;
+  private final HostSide hosts;
   private final @Nullable MemberProgram member;
-  private final @Nullable OnReply onReply;
+  private Ingress ingress;
+  private long stampedBefore;
 
   /**
    * Creates the programs of a switch for one service.
    *
    * @param member null if the switch is not a member of the group
-   * @param valueBytesMax longest value that a message can carry
    * @param registers this service's registers, which may hold state from an earlier process
    */
   public SwitchPrograms(
-      Directory directory,
-      Switch of,
-      ProgramRevision revision,
-      MemberProgram.@Nullable Factory member,
-      int valueBytesMax,
-      ProgramHost host,
-      Registers registers) {
+      Setup setup, MemberProgram.@Nullable Factory member, ProgramHost host, Registers registers) {
+    Directory directory = setup.directory();
     this.packets = directory.fabric().service().delivery() == Service.Delivery.PACKETS;
     this.group = directory.fabric().group();
     this.proxyArp = new ProxyArp(directory);
-    this.ingress = new Ingress(directory, of.name(), host, counters, registers, valueBytesMax);
-    this.consolidation = new Consolidation(directory, of.name(), counters, registers);
-    if (member == null) {
-      this.delivery = null;
-      this.member = null;
-      this.onReply = null;
+    this.ingresses = () -> new Ingress(setup, host, counters, registers);
+    this.ingress = ingresses.get();
+    HostSetup hostSetup = setup.hosts();
+    if (packets && setup.revision() != ProgramRevision.LOGGED) {
+      this.hosts = new FormerHostSide(setup, host, counters, registers);
+    } else if (packets && hostSetup != null) {
+      this.hosts = new LoggedHostSide(setup, hostSetup, host, counters, registers);
     } else {
-      AnswerNumbers numbers = new AnswerNumbers(directory, registers);
-      this.delivery =
-          packets
-              ? new PacketDelivery(directory, of.name(), host, counters, registers, numbers)
-              : null;
-      this.member = member.make(host, counters, registers, delivery);
-      boolean merges = packets && LocalReplies.areMerged(directory, revision);
-      LocalReplies local = merges ? new LocalReplies(directory, of.name(), numbers) : null;
-      this.onReply =
-          new OnReply(
-              directory, counters, numbers, local, delivery, group.node(of.name()), valueBytesMax);
+      this.hosts = new HostSide(directory);
+    }
+    this.member =
+        member == null ? null : member.make(host, counters, registers, packets ? hosts : null);
+  }
+
+  /** Loses what a process loses when it ends: all but the registers, the files and the counters. */
+  public void forget() {
+    stampedBefore += ingress.stamped();
+    ingress = ingresses.get();
+    if (hosts instanceof LoggedHostSide logged) {
+      logged.forget();
     }
   }
 
-  /**
-   * Installs a replica that restarted without its state. Delivery progress is unknown, so the local
-   * service hosts are given up. The edge programs keep their counters.
-   */
+  /** Installs a replica that restarted without its state. */
   public void startAgain(Replica replica) {
     startAgainFromDisk(replica);
-    if (delivery != null) {
-      delivery.skip();
-    }
+    hosts.doubt();
   }
 
-  /** Installs a replica that restarted from disk. Delivery progress and queued packets are kept. */
+  /** Installs a replica that restarted from disk. */
   public void startAgainFromDisk(Replica replica) {
     PaxosProcess paxos = paxos();
     if (paxos == null) {
@@ -101,8 +108,8 @@ public final class SwitchPrograms {
       case Programs.ON_LEARN -> order(frame, LEARN);
       case Programs.ON_CONTROL -> order(frame, Programs.control());
       case Programs.INGRESS -> ingress.run(frame);
-      case Programs.ON_REPLY -> onReply == null ? Verdict.STOP : onReply.run(frame);
-      case Programs.CONSOLIDATE -> packets ? consolidation.run(frame) : passOn(frame);
+      case Programs.ON_REPLY -> hosts.onReply(frame);
+      case Programs.CONSOLIDATE -> packets ? hosts.consolidate(frame) : passOn(frame);
       case Programs.PROXY_ARP -> proxyArp.run(frame);
       default -> Verdict.STOP;
     };
@@ -130,53 +137,34 @@ public final class SwitchPrograms {
     return member == null ? Verdict.STOP : member.run(frame, expected);
   }
 
-  /** Sends queued packets to the local service hosts. Call after each frame and periodically. */
+  /** Feeds the hosts and passes on replies. Call it after frames, and at {@link #dueNs}. */
   public void pump() {
-    if (delivery != null) {
-      delivery.pump();
-    }
+    hosts.pump();
   }
 
-  /** Gives up the local service hosts because packets sent to them may not have left the switch. */
+  /** The time at which {@link #pump} has work, which may be in the past. */
+  public long dueNs() {
+    return hosts.dueNs();
+  }
+
+  /** Packets that were sent to hosts may not have left the switch. */
   public void doubt() {
-    if (delivery != null) {
-      delivery.skip();
-    }
+    hosts.doubt();
   }
 
-  /** True if ordered packets wait to be handed over. */
+  /** True if a port has refused a packet for a host. */
   public boolean isWaiting() {
-    return delivery != null && delivery.isWaiting();
+    return hosts.isWaiting();
   }
 
-  /**
-   * Confirms that the packets sent by {@link #pump} have left the switch. Required if the process
-   * can be killed without warning.
-   */
-  public void handedOver() {
-    if (delivery != null) {
-      delivery.handedOver();
-    }
+  /** The service hosts of this switch. */
+  public List<HostStatus> hosts() {
+    return hosts.hosts();
   }
 
-  /**
-   * Resumes from the registers of a killed process. If packets were in flight, it is unknown which
-   * were sent, so the service hosts are given up.
-   */
-  public void resume() {
-    if (delivery != null) {
-      delivery.resume();
-    }
-  }
-
-  /** True if a service host of this switch has missed packets and is handed no more. */
-  public boolean hasGivenUp(Host host) {
-    return delivery != null && delivery.hasGivenUp(host);
-  }
-
-  /** True if ordered packets are handed to the service hosts of this switch. */
-  public boolean isServing() {
-    return delivery != null && delivery.isServing();
+  /** Feeds a host anew from an empty server; false if it is not a service host of this switch. */
+  public boolean resync(String host) {
+    return hosts.resync(host);
   }
 
   /** The ordering program; null if the switch is not a member of the group. */
@@ -195,6 +183,6 @@ public final class SwitchPrograms {
 
   /** Client packets stamped here so far. */
   public long stamped() {
-    return ingress.stamped();
+    return stampedBefore + ingress.stamped();
   }
 }

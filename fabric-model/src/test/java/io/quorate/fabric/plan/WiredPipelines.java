@@ -88,11 +88,8 @@ final class WiredPipelines {
       Directory directory = new Directory(fabric);
       this.programs =
           new SwitchPrograms(
-              directory,
-              of,
-              ProgramRevision.LEAN,
+              new SwitchPrograms.Setup(directory, of, ProgramRevision.LEAN, 1400, null),
               replica == null ? null : MemberProgram.paxos(replica),
-              1400,
               this,
               AskedBefore.times(1 << 20, directory));
     }
@@ -142,6 +139,11 @@ final class WiredPipelines {
           .findFirst()
           .orElseThrow()
           .number();
+    }
+
+    @Override
+    public long nowNs() {
+      return 0;
     }
 
     @Override

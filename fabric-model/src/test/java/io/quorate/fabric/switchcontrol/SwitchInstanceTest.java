@@ -27,8 +27,6 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
   private static final long MS = 1_000_000;
 
   private final Fabric fabric = TestFabrics.shipped("wan-three");
-  private final Host hostOfS2 =
-      fabric.hosts().stream().filter(each -> each.name().equals("h5")).findAny().orElseThrow();
   private final HandDisk disk = new HandDisk();
   private final List<Event> steps = new ArrayList<>();
   private int emitted;
@@ -42,7 +40,8 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
             new ReplicaFactory(of, 0, new SeededRandom(1)),
             null,
             1400,
-            itsDisk),
+            itsDisk,
+            null),
         Registers.inMemory(Registers.Places.count(directory)),
         this);
   }
@@ -55,7 +54,7 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
   }
 
   @Test
-  void aDurableMemberRestartsFromItsLogAndKeepsItsHosts() {
+  void aDurableMemberRestartsFromItsLog() {
     SwitchInstance instance = booted();
     disk.done();
     instance.stop();
@@ -63,19 +62,6 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
     instance.recover(found -> found.incarnation() + 1);
 
     assertThat(Objects.requireNonNull(instance.replica()).incarnation()).isEqualTo(2);
-    assertThat(instance.programs().hasGivenUp(hostOfS2)).isFalse();
-  }
-
-  @Test
-  void aVolatileMemberGivesUpItsHostsWhenItRestartsButNotAtItsFirstStart() {
-    Fabric forgetful =
-        TestFabrics.changed("wan-three", "durability: durable", "durability: volatile");
-    SwitchInstance instance = instance(forgetful, "S2", null);
-
-    instance.recover(_ -> 1);
-    assertThat(instance.programs().hasGivenUp(hostOfS2)).isFalse();
-    instance.recover(_ -> 2);
-    assertThat(instance.programs().hasGivenUp(hostOfS2)).isTrue();
   }
 
   @Test
@@ -158,6 +144,11 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
   @Override
   public void beforeStep(Event event) {
     steps.add(event);
+  }
+
+  @Override
+  public long nowNs() {
+    return 0;
   }
 
   @Override

@@ -87,6 +87,10 @@ final class LoneSwitch implements ProgramHost {
   }
 
   LoneSwitch(Fabric fabric, String switchName, Registers registers) {
+    this(fabric, switchName, registers, ProgramRevision.LEAN);
+  }
+
+  LoneSwitch(Fabric fabric, String switchName, Registers registers, ProgramRevision revision) {
     this.fabric = fabric;
     this.directory = new Directory(fabric);
     int node = new FlowPlan(fabric).node(switchName);
@@ -100,11 +104,13 @@ final class LoneSwitch implements ProgramHost {
                 new SplittableRandom(7));
     this.programs =
         new SwitchPrograms(
-            directory,
-            TestFabrics.switchNamed(fabric, switchName),
-            ProgramRevision.LEAN,
+            new SwitchPrograms.Setup(
+                directory,
+                TestFabrics.switchNamed(fabric, switchName),
+                revision,
+                VALUE_BYTES_MAX,
+                null),
             replica == null ? null : MemberProgram.paxos(replica),
-            VALUE_BYTES_MAX,
             this,
             registers);
   }
@@ -217,6 +223,11 @@ final class LoneSwitch implements ProgramHost {
   }
 
   // ---------------------------------------------------------------- what the programs ask
+
+  @Override
+  public long nowNs() {
+    return 0;
+  }
 
   @Override
   public void emit(byte[] frame) {

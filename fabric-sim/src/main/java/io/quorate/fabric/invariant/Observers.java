@@ -142,13 +142,6 @@ public final class Observers implements Observer {
   }
 
   @Override
-  public void handed(int host, byte[] payload) {
-    for (Observer observer : onHanded) {
-      observer.handed(host, payload);
-    }
-  }
-
-  @Override
   public void asked(byte[] frame) {
     for (Observer observer : onAsked) {
       observer.asked(frame);

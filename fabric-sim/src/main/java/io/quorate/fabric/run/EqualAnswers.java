@@ -1,46 +1,45 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.trace.TraceDigest;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that copies of a service give equal answers to equal requests, and that each answer fits a
- * packet.
+ * UDP datagram.
  */
 final class EqualAnswers {
 
   private static final byte[] NONE = {};
 
-  private final int answerBytesMax;
+  private static final int ANSWER_BYTES_MAX = 65_507;
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record First(String host, byte[] answer) {}
+
   private final ViolationSink report;
 
-  /** The first answer to each request, and its host. */
-  private final List<byte[]> answers = new ArrayList<>();
+  /** By the digest of a copy's requests so far, which a fault of its host may make differ. */
+  private final LongMap<First> firsts = new LongMap<>();
 
-  private final List<String> hosts = new ArrayList<>();
-
-  /**
-   * @param answerBytesMax longest answer that the fabric passes on, with its client's name
-   */
-  EqualAnswers(int answerBytesMax, ViolationSink report) {
-    this.answerBytesMax = answerBytesMax;
+  EqualAnswers(ViolationSink report) {
     this.report = report;
   }
 
   /** The copy on a host, whose answers are compared from now on. */
   UdpService compared(String host, UdpService copy) {
     return new UdpService() {
-      private int count;
+      private final TraceDigest requests = new TraceDigest();
 
       @Override
       public byte @Nullable [] answer(byte[] request) {
         byte[] answer = copy.answer(request);
-        compare(count++, host, request, answer == null ? NONE : answer);
+        requests.add(0, 0, 0, 0, request);
+        compare(requests.value(), host, request, answer == null ? NONE : answer);
         return answer;
       }
 
@@ -51,23 +50,20 @@ final class EqualAnswers {
     };
   }
 
-  private void compare(int index, String host, byte[] request, byte[] answer) {
-    if (answer.length > answerBytesMax) {
+  private void compare(long history, String host, byte[] request, byte[] answer) {
+    if (answer.length > ANSWER_BYTES_MAX) {
       report.violation(
           "answers fit a packet",
           "to '%s' %s answered %,d bytes; at most %,d are passed on"
-              .formatted(text(request), host, answer.length, answerBytesMax));
+              .formatted(text(request), host, answer.length, ANSWER_BYTES_MAX));
       return;
     }
-    if (index == answers.size()) {
-      answers.add(answer.clone());
-      hosts.add(host);
-    } else if (!Arrays.equals(answers.get(index), answer)) {
+    First first = firsts.computeIfAbsent(history, _ -> new First(host, answer.clone()));
+    if (!Arrays.equals(first.answer(), answer)) {
       report.violation(
           "copies answer alike",
           "to '%s' %s answered '%s', %s '%s'"
-              .formatted(
-                  text(request), hosts.get(index), text(answers.get(index)), host, text(answer)));
+              .formatted(text(request), first.host(), text(first.answer()), host, text(answer)));
     }
   }
 

@@ -84,7 +84,7 @@ public enum Figure {
   BATCHED("values in slots of several"),
   /** Packets that each service host was handed. */
   HOST_PACKETS("packets to each service host"),
-  /** Service hosts that have missed packets for good and receive no more. */
+  /** Service hosts for which neither the packet log nor a saved state reaches back far enough. */
   HOSTS_GIVEN_UP("service hosts given up"),
   /** Service hosts whose switches are not learners in the end. */
   HOSTS_NOT_SERVED("service hosts at switches that are not learners"),
@@ -128,7 +128,14 @@ public enum Figure {
   PATHS_SWITCHED("open paths within a network"),
   PATHS_ROUTED("open paths through a router"),
   PATHS_TRANSLATED("open paths through NAT"),
-  PATHS_CLOSED("closed paths");
+  PATHS_CLOSED("closed paths"),
+  /** The figures from here on count events of service hosts. */
+  HOSTS_OUTVOTED("times that a service host contradicted the majority"),
+  HOSTS_RESTARTED("times that a service host's server ended or restarted"),
+  HOSTS_MISSED("times that a service host missed a packet"),
+  HOSTS_SILENT("times that a service host fell silent"),
+  HOSTS_BACK("times that a service host came back in step"),
+  HOSTS_SAVED("states of service hosts saved");
 
   private final String meaning;
 

@@ -26,7 +26,6 @@ import io.quorate.fabric.invariant.StoredFirst;
 import io.quorate.fabric.invariant.Validity;
 import io.quorate.fabric.observe.Agreement;
 import io.quorate.fabric.observe.DeliveryOrder;
-import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
@@ -41,14 +40,13 @@ import java.util.function.Function;
 final class Invariants {
 
   private final AnsweredOnce answeredOnce;
-  private final HostAgreement hosts;
   private final RecoverySilence recovery;
   private final Observer all;
 
   /**
    * @param group whose replicas are watched
    * @param hasMachine true with state-machine delivery
-   * @param serviceHosts names of the fabric's service hosts, in its order
+   * @param ofHosts those that watch the service hosts
    * @param naming tells requests apart by their datagrams and those of their answers
    * @param chosen is told when a value is chosen
    * @param logOrder sees what they see
@@ -59,7 +57,7 @@ final class Invariants {
   Invariants(
       PaxosGroup group,
       boolean hasMachine,
-      List<String> serviceHosts,
+      List<Observer> ofHosts,
       ViolationSink report,
       Function<byte[], String> naming,
       ChosenValues.Listener chosen,
@@ -67,7 +65,6 @@ final class Invariants {
       List<Fault> faults,
       boolean isPaxos) {
     answeredOnce = new AnsweredOnce(report, naming);
-    hosts = new HostAgreement(serviceHosts, report);
     ConfigurationLog changes = new ConfigurationLog(group.initial(), group.windowSlots(), report);
     recovery = new RecoverySilence(changes, report);
     List<Observer> each =
@@ -76,9 +73,9 @@ final class Invariants {
                 new Agreement(report),
                 new DeliveryOrder(report),
                 new Validity(report),
-                hosts,
                 answeredOnce,
                 logOrder));
+    each.addAll(ofHosts);
     if (isPaxos) {
       each.addAll(ofPaxos(group, hasMachine, chosen, faults, changes, report));
     }
@@ -163,11 +160,6 @@ final class Invariants {
   /** Tracks members that lost their state, and their recovery. */
   RecoverySilence recovery() {
     return recovery;
-  }
-
-  /** Packets that every service host must have received when the run ends. */
-  int expectedAtHosts() {
-    return hosts.expected();
   }
 
   /** Answers that clients were given beyond what they asked. */

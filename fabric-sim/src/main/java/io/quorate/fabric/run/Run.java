@@ -112,6 +112,9 @@ public final class Run {
     awaitCalm();
     context.serviceRuns.forEach(ServiceRun::demandReports);
     context.serviceRuns.forEach(ServiceRun::demandWholeSnapshots);
+    if (goesOn()) {
+      context.serviceRuns.forEach(each -> each.hosts.demandEqualHosts());
+    }
     if (network != null && goesOn()) {
       network.checkRecovery();
     }

@@ -5,11 +5,14 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.Observer;
@@ -22,12 +25,11 @@ import io.quorate.fabric.sim.FaultInjection;
 import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
-import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.sim.SimulatedController;
 import io.quorate.fabric.sim.SimulatedFabric;
+import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.sim.SimulatedSampling;
 import io.quorate.fabric.sim.Simulator;
-import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TraceDigest;
@@ -52,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 final class RunContext {
 
   private static final int ROUNDS_MIN = 8;
+  private static final int LOG_BYTES_PER_SLOT = 1 << 12;
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   final Scenario scenario;
@@ -105,6 +108,7 @@ final class RunContext {
                 watches,
                 scenario.application()::machine,
                 protocols,
+                hostSettings(),
                 apps);
     this.network = scenario.fabric().hasNetwork() ? network(random, build) : null;
     this.fabric = network == null ? build.apply(null) : network.fabric();
@@ -127,6 +131,18 @@ final class RunContext {
     long roundNs = Math.min(NetworkChecks.ROUND_NS, scenario.durationNs() / ROUNDS_MIN);
     this.networkChecks = network == null ? null : new NetworkChecks(network, faults, roundNs);
     populate(random);
+  }
+
+  /**
+   * Short requests get a log in proportion to the window, so that a campaign which draws a small
+   * window also fills the log and saves hosts.
+   */
+  private SimulatedKeeper.Settings hostSettings() {
+    boolean areShort =
+        scenario.application() == Protocol.KEY_VALUE && scenario.workload().valueBytes() == 0;
+    long scaledBytes = (long) LOG_BYTES_PER_SLOT * scenario.fabric().group().windowSlots();
+    return new SimulatedKeeper.Settings(
+        areShort ? scaledBytes : HostSetup.LOG_BYTES_DEFAULT, RequestId.of(scenario.application()));
   }
 
   private Network network(
@@ -199,27 +215,10 @@ final class RunContext {
         if (host.host().role() == Host.Role.CLIENT) {
           serviceRun.addClient(random, host);
         } else if (serviceRun.serviceFabric.serves(host.host())) {
-          serviceRun.serve(host);
+          serviceRun.hosts.serve(host);
         }
       }
     }
-  }
-
-  /** Service hosts that have diverged and get no more packets. */
-  long hostsGivenUp() {
-    return serviceRuns.stream()
-        .flatMap(each -> each.services.stream())
-        .filter(this::isGivenUp)
-        .count();
-  }
-
-  /** True if a service's host has missed packets, so that its switch hands it no more. */
-  boolean isGivenUp(ServedPort service) {
-    Host host = service.host().host();
-    SwitchNode attachedTo = fabric.switches().get(host.attachedTo());
-    return attachedTo != null
-        && attachedTo.instances().stream()
-            .anyMatch(instance -> instance.programs().hasGivenUp(host));
   }
 
   /** Keeps a violation and stops the simulator. */

@@ -9,7 +9,6 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.invariant.RecoverySilence;
-import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Journal;
@@ -65,6 +64,7 @@ final class RunEvaluator {
   private List<String> troubles() {
     List<String> all =
         new ArrayList<>(context.serviceRuns.stream().flatMap(ServiceRun::troubles).toList());
+    context.serviceRuns.stream().flatMap(each -> each.hosts.findings()).forEach(all::add);
     if (context.networkChecks != null) {
       all.addAll(context.networkChecks.warnings());
     }
@@ -154,17 +154,7 @@ final class RunEvaluator {
     figures.put(Figure.NOOPS, context.counted(each -> each.tally().noops()));
     figures.put(Figure.REPEATED, context.counted(each -> each.tally().repeated()));
     figures.put(Figure.BATCHED, context.counted(each -> each.tally().batched()));
-    figures.put(
-        Figure.HOST_PACKETS,
-        context.serviceRuns.stream()
-            .flatMap(each -> each.services.stream())
-            .mapToLong(ServedPort::receivedCount)
-            .max()
-            .orElse(0));
-    figures.put(Figure.HOSTS_GIVEN_UP, context.hostsGivenUp());
-    figures.put(
-        Figure.HOSTS_NOT_SERVED,
-        context.serviceRuns.stream().mapToLong(ServiceRun::hostsNotServed).sum());
+    context.serviceRuns.forEach(each -> each.hosts.addFigures(figures));
     figures.put(Figure.EVENTS, context.simulator.eventCount());
     figures.put(Figure.END_NS, context.simulator.nowNs());
     long lastNs = verdicts.stream().mapToLong(each -> lastAnswerNs(each.history())).max().orElse(0);
@@ -177,7 +167,7 @@ final class RunEvaluator {
   }
 
   private static void ofPackets(ServiceRun serviceRun, Map<Figure, Long> figures) {
-    long lost = Math.max(0, serviceRun.counts().datagrams() - serviceRun.watch.tally().executed());
+    long lost = Math.max(0, serviceRun.counts().datagrams() - serviceRun.hosts.ordered());
     figures.merge(Figure.LOST, lost, Long::sum);
     figures.merge(Figure.ANSWERED_TWICE, serviceRun.invariants.answeredTooOften(), Long::sum);
   }

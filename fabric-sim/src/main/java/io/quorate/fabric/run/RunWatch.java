@@ -2,6 +2,7 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.RecoveredState;
 import io.quorate.fabric.sim.FaultWatcher;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   private final String suffix;
   private final ChangeWatch changes;
   private final Milestones milestones;
+  private final Consumer<HostEvent> hostEvents;
   private final LeaderWatch leaders;
   private final Function<SimulatedInstance, MemberTrace> newTrace;
   private final Map<Integer, MemberTrace> traces = new TreeMap<>();
@@ -72,12 +75,14 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       Observer observer,
       ChangeWatch changes,
       Milestones milestones,
+      Consumer<HostEvent> hostEvents,
       Function<SimulatedInstance, MemberTrace> newTrace,
       String suffix) {
     this.suffix = suffix;
     this.newTrace = newTrace;
     this.changes = changes;
     this.milestones = milestones;
+    this.hostEvents = hostEvents;
     this.simulator = simulator;
     this.digest = digest;
     this.timeline = outputs.timeline();
@@ -328,6 +333,13 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
                   (leader == 0 ? "knows no leader" : elected ? "leads" : "trusts node " + leader)
                       + suffix));
     }
+  }
+
+  @Override
+  public void noted(SimulatedInstance at, HostEvent event) {
+    digest.add(RecordKind.CONDITION, at.node(), simulator.nowNs(), event.text());
+    hostEvents.accept(event);
+    note(at.name(), TraceEvent.Kind.NOTE, event.text());
   }
 
   @Override

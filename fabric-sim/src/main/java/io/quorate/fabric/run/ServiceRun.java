@@ -2,29 +2,17 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Host;
 import io.quorate.fabric.Reads;
 import io.quorate.fabric.Service;
-import io.quorate.fabric.app.Application;
-import io.quorate.fabric.app.OwnMachine;
-import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.app.Protocol;
-import io.quorate.fabric.app.ProvidedStore;
-import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.SessionPlace;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.invariant.LogOrder;
-import io.quorate.fabric.packet.Ipv4;
-import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
-import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.sim.SimulatedInstance;
-import io.quorate.fabric.switchprogram.ProtocolProcess;
-import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
@@ -47,8 +35,7 @@ final class ServiceRun {
   final Invariants invariants;
   final RunWatch watch;
   final List<ClientProcesses> clients = new ArrayList<>();
-  final List<ServedPort> services = new ArrayList<>();
-  private final EqualAnswers equalAnswers;
+  final HostsRun hosts;
   private final RunContext context;
   private final int serviceIndex;
   private final String suffix;
@@ -62,16 +49,15 @@ final class ServiceRun {
     this.context = context;
     this.serviceFabric = serviceFabric;
     this.serviceIndex = serviceIndex;
-    this.equalAnswers = new EqualAnswers(answerBytesMax(), this::violated);
+    this.hosts =
+        new HostsRun(context, serviceFabric, serviceIndex, this::isLearner, this::violated);
     boolean alone = context.scenario.fabric().others().isEmpty();
     this.suffix = alone ? "" : " (group " + serviceFabric.group().id() + ")";
-    List<String> hosts =
-        serviceFabric.hosts().stream().filter(serviceFabric::serves).map(Host::name).toList();
     this.invariants =
         new Invariants(
             serviceFabric.group(),
             serviceFabric.service().delivery() == Service.Delivery.STATE_MACHINE,
-            hosts,
+            hosts.observers(),
             this::violated,
             context.scenario.application()::request,
             this::chosen,
@@ -90,6 +76,7 @@ final class ServiceRun {
             invariants.all(),
             changes,
             new FaultTriggers(),
+            hosts::noted,
             at -> new MemberTrace(context, at, serviceFabric.group().members(), suffix),
             suffix);
   }
@@ -163,32 +150,6 @@ final class ServiceRun {
     };
   }
 
-  /** Sets the service up on one of its hosts. */
-  void serve(HostNode host) {
-    int number = services.size();
-    ServedPort served = host.serve(serviceFabric.service().udpPort(), copy(host.name()));
-    served.watch((port, sourceIp, sourcePort, payload) -> invariants.all().handed(number, payload));
-    services.add(served);
-  }
-
-  private int answerBytesMax() {
-    boolean isPaxos = context.scenario.application().protocol() == null;
-    int packetBytesMax =
-        new ReplicaFactory(serviceFabric, serviceIndex, new SeededRandom(0)).valueBytesMax()
-            - (isPaxos ? 0 : ProtocolProcess.ROOM_BYTES);
-    return packetBytesMax - Ipv4.HEADER_BYTES - Udp.BYTES;
-  }
-
-  /** A user's service may be nondeterministic, so the answers of its copies are compared. */
-  private UdpService copy(String host) {
-    Application application = context.scenario.application();
-    return switch (application) {
-      case Protocol shipped -> shipped.service();
-      case ProvidedStore _, OwnService _, OwnMachine _ ->
-          equalAnswers.compared(host, application.service());
-    };
-  }
-
   private void violated(String invariant, String what) {
     context.violated(invariant, what + suffix);
   }
@@ -214,27 +175,19 @@ final class ServiceRun {
         .reduce(ClientCounts.NONE, ClientCounts::plus);
   }
 
-  /** True if no host can answer any more: each has diverged, or its switch is not a learner. */
+  /** True if no host can answer any more. */
   boolean isLost() {
-    return !services.isEmpty()
-        && pendingChanges().isEmpty()
-        && services.stream().noneMatch(each -> isServed(each) && !context.isGivenUp(each));
+    return pendingChanges().isEmpty() && hosts.areLost();
+  }
+
+  /** True if the switch acts on what is delivered, by the newest configuration. */
+  private boolean isLearner(String switchName) {
+    return watch.changes().newest().isLearner(serviceFabric.group().node(switchName));
   }
 
   /** Changes of the group that are neither in force nor known to be impossible. */
   private List<String> pendingChanges() {
     return context.fabric.operators().get(serviceIndex).pending();
-  }
-
-  /** True if the host's switch acts on what is delivered, by the newest configuration. */
-  private boolean isServed(ServedPort service) {
-    int node = serviceFabric.group().node(service.host().host().attachedTo());
-    return watch.changes().newest().isLearner(node);
-  }
-
-  /** Hosts whose switch is not a learner. */
-  long hostsNotServed() {
-    return services.stream().filter(each -> !isServed(each)).count();
   }
 
   /**
@@ -315,12 +268,7 @@ final class ServiceRun {
         current.stream()
             .mapToLong(SimulatedInstance::nextSlot)
             .reduce(watch.tally().slots(), Math::max);
-    return current.stream().allMatch(each -> each.nextSlot() == end)
-        && services.stream().filter(this::isServed).allMatch(this::hasAll);
-  }
-
-  private boolean hasAll(ServedPort service) {
-    return context.isGivenUp(service) || service.receivedCount() == invariants.expectedAtHosts();
+    return current.stream().allMatch(each -> each.nextSlot() == end) && hosts.haveAll();
   }
 
   /** The progress of each replica and host, each followed by a comma. */
@@ -330,10 +278,6 @@ final class ServiceRun {
       text.append(member.name()).append(" at slot ").append(member.nextSlot());
       text.append(suffix).append(", ");
     }
-    for (ServedPort service : services) {
-      text.append(service.host().name()).append(" has ").append(service.receivedCount());
-      text.append(", ");
-    }
-    return text.toString();
+    return text + hosts.positions();
   }
 }

@@ -11,6 +11,7 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.sampling.SamplerResult;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,12 +143,21 @@ public final class SimulatedReport {
         line("packets", "{sent} sent, of these {retries} retries" + lost),
         line("slots", "{slots} delivered, of these {noops} no-ops and {repeated} repeats"),
         line("service hosts", serviceHosts()).when(has(Figure.HOST_PACKETS)),
+        line(
+                "out of step",
+                "{hosts-restarted} restarted, {hosts-missed} missed a packet, {hosts-outvoted} outvoted, {hosts-silent} silent; {hosts-back} came back")
+            .when(
+                Stream.of(
+                        Figure.HOSTS_RESTARTED,
+                        Figure.HOSTS_MISSED,
+                        Figure.HOSTS_OUTVOTED,
+                        Figure.HOSTS_SILENT)
+                    .anyMatch(this::has)),
         line("not served", "{hosts-not-served service host} at switches that are not learners")
             .when(has(Figure.HOSTS_NOT_SERVED)),
-        line(
-                "given up",
-                "{hosts-given-up service host} missed packets that no switch still has and must be restarted")
+        line("given up", "{hosts-given-up service host} missed packets that no switch still has")
             .when(has(Figure.HOSTS_GIVEN_UP)),
+        Line.each("dropped", losses()),
         line("configuration", changes).when(has(Figure.CHANGES_ASKED)),
         line("elections", "{elections} won; {faults fault}"),
         disks(result::count).when(has(Figure.SYNCS)),
@@ -227,6 +237,13 @@ public final class SimulatedReport {
     return held()
         ? who + " handed the same {host-packets packet} in the same order"
         : "were handed up to {host-packets packet} each";
+  }
+
+  private List<String> losses() {
+    return Stream.of(ProgramCounters.Reason.values())
+        .filter(reason -> reason.isLoss() && result.drops().containsKey(reason.meaning()))
+        .map(reason -> result.drops().get(reason.meaning()) + " " + reason.meaning())
+        .toList();
   }
 
   private Line troubles(String label) {

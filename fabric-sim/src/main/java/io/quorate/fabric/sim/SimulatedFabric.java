@@ -8,6 +8,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.random.SeededRandom;
@@ -46,6 +47,7 @@ public final class SimulatedFabric {
   private Fabric fabric;
   private final Supplier<StateMachine> machines;
   private final @Nullable Supplier<? extends OrderingProtocol> protocols;
+  private final SimulatedKeeper.Settings hostSettings;
   private final SwitchControl control;
   private final Map<String, SwitchNode> switches = new LinkedHashMap<>();
   private final Map<String, HostNode> hosts = new LinkedHashMap<>();
@@ -76,7 +78,15 @@ public final class SimulatedFabric {
       SeededRandom random,
       Fabric fabric,
       List<? extends SwitchWatcher> watchers) {
-    this(simulator, random, fabric, watchers, KeyValueMachine::new, null, null);
+    this(
+        simulator,
+        random,
+        fabric,
+        watchers,
+        KeyValueMachine::new,
+        null,
+        SimulatedKeeper.Settings.DEFAULT,
+        null);
   }
 
   /**
@@ -93,7 +103,9 @@ public final class SimulatedFabric {
       List<? extends SwitchWatcher> watchers,
       Supplier<StateMachine> machines,
       @Nullable Supplier<? extends OrderingProtocol> protocols,
+      SimulatedKeeper.Settings hostSettings,
       @Nullable SimulatedController apps) {
+    this.hostSettings = hostSettings;
     this.machines = machines;
     this.protocols = protocols;
     this.simulator = simulator;
@@ -136,6 +148,7 @@ public final class SimulatedFabric {
       Simulator simulator, SeededRandom random, Fabric fabric, SimulatedController controller) {
     this.machines = KeyValueMachine::new;
     this.protocols = null;
+    this.hostSettings = SimulatedKeeper.Settings.DEFAULT;
     this.simulator = simulator;
     this.random = random;
     this.fabric = fabric;
@@ -189,8 +202,17 @@ public final class SimulatedFabric {
         replicas.valueBytesMax() - (protocols == null ? 0 : ProtocolProcess.ROOM_BYTES);
     return new SimulatedInstance.Assignment(
         serviceIndex,
-        new SwitchInstance.Setup(directory, at, replicas, protocol, valueBytesMax, disk),
+        new SwitchInstance.Setup(
+            directory, at, replicas, protocol, valueBytesMax, disk, hostSetup(name)),
         watcher);
+  }
+
+  private HostSetup hostSetup(String switchName) {
+    return SimulatedKeeper.setup(
+        simulator,
+        hostSettings,
+        host -> Objects.requireNonNull(hosts.get(host.name())).server(),
+        () -> Objects.requireNonNull(switches.get(switchName)).wake());
   }
 
   private MemberProgram.Factory protocol(

@@ -1,11 +1,13 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
+import io.quorate.fabric.time.EventTarget;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Counters;
 import io.quorate.paxos.Effect;
@@ -33,12 +35,18 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** True while the replica belongs to another group, so that its doings are not this group's. */
   boolean isForeign;
 
+  private final Simulator simulator;
   private final SwitchNode at;
   private final ControlPlane control;
   private final Assignment assignment;
   private final SwitchWatcher watcher;
   private final SwitchInstance logic;
   private final @Nullable SimulatedMember member;
+
+  private final EventTarget onTimer = this::timerFired;
+
+  /** When the programs are woken next. */
+  private long timerNs = Long.MAX_VALUE;
 
   private int leader;
   private boolean leaderPending;
@@ -47,6 +55,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   SimulatedInstance(
       Simulator simulator, SwitchNode at, ControlPlane control, Assignment assignment) {
+    this.simulator = simulator;
     this.at = at;
     this.control = control;
     this.assignment = assignment;
@@ -126,9 +135,25 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     at.drainEmitted();
   }
 
+  /** Lets the programs feed the hosts and pass on replies, which may emit frames. */
+  void pump() {
+    logic.programs().pump();
+    long dueNs = logic.programs().dueNs();
+    if (dueNs < timerNs) {
+      timerNs = Math.max(dueNs, simulator.nowNs() + 1);
+      simulator.at(timerNs, onTimer, timerNs, null);
+    }
+  }
+
+  private void timerFired(long dueNs, @Nullable Object payload) {
+    if (dueNs == timerNs) {
+      timerNs = Long.MAX_VALUE;
+      at.wake();
+    }
+  }
+
   /** Everything that followed from the last event has happened. */
   void drained() {
-    logic.programs().pump();
     if (member != null) {
       member.drained();
     }
@@ -187,6 +212,16 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   @Override
   public boolean handOver(Host to, byte[] frame) {
     return at.handOut(to, frame);
+  }
+
+  @Override
+  public long nowNs() {
+    return simulator.nowNs();
+  }
+
+  @Override
+  public void noted(HostEvent event) {
+    watcher.noted(this, event);
   }
 
   @Override

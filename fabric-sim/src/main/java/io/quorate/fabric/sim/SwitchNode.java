@@ -48,8 +48,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private final Map<String, Lane> hostLanes = new LinkedHashMap<>();
 
-  /** To other switches and to clients. */
-  private final List<Cable> fabricCables = new ArrayList<>();
+  private final List<Cable> cables = new ArrayList<>();
 
   private final ArrayDeque<byte[]> emitted = new ArrayDeque<>();
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
@@ -99,9 +98,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     datapath.bfd.monitor(simulator, cable.link(), lane, this::isRunning);
     if (lane.to() instanceof HostNode host && host.host().role() == Host.Role.SERVICE) {
       hostLanes.put(host.name(), lane);
-    } else {
-      fabricCables.add(cable);
     }
+    cables.add(cable);
   }
 
   /** Reports the state of a port that was plugged while the network runs. */
@@ -114,7 +112,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   void unplug(int port, Cable cable) {
     datapath.unplug(port);
-    fabricCables.remove(cable);
+    cables.remove(cable);
     waiting.removeIf(each -> each.port() == port);
   }
 
@@ -230,16 +228,28 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   /** Frames of programs enter by the Paxos port, one after the other, as any frame would. */
   void drainEmitted() {
     repoint();
-    for (byte[] frame = emitted.poll(); frame != null; frame = emitted.poll()) {
-      if (planeDown) {
-        framesLostWhileDown++;
-      } else {
-        pipeline.process(frame, FlowPlan.PAXOS_PORT, simulator.nowNs());
+    do {
+      for (byte[] frame = emitted.poll(); frame != null; frame = emitted.poll()) {
+        if (planeDown) {
+          framesLostWhileDown++;
+        } else {
+          pipeline.process(frame, FlowPlan.PAXOS_PORT, simulator.nowNs());
+        }
+        repoint();
       }
-      repoint();
-    }
+      for (int i = 0; isRunning() && waiting.isEmpty() && i < instances.size(); i++) {
+        instances.get(i).pump();
+      }
+    } while (!emitted.isEmpty());
     for (int i = 0; i < instances.size(); i++) {
       instances.get(i).drained();
+    }
+  }
+
+  /** The programs have work that no frame has brought. */
+  void wake() {
+    if (isRunning()) {
+      drainEmitted();
     }
   }
 
@@ -289,7 +299,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   // ---------------------------------------------------------------- faults
 
-  /** Ports to switches and clients lose their carrier. Packets for service hosts are not lost. */
+  /** All ports lose their carrier. */
   @Override
   public void crash() {
     paused = false;
@@ -297,17 +307,18 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     control.crashed(this);
     framesLostWhileDown += waiting.size();
     waiting.clear();
-    fabricCables.forEach(Cable::takeDown);
+    cables.forEach(Cable::takeDown);
     members.forEach(SimulatedMember::crash);
     instances.forEach(instance -> instance.conditionChanged("crashed"));
   }
 
   @Override
   public void restart() {
-    fabricCables.forEach(Cable::bringUp);
+    cables.forEach(Cable::bringUp);
     down = false;
     instances.forEach(instance -> instance.conditionChanged("restarted"));
     control.restarted(this);
+    instances.stream().filter(each -> each.member() == null).forEach(e -> e.programs().forget());
     members.forEach(SimulatedMember::restart);
   }
 
@@ -380,7 +391,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     control.delay(this, changeNs);
   }
 
-  /** Links go down too, and ports to service hosts accept nothing. */
+  /** Links go down too. */
   @Override
   public void dropDataPlane(boolean on) {
     planeDown = on;
@@ -388,9 +399,9 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
       pipeline.clear();
       control.cut(this, true);
       control.wiped(this);
-      fabricCables.forEach(Cable::takeDown);
+      cables.forEach(Cable::takeDown);
     } else {
-      fabricCables.forEach(Cable::bringUp);
+      cables.forEach(Cable::bringUp);
       control.cut(this, false);
     }
   }
@@ -411,6 +422,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
       receive(next.port(), next.frame());
     }
     members.forEach(SimulatedMember::tick);
+    wake();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.quorate.fabric.sim;
 
+import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
@@ -76,6 +77,9 @@ public interface SwitchWatcher {
 
   /** The switch now points its client flows to this node; 0 = to nobody. */
   void leaderChanged(SimulatedInstance at, int leader, Ballot ballot);
+
+  /** The switch has noticed something about service hosts. */
+  default void noted(SimulatedInstance at, HostEvent event) {}
 
   /** The switch crashed, restarted, was paused or went on; one word. */
   void conditionChanged(SimulatedInstance at, String condition);

@@ -37,7 +37,7 @@ class EdgeObserversTest {
   }
 
   private HostAgreement hostsAfter(Value... log) {
-    HostAgreement hosts = new HostAgreement(List.of("h1", "h2"), reports::report);
+    HostAgreement hosts = new HostAgreement(null, HostAgreement.Listener.NONE, reports::report);
     for (int slot = 0; slot < log.length; slot++) {
       hosts.delivered(1, delivery(slot, log[slot]));
     }
@@ -47,9 +47,9 @@ class EdgeObserversTest {
   @Test
   void hostsMayBeAtDifferentPlacesOfTheLog() {
     HostAgreement hosts = hostsAfter(datagram(1, "a"), Value.NOOP, datagram(2, "b"));
-    hosts.handed(0, bytes("a"));
-    hosts.handed(0, bytes("b"));
-    hosts.handed(1, bytes("a"));
+    hosts.handed("h1", 0, bytes("a"));
+    hosts.handed("h1", 1, bytes("b"));
+    hosts.handed("h2", 0, bytes("a"));
 
     reports.assertSilent();
     assertThat(hosts.expected()).isEqualTo(2);
@@ -58,8 +58,8 @@ class EdgeObserversTest {
   @Test
   void aHostThatMissedAPacketIsReported() {
     HostAgreement hosts = hostsAfter(datagram(1, "a"), datagram(2, "b"));
-    hosts.handed(0, bytes("a"));
-    hosts.handed(1, bytes("b"));
+    hosts.handed("h1", 0, bytes("a"));
+    hosts.handed("h2", 0, bytes("b"));
 
     reports.assertReported("same packets in the same order");
   }
@@ -67,8 +67,8 @@ class EdgeObserversTest {
   @Test
   void aPacketThatEveryHostMissedIsReported() {
     HostAgreement hosts = hostsAfter(datagram(1, "a"), datagram(2, "b"));
-    hosts.handed(0, bytes("b"));
-    hosts.handed(1, bytes("b"));
+    hosts.handed("h1", 0, bytes("b"));
+    hosts.handed("h2", 0, bytes("b"));
 
     reports.assertReported("same packets in the same order", "same packets in the same order");
   }
@@ -76,8 +76,8 @@ class EdgeObserversTest {
   @Test
   void aPacketThatIsInNoSlotIsReported() {
     HostAgreement hosts = hostsAfter(datagram(1, "a"));
-    hosts.handed(0, bytes("a"));
-    hosts.handed(0, bytes("a"));
+    hosts.handed("h1", 0, bytes("a"));
+    hosts.handed("h1", 1, bytes("a"));
 
     reports.assertReported("hosts follow the log");
   }
@@ -163,7 +163,6 @@ class EdgeObserversTest {
                 new DeliveryOrder(reports::report),
                 new Validity(reports::report),
                 new Promises(reports::report),
-                new HostAgreement(List.of("h1", "h2"), reports::report),
                 new AnsweredOnce(reports::report, Protocol.KEY_VALUE::request)));
     Value a = datagram(1, "a");
     Value b = datagram(2, "b");
@@ -171,20 +170,13 @@ class EdgeObserversTest {
     all.asked(packet("c1.0 1 get k"));
     all.sent(1, 0, new Message.Accept(LOW, 0, a));
     all.delivered(1, delivery(0, a));
-    all.handed(0, bytes("a"));
     all.answered(back("c1.0 1 nil"));
     reports.assertSilent();
 
     all.sent(2, 0, new Message.Accept(LOW, 0, a));
     all.delivered(1, delivery(0, b));
-    all.handed(1, bytes("b"));
     all.answered(back("c1.0 1 nil"));
     reports.assertReported(
-        "ballot owner",
-        "agreement",
-        "delivery order",
-        "validity",
-        "same packets in the same order",
-        "answered once");
+        "ballot owner", "agreement", "delivery order", "validity", "answered once");
   }
 }

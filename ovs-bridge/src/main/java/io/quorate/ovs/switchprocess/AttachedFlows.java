@@ -84,6 +84,11 @@ final class AttachedFlows {
           .map(each -> Integer.toUnsignedLong(each.service().ipv4()))
           .map(ip -> match.with(Field.ARP_OP, ARP_REQUEST).with(Field.ARP_TPA, ip))
           .forEach(narrow -> all.add(moved(flow, narrow, flow.actions(), PRIORITY)));
+    } else if (match.has(Field.IP_FRAG)) {
+      fabric.hosts().stream()
+          .filter(host -> host.role() == Host.Role.CLIENT)
+          .map(client -> match.with(Field.IP_DST, Integer.toUnsignedLong(client.ipv4())))
+          .forEach(narrow -> all.add(moved(flow, narrow, flow.actions(), PRIORITY)));
     } else if (!match.has(Field.ETH_TYPE)) {
       for (EtherType type : EtherType.values()) {
         Match narrow = match.with(Field.ETH_TYPE, type.code());

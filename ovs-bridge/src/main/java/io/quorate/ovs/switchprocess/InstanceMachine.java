@@ -129,7 +129,13 @@ public final class InstanceMachine implements SwitchInstance.Driver {
             .withRevision(revision);
     SwitchInstance.Setup setup =
         new SwitchInstance.Setup(
-            new Directory(fabric), position.at(), replicas, null, replicas.valueBytesMax(), disk);
+            new Directory(fabric),
+            position.at(),
+            replicas,
+            null,
+            replicas.valueBytesMax(),
+            disk,
+            null);
     this.instance = new SwitchInstance(setup, registers, this);
     instance.recover(_ -> incarnation);
   }
@@ -201,6 +207,11 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   @Override
   public void beforeStep(Event event) {
     recorder.stepped(event);
+  }
+
+  @Override
+  public long nowNs() {
+    return 0;
   }
 
   @Override

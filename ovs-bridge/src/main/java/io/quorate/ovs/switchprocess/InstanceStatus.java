@@ -88,7 +88,7 @@ public record InstanceStatus(
   }
 
   private static List<String> givenUp(List<Host> hosts, SwitchPrograms programs) {
-    return hosts.stream().filter(programs::hasGivenUp).map(Host::name).toList();
+    return List.of();
   }
 
   /** The configuration that governs the next slot; only for a replica. */

@@ -176,9 +176,6 @@ final class SwitchProcess implements AutoCloseable {
     port.flush();
     instances.all().forEach(LiveInstance::sync);
     line.flush();
-    if (line.isIdle()) {
-      instances.all().forEach(each -> each.machine().programs().handedOver());
-    }
     instances.all().forEach(LiveInstance::logTrouble);
   }
 
@@ -211,7 +208,6 @@ final class SwitchProcess implements AutoCloseable {
   /** No packets may be on their way to the service hosts. */
   private void restart(LiveInstance instance) {
     int serviceIndex = instance.position().serviceIndex();
-    instance.machine().programs().handedOver();
     instance.close();
     flows.leaderChanged(serviceIndex, 0);
     instances.replace(serviceIndex, factory.open(serviceIndex, new PortOutput(serviceIndex)));

@@ -83,7 +83,6 @@ final class ForeignLogTest implements InstanceOutput {
         loop.take().run();
       }
       machine.programs().pump();
-      machine.programs().handedOver();
     }
   }
 

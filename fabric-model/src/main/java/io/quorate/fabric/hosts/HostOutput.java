@@ -1,0 +1,47 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+
+/** The switch in which {@link ServiceHosts} runs. No method may call back. */
+public interface HostOutput {
+
+  /** What is dropped, or otherwise worth counting. */
+  enum Count {
+    MALFORMED_NOTE,
+    UNDELIVERABLE,
+    NOT_LOGGED,
+    LOG_DAMAGED,
+    BAD_REPLY,
+    UNFINISHED_REPLY,
+    UNASKED_REPLY,
+    WITHHELD_REPLY,
+    LATE_REPLY,
+    UNDECIDED_REPLY,
+    DIFFERING_REPLIES,
+    RETRY_ANSWERED,
+    RETRY_UNANSWERED
+  }
+
+  /** A monotonic clock. */
+  long nowNs();
+
+  /** Sends a note to the edge switch of the client with this address and port. */
+  void toEdge(Host client, long socket, long number, byte[] note);
+
+  /** Sends a note to the member with this node id. */
+  void toMember(int node, byte[] note);
+
+  void toClient(byte[] frame);
+
+  /** Sends a frame to a local service host; false if its port cannot take one now. */
+  boolean toHost(Host host, byte[] frame);
+
+  void noted(HostEvent event);
+
+  void count(Count what);
+
+  /** One of {@link ServiceHosts#registers} numbers that outlast the process, initially 0. */
+  long register(int index);
+
+  void setRegister(int index, long value);
+}

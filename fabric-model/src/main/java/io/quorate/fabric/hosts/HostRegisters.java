@@ -1,0 +1,43 @@
+package io.quorate.fabric.hosts;
+
+/** What a switch must still know of one local host after its own restart. */
+@SuppressWarnings("EnumOrdinal") // The layout of the registers.
+final class HostRegisters {
+
+  enum Field {
+    /** A {@code HostSupervisor.Phase}. */
+    PHASE,
+    /** Counts the times that the host's state was found wrong. */
+    EPOCH,
+    /** The server's socket, as a look names it. */
+    SOCKET,
+    /** What a look's count of datagrams exceeds the number of the last request that was read by. */
+    SURPLUS,
+    /** The offset of the next entry to send, and the number of the last request before it. */
+    SENT,
+    SENT_NUMBER,
+    /** The same for the first entry that the server is not known to have read. */
+    READ,
+    READ_NUMBER,
+    /** Replies to the requests below this offset are withheld. */
+    COUNTS_FROM
+  }
+
+  static final int COUNT = Field.values().length;
+
+  private final HostOutput output;
+  private final int first;
+
+  HostRegisters(HostOutput output, int first) {
+    this.output = output;
+    this.first = first;
+  }
+
+  long get(Field field) {
+    return output.register(first + field.ordinal());
+  }
+
+  void set(Field field, long value) {
+    output.setRegister(first + field.ordinal(), value);
+  }
+}

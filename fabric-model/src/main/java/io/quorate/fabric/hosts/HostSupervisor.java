@@ -1,0 +1,409 @@
+package io.quorate.fabric.hosts;
+
+import static io.quorate.fabric.hosts.HostRegisters.Field.EPOCH;
+import static io.quorate.fabric.hosts.HostRegisters.Field.PHASE;
+import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.HostKeeper.Look;
+import io.quorate.fabric.hosts.HostStatus.State;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+
+/**
+ * Takes one local host through its life. An unmodified server cannot undo a request, so the only
+ * way back from a wrong state is an empty server, which is loaded and fed the log.
+ *
+ * <pre>
+ *   EMPTY ──► (load) ──► FED ──► WRONG ──► (restart) ──► EMPTY
+ * </pre>
+ */
+@SuppressWarnings("EnumOrdinal") // The phase is kept in a register.
+final class HostSupervisor {
+
+  private enum Phase {
+    /** The server, once it listens, has had no request. */
+    EMPTY,
+    FED,
+    /** The server's state is wrong or unknown. */
+    WRONG
+  }
+
+  /** The time between looks while nothing is in doubt. */
+  static final long LOOK_NS = 50 * Site.MS;
+
+  private static final long LOOK_MIN_NS = Site.MS / 4;
+
+  /** A server that has ended gets this long to be restarted by its own service manager. */
+  private static final long RESTART_NS = 1_000 * Site.MS;
+
+  /** The longest that a server may take to listen, and the longest pause between failed tries. */
+  private static final long LONG_NS = 30_000 * Site.MS;
+
+  final HostFeed feed;
+  private final Site site;
+  private final Host host;
+  private final HostKeeper keeper;
+  private final HostRegisters registers;
+  private final PacketLog log;
+  private final SavedStates states;
+
+  /** The keeper's answers, which wait for {@link #pump}. */
+  private final ArrayDeque<Runnable> answers = new ArrayDeque<>();
+
+  private final Runnable wake;
+  private Phase phase;
+  private long phaseNs;
+
+  /** True from a call to the keeper until its answer has been handled. */
+  private boolean isBusy;
+
+  private boolean isSaving;
+  private boolean isLoading;
+
+  /** The latest look, and when it was asked for. */
+  private Look seen = new Look(-1, false, -1);
+
+  private long seenNs = Long.MIN_VALUE / 2;
+
+  /** No restart, load or save is tried before this time; the pause doubles with each setback. */
+  private long notBeforeNs = Long.MIN_VALUE;
+
+  private long pauseNs;
+  private long setbackNs;
+
+  /** Why the host does not count; empty if it does. */
+  private String reason = "";
+
+  /** While it is silent, the last request that it had read; otherwise -1. */
+  private long silentAt = -1;
+
+  private String lastFailure = "";
+
+  HostSupervisor(
+      Site site,
+      Host host,
+      HostFeed feed,
+      HostRegisters registers,
+      PacketLog log,
+      SavedStates states,
+      Runnable wake) {
+    this.site = site;
+    this.host = host;
+    this.feed = feed;
+    this.keeper = site.setup.keeper();
+    this.registers = registers;
+    this.log = log;
+    this.states = states;
+    this.wake = wake;
+    this.phase = Phase.values()[(int) registers.get(PHASE)];
+    this.phaseNs = site.nowNs();
+    if (phase == Phase.WRONG || (phase == Phase.FED && !feed.resume())) {
+      enter(Phase.WRONG);
+      reason = "its state was wrong or unknown when its switch started";
+    }
+  }
+
+  Host host() {
+    return host;
+  }
+
+  boolean isFed() {
+    return phase == Phase.FED;
+  }
+
+  /** True while it reads or writes one of the saved states. */
+  boolean usesStates() {
+    return isSaving || isLoading;
+  }
+
+  private void enter(Phase next) {
+    phase = next;
+    phaseNs = site.nowNs();
+    silentAt = -1;
+    registers.set(PHASE, next.ordinal());
+  }
+
+  /** Does what is due, and returns when to call again. */
+  long pump(boolean maySave) {
+    for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
+      isBusy = false;
+      answer.run();
+    }
+    long dueNs = phase == Phase.FED ? feed(maySave) : Long.MAX_VALUE;
+    if (phase != Phase.FED && keeper.canSave() && states.origin() == null) {
+      dueNs = states.search();
+    }
+    if (!isBusy && site.nowNs() >= lookNs()) {
+      long askedNs = site.nowNs();
+      keeper.look(host, answer(look -> looked(look, askedNs)));
+    }
+    return isBusy ? dueNs : Math.min(dueNs, lookNs());
+  }
+
+  /** Looks follow each other quickly when a doubt is new, and ever more slowly while it lasts. */
+  private long lookNs() {
+    long doubtNs = phase == Phase.FED ? feed.doubtNs() : phaseNs;
+    long soonNs =
+        doubtNs > seenNs ? doubtNs : seenNs + Math.max(LOOK_MIN_NS, (seenNs - doubtNs) / 2);
+    return Math.min(soonNs, seenNs + LOOK_NS);
+  }
+
+  private <T> Consumer<T> answer(Consumer<T> handler) {
+    isBusy = true;
+    return result -> {
+      answers.add(() -> handler.accept(result));
+      wake.run();
+    };
+  }
+
+  // ---------------------------------------------------------------- while it is fed
+
+  private long feed(boolean maySave) {
+    if (feed.sent() < log.start()) {
+      spoil(Kind.MISSED, "fell behind by more than the packet log holds");
+      return Long.MAX_VALUE;
+    }
+    isSaving |= maySave && isSaveDue();
+    if (isSaving && feed.isIdle() && !isBusy) {
+      save();
+    }
+    long dueNs = isSaving && !feed.isPortFull() ? Long.MAX_VALUE : feed.send();
+    if (feed.isCutOff()) {
+      fallSilent("cannot be sent anything: its port is down or full, or has no flow");
+    } else if (silentAt >= 0 && feed.read() > silentAt) {
+      silentAt = -1;
+    }
+    if (!reason.isEmpty() && silentAt < 0 && feed.isInStep()) {
+      reason = "";
+      lastFailure = "";
+      site.note(
+          Kind.BACK, host.name(), host.name() + " is in step again after request " + feed.read());
+    }
+    return dueNs;
+  }
+
+  private boolean isSaveDue() {
+    return keeper.canSave()
+        && silentAt < 0
+        && site.nowNs() >= notBeforeNs
+        && states.isDue(feed.sent());
+  }
+
+  private void fallSilent(String why) {
+    if (silentAt < 0 && reason.isEmpty()) {
+      site.note(Kind.SILENT, host.name(), host.name() + " " + why);
+    }
+    if (silentAt < 0) {
+      silentAt = feed.read();
+      reason = why;
+    }
+    isSaving &= isBusy;
+  }
+
+  /** The server's state is wrong; nothing more is sent to it, and nothing more of it counts. */
+  void spoil(Kind kind, String why) {
+    if (phase != Phase.FED) {
+      return;
+    }
+    site.note(kind, host.name(), host.name() + " " + why);
+    site.toAllEdges(new Note.Withdrawn(feed.voter()));
+    enter(Phase.WRONG);
+    registers.set(EPOCH, registers.get(EPOCH) + 1);
+    feed.forget();
+    reason = why;
+    isSaving &= isBusy;
+    if (kind == Kind.CONTRADICTED) {
+      pause(); // A server that differs by its nature would be restarted without end.
+    }
+  }
+
+  private void pause() {
+    boolean isFirst = pauseNs == 0 || site.nowNs() - setbackNs > 4 * LONG_NS;
+    pauseNs = isFirst ? site.patienceNs : Math.min(LONG_NS, 2 * pauseNs);
+    setbackNs = site.nowNs();
+    notBeforeNs = setbackNs + pauseNs;
+  }
+
+  // ---------------------------------------------------------------- looks
+
+  private void looked(Look look, long askedNs) {
+    boolean isSame = look.socket() == registers.get(SOCKET);
+    if (phase == Phase.FED && !isSame) {
+      spoil(
+          Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
+    }
+    boolean isCurrent = askedNs >= phaseNs;
+    switch (phase) {
+      case FED -> check(feed.looked(look, askedNs));
+      case EMPTY -> {
+        if (isCurrent) {
+          start(look);
+        }
+      }
+      case WRONG -> replace(look);
+    }
+    seen = look;
+    seenNs = askedNs;
+  }
+
+  private void check(HostFeed.Finding finding) {
+    switch (finding) {
+      case NOTHING -> {}
+      case STALLED ->
+          fallSilent("does not read its socket, where " + feed.firstUnread() + " waits");
+      case UNREACHED -> fallSilent("has not received request " + (feed.read() + 1));
+      case GAP ->
+          spoil(Kind.MISSED, "has missed or repeated " + feed.firstUnread() + " or a later one");
+    }
+  }
+
+  /** Waits for a new server that has had no request, and starts one where that is possible. */
+  private void replace(Look look) {
+    long nowNs = site.nowNs();
+    if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
+      boolean isUnread = look.received() == seen.received() && !look.hasQueue();
+      if (seenNs < feed.quietNs() && isUnread && nowNs < feed.quietNs()) {
+        return;
+      }
+      if (isUnread || seenNs >= feed.quietNs()) {
+        enter(Phase.EMPTY);
+        return;
+      }
+      registers.set(SOCKET, look.socket());
+    }
+    boolean isDown = look.socket() == 0;
+    if (isDown ? nowNs - phaseNs >= RESTART_NS : states.origin() != null) {
+      restart();
+    }
+  }
+
+  private void restart() {
+    if (keeper.canRestart() && site.nowNs() >= Math.max(notBeforeNs, feed.quietNs())) {
+      keeper.restart(
+          host, answer(failure -> after("restarted", failure, () -> enter(Phase.EMPTY))));
+    }
+  }
+
+  private void start(Look look) {
+    SavedStates.State origin = states.origin();
+    if (look.socket() == 0 && site.nowNs() - phaseNs >= LONG_NS) {
+      restart();
+    }
+    if (look.socket() == 0 || origin == null) {
+      return;
+    }
+    registers.set(SOCKET, look.socket());
+    if (origin.offset() == 0) {
+      begin(origin, look);
+      return;
+    }
+    enter(Phase.WRONG); // Until the load has succeeded.
+    isLoading = true;
+    keeper.load(host, origin.file(), answer(failure -> loaded(origin, failure)));
+  }
+
+  private void loaded(SavedStates.State origin, String failure) {
+    isLoading = false;
+    after(
+        "loaded", failure, () -> keeper.look(host, answer(look -> beginIfUnchanged(origin, look))));
+  }
+
+  /** A server that has restarted since the load began would be empty. */
+  private void beginIfUnchanged(SavedStates.State origin, Look look) {
+    if (look.socket() == registers.get(SOCKET)) {
+      begin(origin, look);
+    } else if (look.socket() != 0) {
+      registers.set(SOCKET, look.socket());
+      after("loaded", "its server restarted meanwhile", () -> {});
+    }
+  }
+
+  private void begin(SavedStates.State origin, Look look) {
+    feed.begin(origin, look.received());
+    enter(Phase.FED);
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  private void save() {
+    SavedStates.State state = new SavedStates.State(feed.sent(), registers.get(SENT_NUMBER));
+    site.setup.files().delete(SavedStates.SAVING);
+    keeper.save(
+        host,
+        SavedStates.SAVING,
+        answer(
+            failure -> {
+              isSaving = failure.isEmpty();
+              after("saved", failure, () -> keeper.look(host, answer(look -> saved(state, look))));
+            }));
+  }
+
+  /** The state is good only if it is still the same server's. */
+  private void saved(SavedStates.State state, Look look) {
+    isSaving = false;
+    if (phase == Phase.FED && look.socket() == registers.get(SOCKET)) {
+      feed.ignoreTrafficSoFar(look);
+      states.saved(state);
+      site.note(
+          Kind.SAVED, host.name(), host.name() + " was saved after request " + state.requests());
+    }
+  }
+
+  private void after(String done, String failure, Runnable next) {
+    if (failure.isEmpty()) {
+      next.run();
+      return;
+    }
+    pause();
+    if (!failure.equals(lastFailure)) {
+      lastFailure = failure;
+      site.note(Kind.NEEDS_HELP, host.name(), host.name() + " cannot be " + done + ": " + failure);
+    }
+  }
+
+  /**
+   * The operator's command: restarts the server or, if that is the user's job, takes it for empty.
+   */
+  void resync() {
+    spoil(Kind.MISSED, "is fed anew on request");
+    notBeforeNs = Long.MIN_VALUE;
+    if (!keeper.canRestart() && !isLoading) {
+      enter(Phase.EMPTY);
+    }
+  }
+
+  HostStatus status(boolean isServed, boolean hasGap) {
+    long read = phase == Phase.FED ? feed.read() : 0;
+    long behind = Math.max(0, log.requests() - read);
+    State state = isServed ? state(hasGap) : State.NOT_SERVED;
+    String why =
+        switch (state) {
+          case IN_STEP -> "";
+          case NOT_SERVED -> "its switch is not a learner";
+          case DOWN -> "no server listens on port " + site.fabric.service().udpPort();
+          case GIVEN_UP ->
+              "the packet log no longer reaches back to its first request, and no state is saved";
+          case OUT_OF_STEP -> reason + (keeper.canRestart() ? "" : "; restart its server, empty");
+          case SILENT -> reason;
+          case CATCHING_UP -> hasGap ? "its switch lacks packets" : reason;
+        };
+    return new HostStatus(host.name(), state, read, behind, why);
+  }
+
+  private State state(boolean hasGap) {
+    if (phase == Phase.FED) {
+      boolean isBehind = hasGap || !feed.isInStep();
+      return silentAt >= 0 ? State.SILENT : isBehind ? State.CATCHING_UP : State.IN_STEP;
+    }
+    if (seen.socket() == 0) {
+      return State.DOWN;
+    }
+    if (states.origin() == null && (!keeper.canSave() || states.isSearchLong())) {
+      return State.GIVEN_UP;
+    }
+    return phase == Phase.WRONG && !isLoading ? State.OUT_OF_STEP : State.CATCHING_UP;
+  }
+}

@@ -1,0 +1,94 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.HostOutput.Count;
+import java.util.Arrays;
+
+/**
+ * Fills the gaps of a member's packet log from the others' logs, and serves theirs. All logs hold
+ * the same bytes at the same offsets, so this is a plain copy.
+ */
+final class LogRepair {
+
+  private static final byte[] NOTHING = {};
+
+  private final Site site;
+  private final OrderedPackets packets;
+  private final PacketLog log;
+  private final Peers peers;
+
+  /** The beginning of an entry, which belongs at {@link #partialAt}. */
+  private byte[] partial = NOTHING;
+
+  private long partialAt;
+
+  LogRepair(Site site, OrderedPackets packets) {
+    this.site = site;
+    this.packets = packets;
+    this.log = packets.log;
+    this.peers = new Peers(site);
+  }
+
+  /** Returns when to call again. */
+  long pump() {
+    return packets.hasGap() ? peers.insist(new Note.LogWanted(wanted())) : Long.MAX_VALUE;
+  }
+
+  private long wanted() {
+    if (partialAt != log.end()) {
+      partialAt = log.end();
+      partial = NOTHING;
+    }
+    return partialAt + partial.length;
+  }
+
+  void serve(int node, Note.LogWanted wanted) {
+    long from = Math.max(wanted.from(), log.start());
+    for (int left = Peers.BURST; left > 0 && from < log.end(); left--) {
+      byte[] bytes = log.bytes(from, site.noteBytesMax - Note.HEADER_BYTES);
+      boolean isLast = left == 1 || from + bytes.length == log.end();
+      site.output.toMember(
+          node, new Note.LogPart(from, from == log.start(), isLast, bytes).encode());
+      from += bytes.length;
+    }
+  }
+
+  void take(int node, Note.LogPart part) {
+    if (!packets.hasGap()) {
+      return;
+    }
+    if (part.isOldest() && part.from() > wanted()) {
+      packets.beginAt(part.from());
+    }
+    long known = wanted() - part.from();
+    if (known < 0 || known >= part.bytes().length) {
+      return;
+    }
+    int before = partial.length;
+    partial = Arrays.copyOf(partial, before + part.bytes().length - (int) known);
+    System.arraycopy(part.bytes(), (int) known, partial, before, partial.length - before);
+    if (addWholeEntries() && part.isLast() && packets.hasGap()) {
+      peers.ask(node, new Note.LogWanted(wanted()));
+    }
+  }
+
+  /** False if an entry is damaged or does not follow the last, or the disk is full. */
+  private boolean addWholeEntries() {
+    while (partial.length >= Integer.BYTES) {
+      int length = LogEntry.statedLength(partial, 0);
+      if (length > partial.length && length <= LogEntry.BYTES_MAX) {
+        break;
+      }
+      LogEntry entry = LogEntry.decode(partial, 0);
+      boolean isFirst = log.isEmpty() && log.end() > 0;
+      boolean follows = entry != null && (isFirst || entry.position().equals(log.next()));
+      if (entry == null || !follows || !packets.add(entry)) {
+        site.output.count(follows ? Count.NOT_LOGGED : Count.MALFORMED_NOTE);
+        partial = NOTHING;
+        return false;
+      }
+      partial = Arrays.copyOfRange(partial, length, partial.length);
+      partialAt = log.end();
+    }
+    return true;
+  }
+}

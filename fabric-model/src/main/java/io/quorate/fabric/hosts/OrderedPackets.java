@@ -1,0 +1,123 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.LogEntry.Kind;
+import io.quorate.fabric.hosts.LogEntry.Position;
+
+/**
+ * Makes a member's deliveries a log without gaps.
+ *
+ * <p>A replica that goes on from a snapshot skips slots. What it delivers then waits in a second
+ * log, until {@link LogRepair} has filled the gap. That log is on disk too, because this member may
+ * be the only one that ever delivers those slots. Say S2 skips from slot 10 to 50, and S1 skips
+ * from 60 to 90: S2 copies 10 to 49 from S1 and adds its own 50 to 89, which S1 then copies.
+ */
+final class OrderedPackets {
+
+  /** Entries that one call moves, so that a long backlog does not hold up the replica. */
+  private static final int MERGED_MAX = 1 << 10;
+
+  final PacketLog log;
+  private final PacketLog ahead;
+  private final HostSetup setup;
+  private final HostOutput output;
+  private RecentRequests recent;
+
+  /** The offset of the first entry ahead that the log may lack. */
+  private long merged;
+
+  /** Everything before this position is known to be chosen. */
+  private Position chosen;
+
+  OrderedPackets(HostSetup setup, HostOutput output) {
+    this.setup = setup;
+    this.output = output;
+    this.log = new PacketLog(setup.files(), PacketLog.MAIN, setup.logBytes());
+    long aheadBytes = Math.max(setup.logBytes(), HostSetup.LOG_BYTES_MIN);
+    this.ahead = new PacketLog(setup.files(), PacketLog.AHEAD, aheadBytes);
+    this.recent = new RecentRequests(log, setup);
+    this.chosen = ahead.next();
+  }
+
+  /** How far back in the log the original of a retry may lie. */
+  long retryReachBytes() {
+    return recent.reachBytes;
+  }
+
+  /**
+   * Takes a delivery, which may be a repeated one; {@code value} is empty unless it was executed.
+   */
+  void delivered(Position position, boolean isLast, byte[] value) {
+    LogEntry entry = new LogEntry(position, isLast, Kind.PIECE, 0, 0, value);
+    reached(entry.next());
+    boolean isKnown = position.isBefore(log.next()) || position.isBefore(ahead.next());
+    if (!isKnown && !follow(entry) && !ahead.append(entry)) {
+      output.count(Count.NOT_LOGGED);
+    }
+  }
+
+  void reached(Position position) {
+    chosen = chosen.isBefore(position) ? position : chosen;
+  }
+
+  boolean hasGap() {
+    return log.next().isBefore(chosen);
+  }
+
+  private boolean follow(LogEntry value) {
+    if (!value.position().equals(log.next()) || !recent.canDecide()) {
+      return false;
+    }
+    LogEntry entry = recent.decide(value);
+    if (entry.kind() == Kind.NOTHING && value.packet().length > 0) {
+      output.count(Count.UNDELIVERABLE);
+    }
+    return !log.isDamaged() && add(entry);
+  }
+
+  /** Appends an entry that this or another member has derived; false if the disk has no room. */
+  boolean add(LogEntry entry) {
+    long offset = log.end();
+    boolean hasRoom = log.append(entry);
+    if (hasRoom) {
+      recent.remember(offset, entry);
+    }
+    return hasRoom;
+  }
+
+  /** Begins the log anew at this offset, with entries from another member. */
+  void beginAt(long offset) {
+    reached(log.next());
+    log.clear(offset);
+    recent = new RecentRequests(log, setup);
+    merged = 0;
+  }
+
+  /** Moves entries whose turn has come to the log; true if more are ready. */
+  boolean merge() {
+    if (log.isDamaged()) {
+      output.count(Count.LOG_DAMAGED);
+      beginAt(0);
+    }
+    if (ahead.end() == 0) {
+      return false;
+    }
+    merged = Math.max(merged, ahead.start());
+    for (int moved = 0; moved < MERGED_MAX; moved++) {
+      LogEntry entry = ahead.entryAt(merged);
+      if (entry == null) {
+        if (ahead.isDamaged()) {
+          output.count(Count.LOG_DAMAGED);
+        }
+        ahead.clear(0);
+        merged = 0;
+        return false;
+      }
+      if (!entry.position().isBefore(log.next()) && !follow(entry)) {
+        return false;
+      }
+      merged += entry.length();
+    }
+    return true;
+  }
+}

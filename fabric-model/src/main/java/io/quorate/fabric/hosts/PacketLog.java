@@ -1,0 +1,204 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.LogEntry.Position;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Entries in a row of files, each named after the offset of its first entry. Offsets count from the
+ * first entry that the group has ever had. The oldest file is deleted when the log is full.
+ */
+final class PacketLog {
+
+  /** The beginnings of the file names of a member's two logs; see {@link OrderedPackets}. */
+  static final String MAIN = "log1-";
+
+  static final String AHEAD = "ahead1-";
+
+  private static final int FILES_LEAST = 8;
+  private static final int FILE_BYTES_MAX = 4 << 20;
+
+  /** Enough of the newest entries that hosts which keep up cause no reads. */
+  private static final int CACHED = 128;
+
+  private final HostFiles files;
+  private final String prefix;
+  private final long bytesMax;
+  private final long fileBytes;
+
+  /** The offsets at which the files begin. */
+  private final TreeSet<Long> starts = new TreeSet<>();
+
+  private final long[] cachedOffsets = new long[CACHED];
+  private final @Nullable LogEntry[] cached = new LogEntry[CACHED];
+  private int newest;
+
+  private String lastFile = "";
+  private long end;
+  private @Nullable LogEntry last;
+  private boolean isDamaged;
+
+  /** Opens the log, and cuts off what a killed process has left of its last entry. */
+  PacketLog(HostFiles files, String prefix, long bytesMax) {
+    this.files = files;
+    this.prefix = prefix;
+    this.bytesMax = bytesMax;
+    this.fileBytes = Math.min(FILE_BYTES_MAX, bytesMax / FILES_LEAST);
+    Pattern own = Pattern.compile(Pattern.quote(prefix) + "[0-7][0-9a-f]{15}");
+    files.names().stream()
+        .filter(own.asMatchPredicate())
+        .forEach(
+            name -> starts.add(HexFormat.fromHexDigitsToLong(name.substring(prefix.length()))));
+    dropFrom(Long.MAX_VALUE);
+  }
+
+  /** Keeps the whole entries of the slots below this one. */
+  void dropFrom(long slot) {
+    last = null;
+    end = 0;
+    Arrays.fill(cached, null);
+    while (last == null && !starts.isEmpty()) {
+      long start = starts.last();
+      lastFile = name(start);
+      long kept =
+          scanFile(
+              start,
+              (_, entry) -> {
+                boolean stays = entry.position().slot() < slot;
+                last = stays ? entry : last;
+                return stays;
+              });
+      if (last == null) {
+        files.delete(name(starts.removeLast()));
+      } else {
+        files.truncate(lastFile, kept - start);
+        end = kept;
+      }
+    }
+  }
+
+  private String name(long start) {
+    return prefix + HexFormat.of().toHexDigits(start);
+  }
+
+  /** The offset of the oldest entry. */
+  long start() {
+    return starts.isEmpty() ? end : starts.first();
+  }
+
+  boolean isEmpty() {
+    return starts.isEmpty();
+  }
+
+  long end() {
+    return end;
+  }
+
+  /** The position that follows the last entry. */
+  Position next() {
+    return last == null ? Position.FIRST : last.next();
+  }
+
+  /** The number of the last request. */
+  long requests() {
+    return last == null ? 0 : last.number();
+  }
+
+  /** True once an entry that was written whole could not be read. */
+  boolean isDamaged() {
+    return isDamaged;
+  }
+
+  /** False if the disk has no room. */
+  boolean append(LogEntry entry) {
+    boolean begins = starts.isEmpty() || end - starts.last() >= fileBytes;
+    String file = begins ? name(end) : lastFile;
+    if (!files.append(file, entry.encode())) {
+      return false;
+    }
+    newest = (newest + 1) % CACHED;
+    cachedOffsets[newest] = end;
+    cached[newest] = entry;
+    if (begins) {
+      lastFile = file;
+      starts.add(end);
+      while (end + fileBytes - start() > bytesMax && holdsHalfWithoutTheOldest()) {
+        files.delete(name(starts.removeFirst()));
+      }
+    }
+    end += entry.length();
+    last = entry;
+    return true;
+  }
+
+  private boolean holdsHalfWithoutTheOldest() {
+    Long second = starts.higher(start());
+    return second != null && end - second >= bytesMax / 2;
+  }
+
+  /** Deletes all entries; the next one gets this offset. */
+  void clear(long nextOffset) {
+    while (!starts.isEmpty()) {
+      files.delete(name(starts.removeFirst()));
+    }
+    dropFrom(0);
+    isDamaged = false;
+    end = nextOffset;
+  }
+
+  /** The entry that begins at this offset; null if the log does not have it. */
+  @Nullable LogEntry entryAt(long offset) {
+    LogEntry entry = peek(offset);
+    isDamaged |= entry == null && offset >= start() && offset < end;
+    return entry;
+  }
+
+  /** As {@link #entryAt}, for an offset at which no entry may begin. */
+  @Nullable LogEntry peek(long offset) {
+    if (offset < start() || offset >= end) {
+      return null;
+    }
+    for (int at = newest, left = CACHED; left > 0; at = (at + CACHED - 1) % CACHED, left--) {
+      if (cached[at] == null || cachedOffsets[at] < offset) {
+        break;
+      } else if (cachedOffsets[at] == offset) {
+        return cached[at];
+      }
+    }
+    int length = LogEntry.statedLength(bytes(offset, Integer.BYTES), 0);
+    return LogEntry.decode(bytes(offset, Math.clamp(length, 0, LogEntry.BYTES_MAX)), 0);
+  }
+
+  /** Encoded entries from any offset in the log on, at most to the end of one file. */
+  byte[] bytes(long from, int most) {
+    long start = Objects.requireNonNull(starts.floor(from));
+    return files.read(name(start), from - start, most);
+  }
+
+  /** Visits all entries from an offset on, and perhaps some before it. */
+  void scan(long from, BiPredicate<Long, LogEntry> visitor) {
+    long first = Objects.requireNonNullElse(starts.floor(from), start());
+    for (long start : List.copyOf(starts.tailSet(first))) {
+      isDamaged |=
+          scanFile(start, visitor) != Objects.requireNonNullElse(starts.higher(start), end);
+    }
+  }
+
+  /** Returns the offset of the first entry that is damaged, or that the visitor refuses. */
+  private long scanFile(long start, BiPredicate<Long, LogEntry> visitor) {
+    byte[] bytes = files.read(name(start), 0, FILE_BYTES_MAX + LogEntry.BYTES_MAX);
+    int at = 0;
+    for (LogEntry entry = LogEntry.decode(bytes, at);
+        entry != null && visitor.test(start + at, entry);
+        entry = LogEntry.decode(bytes, at)) {
+      at += entry.length();
+    }
+    return start + at;
+  }
+}

@@ -1,0 +1,29 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
+import java.util.Arrays;
+
+/** Finds the client's or host's own bytes in a Paxos value, for observers and timelines. */
+public final class Payloads {
+
+  private Payloads() {}
+
+  /**
+   * The UDP payload of a request or of a vote's reply. Of one that travels in parts, the first part
+   * gives the beginning. Empty for any other value.
+   */
+  public static byte[] of(byte[] value) {
+    if (Request.isDatagram(value)) {
+      return Udp.payload(value, Udp.at(value, 0));
+    }
+    RequestPiece piece = RequestPiece.read(value);
+    if (piece != null && piece.index() == 0) {
+      int at = Math.min(piece.bytes().length, Ipv4.headerBytes(piece.bytes(), 0) + Udp.BYTES);
+      return Arrays.copyOfRange(piece.bytes(), at, piece.bytes().length);
+    }
+    return Note.decode(value, Integer.MAX_VALUE) instanceof Note.Vote vote && vote.from() == 0
+        ? vote.bytes()
+        : new byte[0];
+  }
+}

@@ -1,0 +1,45 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.PaxosGroup;
+
+/** Asks another member for something long, a burst at a time, and the next one if it is silent. */
+final class Peers {
+
+  /** The parts that a member sends for one request; links' queues hold as many. */
+  static final int BURST = 32;
+
+  private final Site site;
+  private final int members;
+  private final long retryNs;
+  private int peer;
+  private long dueNs = Long.MIN_VALUE;
+
+  Peers(Site site) {
+    PaxosGroup group = site.fabric.group();
+    this.site = site;
+    this.members = group.members().size();
+    this.retryNs = group.retransmitTicks() * group.tickNs();
+    this.peer = site.node;
+  }
+
+  /** Turns to the next member if the last has had its time; returns when to call again. */
+  long insist(Note request) {
+    if (members == 1) {
+      return Long.MAX_VALUE;
+    }
+    if (site.nowNs() >= dueNs) {
+      do {
+        peer = peer % members + 1;
+      } while (peer == site.node);
+      ask(peer, request);
+    }
+    return dueNs;
+  }
+
+  /** Asks a member that has just been of use for more. */
+  void ask(int node, Note request) {
+    peer = node;
+    dueNs = site.nowNs() + retryNs;
+    site.output.toMember(node, request.encode());
+  }
+}

@@ -1,0 +1,196 @@
+package io.quorate.fabric.hosts;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the request that a host's datagram answers. A request may get no datagram, one or several,
+ * and a client may have many requests open on one socket.
+ *
+ * <p>Most protocols begin a reply with the id of its request. So a datagram belongs to the request
+ * of its socket with which it shares the longest beginning, or the id that the user has named.
+ * Where that would not tell two requests apart, the second is {@linkplain #holdsBackUntil held
+ * back} until the first is done with. The match then does not depend on the host's speed, and all
+ * hosts vote on the same request.
+ */
+final class ReplyMatcher {
+
+  /** A shorter common beginning is taken for chance. */
+  private static final int ECHO_BYTES_MIN = 2;
+
+  /** The likeness of a request and a reply that have the same id. */
+  private static final int SAME_ID = Integer.MAX_VALUE;
+
+  private static final int TRUST_MAX = 8;
+  private static final int REMEMBERED_MAX = 256;
+
+  /** The time that a server gets for its next datagram, or for a first that it may never send. */
+  private static final long LINGER_NS = 5 * Site.MS;
+
+  /** A request that the host was sent. */
+  static final class Sent {
+    final Request request;
+    final long sentNs;
+
+    /** True once the server is known to have read it, which was at {@link #activeNs} or before. */
+    boolean isRead;
+
+    /** When it was last known to be read, or got its latest datagram. */
+    long activeNs;
+
+    int datagrams;
+
+    Sent(Request request, long sentNs) {
+      this.request = request;
+      this.sentNs = sentNs;
+    }
+  }
+
+  private final Site site;
+  private final @Nullable RequestId requestId;
+
+  /** Those after {@link #answered}, oldest first. */
+  private final ArrayDeque<Sent> open = new ArrayDeque<>();
+
+  /** Those that the server has passed over; it may answer out of order. Newest first. */
+  private final ArrayDeque<Sent> skipped = new ArrayDeque<>();
+
+  private @Nullable Sent answered;
+
+  /** Above 0 if most recent replies were like their requests, and then by {@link #echoBytes}. */
+  private int trust = 1;
+
+  private int echoBytes;
+  private boolean hasLongReplies;
+
+  /** How often a request was seen to get no reply, up to a few. */
+  private int unanswered;
+
+  ReplyMatcher(Site site) {
+    this.site = site;
+    this.requestId = site.setup.requestId();
+    this.echoBytes = requestId == null ? ECHO_BYTES_MIN : SAME_ID;
+  }
+
+  void add(Sent sent) {
+    if (!open.isEmpty() && areAlike(open.getLast().request, sent.request)) {
+      unanswered = Math.min(unanswered + 1, TRUST_MAX);
+    }
+    open.add(sent);
+    if (open.size() > REMEMBERED_MAX) {
+      open.remove();
+    }
+  }
+
+  /** Forgets the requests from this offset on, which the server does not have. */
+  void forgetFrom(long offset) {
+    open.removeIf(each -> each.request.offset() >= offset);
+    skipped.removeIf(each -> each.request.offset() >= offset);
+    answered = answered != null && answered.request.offset() >= offset ? null : answered;
+  }
+
+  /** The time before which this request must not be sent; the longest if a look must come first. */
+  long holdsBackUntil(Request next) {
+    long untilNs = Long.MIN_VALUE;
+    for (Sent each : open) {
+      if (areAlike(each.request, next)) {
+        untilNs = Math.max(untilNs, doneNs(each));
+      }
+    }
+    boolean mayGoOn = hasLongReplies && answered != null && areAlike(answered.request, next);
+    return mayGoOn && answered != null ? Math.max(untilNs, doneNs(answered)) : untilNs;
+  }
+
+  /** The time at which the request at this offset has had all of its reply that it will get. */
+  long doneNs(long offset) {
+    for (Sent each : open) {
+      if (each.request.offset() == offset) {
+        return doneNs(each);
+      }
+    }
+    boolean mayGoOn = hasLongReplies && answered != null && answered.request.offset() == offset;
+    return mayGoOn && answered != null ? doneNs(answered) : Long.MIN_VALUE;
+  }
+
+  private long doneNs(Sent sent) {
+    if (!sent.isRead) {
+      return Long.MAX_VALUE;
+    }
+    // A server that seldom leaves a request unanswered is more likely to be slow.
+    return sent.activeNs + (sent.datagrams > 0 || unanswered > 2 ? LINGER_NS : site.patienceNs);
+  }
+
+  private boolean areAlike(Request one, Request other) {
+    return one.socket() == other.socket()
+        && (trust <= 0 || likeness(one.payload(), other.payload()) >= echoBytes);
+  }
+
+  private int likeness(byte[] one, byte[] other) {
+    if (requestId != null && requestId.isSame(one, other)) {
+      return SAME_ID;
+    }
+    int common = Arrays.mismatch(one, other);
+    common = common < 0 ? one.length : common;
+    return common < ECHO_BYTES_MIN ? 0 : common;
+  }
+
+  /** The request that a datagram to this socket answers, with the datagram counted; or null. */
+  @Nullable Sent match(long socket, byte[] payload) {
+    long nowNs = site.nowNs();
+    Sent best = null;
+    for (Sent each : open) {
+      if (doneNs(each) > nowNs) {
+        best = better(best, each, socket, payload);
+      }
+    }
+    // Of those whose time is over, the server is likeliest to be busy with the last.
+    for (Sent each : open.reversed()) {
+      if (doneNs(each) <= nowNs) {
+        best = better(best, each, socket, payload);
+      }
+    }
+    best = answered == null ? best : better(best, answered, socket, payload);
+    for (Sent each : skipped) {
+      if (each.request.socket() == socket && likeness(each.request.payload(), payload) > 0) {
+        best = better(best, each, socket, payload);
+      }
+    }
+    if (best != null) {
+      learn(best, likeness(best.request.payload(), payload));
+      best.datagrams++;
+      best.isRead = true;
+      best.activeNs = nowNs;
+    }
+    return best;
+  }
+
+  /** The first of the two, unless the datagram is more like the second. */
+  private @Nullable Sent better(@Nullable Sent first, Sent second, long socket, byte[] payload) {
+    if (second.request.socket() != socket) {
+      return first;
+    }
+    return first == null
+            || (trust > 0
+                && likeness(second.request.payload(), payload)
+                    > likeness(first.request.payload(), payload))
+        ? second
+        : first;
+  }
+
+  private void learn(Sent matched, int likeness) {
+    trust = Math.clamp(trust + (likeness > 0 ? 1 : -1), -TRUST_MAX, TRUST_MAX);
+    echoBytes = likeness > 0 ? likeness : echoBytes;
+    hasLongReplies |= matched.datagrams > 0;
+    if (matched.datagrams == 0 && !skipped.remove(matched)) {
+      for (Sent first = open.remove(); first != matched; first = open.remove()) {
+        skipped.addFirst(first);
+        unanswered = Math.min(unanswered + 1, TRUST_MAX);
+      }
+      while (skipped.size() > REMEMBERED_MAX) {
+        skipped.removeLast();
+      }
+    }
+    answered = matched;
+  }
+}

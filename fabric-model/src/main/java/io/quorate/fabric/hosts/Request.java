@@ -1,0 +1,68 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.packet.Udp;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A client's datagram in the packet log.
+ *
+ * @param offset of its entry, by which all switches know it
+ * @param number counts the requests that hosts get, from 1; for people
+ * @param socket the client's address and port, as {@link #socket(int, int)} joins them
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record Request(long offset, long number, long socket, byte[] payload) {
+
+  private static final int PORT_BITS = 16;
+  private static final int EXCERPT_BYTES = 48;
+
+  /** Of an entry whose packet {@link #isDatagram}. */
+  static Request of(long offset, long number, byte[] packet) {
+    int udp = Udp.at(packet, 0);
+    long socket = socket(Ipv4.source(packet, 0), Udp.sourcePort(packet, udp));
+    return new Request(offset, number, socket, Udp.payload(packet, udp));
+  }
+
+  static boolean isDatagram(byte[] packet) {
+    int udp = Ipv4.isValid(packet, 0) ? Udp.at(packet, 0) : -1;
+    return udp >= 0
+        && !Ipv4.isFragment(packet, 0)
+        && Udp.length(packet, udp) >= Udp.BYTES
+        && Udp.length(packet, udp) <= Ipv4.end(packet, 0) - udp;
+  }
+
+  static long socket(int ipv4, int port) {
+    return Integer.toUnsignedLong(ipv4) << PORT_BITS | port;
+  }
+
+  static int address(long socket) {
+    return (int) (socket >>> PORT_BITS);
+  }
+
+  static int port(long socket) {
+    return (int) socket & 0xffff;
+  }
+
+  /** Names a request by what its votes tell. */
+  static String describe(long number, long socket) {
+    return "request %d of %s:%d"
+        .formatted(number, Ipv4Address.format(address(socket)), port(socket));
+  }
+
+  String describe() {
+    return describe(number, socket) + " " + excerpt(payload, 0);
+  }
+
+  /** Some bytes around an offset, in quotes and fit for a terminal. */
+  static String excerpt(byte[] payload, int around) {
+    int from = Math.clamp(around - EXCERPT_BYTES / 2, 0, payload.length);
+    int to = Math.min(payload.length, from + EXCERPT_BYTES);
+    String text = new String(payload, from, to - from, StandardCharsets.ISO_8859_1);
+    return (from > 0 ? "...'" : "'")
+        + Printable.visible(text)
+        + (to < payload.length ? "'..." : "'");
+  }
+}

@@ -1,0 +1,202 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Reassembly;
+import io.quorate.fabric.packet.Udp;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that one switch does between Paxos and the hosts of one service. A restart of the switch
+ * makes a new instance, which has only the registers and the files. Not thread-safe.
+ */
+public final class ServiceHosts {
+
+  private static final long PATIENCE_MIN_NS = 2 * HostSupervisor.LOOK_NS;
+
+  /** The register of an edge; those of the hosts follow it. */
+  private static final int ANSWERED = 0;
+
+  private final Site site;
+  private final ReplyVotes votes;
+
+  /** Null at a switch that is no member. */
+  private final @Nullable MemberHosts member;
+
+  private final Reassembly fragments = new Reassembly();
+  private long unfinished;
+  private long dueNs = Long.MIN_VALUE;
+
+  /**
+   * @param fabric with this service only
+   * @param noteBytesMax the longest value of a message
+   */
+  public ServiceHosts(
+      Fabric fabric, String switchName, HostSetup setup, int noteBytesMax, HostOutput output) {
+    this.site = new Site(fabric, switchName, setup, noteBytesMax, output);
+    this.votes = new ReplyVotes(site, ANSWERED);
+    this.member = site.node == 0 ? null : new MemberHosts(site, ANSWERED + 1, this::wake);
+  }
+
+  /** How many registers a switch needs for a service with so many hosts. */
+  public static int registers(int hosts) {
+    return ANSWERED + 1 + hosts * HostRegisters.COUNT;
+  }
+
+  /**
+   * How long switches wait for a packet to reach a host, or for a host's vote. It is enough for a
+   * look to find a restarted server first.
+   */
+  public static long patienceNs(PaxosGroup group) {
+    return Math.max(PATIENCE_MIN_NS, group.electionTicksMin() * group.tickNs());
+  }
+
+  /**
+   * Cuts the files of a member that is not running back to the slots below this one, for a group
+   * that is rebuilt from there. Hosts that have had more must be {@linkplain #distrust distrusted}.
+   */
+  public static void cutBack(HostFiles files, long slot) {
+    PacketLog log = new PacketLog(files, PacketLog.MAIN, HostSetup.LOG_BYTES_DEFAULT);
+    log.dropFrom(slot);
+    new PacketLog(files, PacketLog.AHEAD, HostSetup.LOG_BYTES_DEFAULT).dropFrom(slot);
+    SavedStates.dropAfter(files, log.end());
+  }
+
+  private void wake() {
+    dueNs = Long.MIN_VALUE;
+  }
+
+  /**
+   * Does what has become possible or due. Call it after the other methods, and at {@link #dueNs}.
+   */
+  public void pump() {
+    if (site.nowNs() >= dueNs) {
+      dueNs = Math.min(member == null ? Long.MAX_VALUE : member.pump(), votes.pump());
+    }
+  }
+
+  /** When to call {@link #pump}, which may be in the past. */
+  public long dueNs() {
+    return dueNs;
+  }
+
+  // ---------------------------------------------------------------- from the replica
+
+  /**
+   * Takes a delivery, which may be a repeated one; {@code value} is empty unless it was executed.
+   */
+  public void delivered(long slot, int index, boolean isLast, byte[] value) {
+    if (member != null) {
+      member.packets.delivered(new LogEntry.Position(slot, index), isLast, value);
+      wake();
+    }
+  }
+
+  /** The slots below this one are chosen, whether or not they were delivered here. */
+  public void reached(long slot) {
+    if (member != null) {
+      member.packets.reached(new LogEntry.Position(slot, 0));
+      wake();
+    }
+  }
+
+  /** Hosts are fed only while their switch is a learner. */
+  public void serve(boolean on) {
+    if (member != null) {
+      member.serve(on);
+      wake();
+    }
+  }
+
+  // ---------------------------------------------------------------- frames
+
+  /** Takes a frame that a local host has sent from the service's port, or as a fragment. */
+  public void fromHost(byte[] frame) {
+    int ip = Ipv4.at(frame);
+    if (member == null || ip < 0 || !Ipv4.checksumVerifies(frame, ip)) {
+      site.output.count(Count.BAD_REPLY);
+      return;
+    }
+    byte[] whole = Ipv4.isFragment(frame, ip) ? reassembled(frame, ip) : frame;
+    if (whole == null) {
+      return;
+    }
+    int udp = Udp.at(whole, ip);
+    if (udp < 0 || !Udp.isIntact(whole, ip, udp)) {
+      site.output.count(Count.BAD_REPLY);
+    } else if (Udp.sourcePort(whole, udp) == site.fabric.service().udpPort()) {
+      member.replied(whole, ip, udp);
+      wake();
+    } else if (ip == Ethernet.HEADER_BYTES && site.client(Ipv4.destination(whole, ip)) != null) {
+      // Flows cannot see the ports of fragments, so other traffic of the host comes here too.
+      site.fitted(whole, Ipv4.identification(whole, ip)).forEach(site.output::toClient);
+    } else {
+      site.output.count(Count.BAD_REPLY);
+    }
+  }
+
+  private byte @Nullable [] reassembled(byte[] fragment, int ip) {
+    byte[] whole = fragments.add(fragment, ip, site.nowNs());
+    for (; unfinished < fragments.dropped(); unfinished++) {
+      site.output.count(Count.UNFINISHED_REPLY);
+    }
+    return whole;
+  }
+
+  /**
+   * Takes a note from another switch, or from this one.
+   *
+   * @param node the sender; 0 if it is no member
+   * @param socket of a vote, the client's address and port
+   * @param number of a vote, that of its request
+   */
+  public void fromSwitch(int node, long socket, long number, byte[] bytes) {
+    wake();
+    Note note = Note.decode(bytes, site.hosts.size());
+    Host client = site.client(Request.address(socket));
+    if (note instanceof Note.Vote vote) {
+      // No checksum covers the Ethernet destination, so a damaged frame may be misrouted here.
+      if (client != null && client.attachedTo().equals(site.switchName)) {
+        votes.take(vote, socket, number);
+        return;
+      }
+    } else if (note instanceof Note.Withdrawn withdrawn) {
+      votes.take(withdrawn);
+      return;
+    } else if (note != null && member != null && member.take(node, note)) {
+      return;
+    }
+    site.output.count(Count.MALFORMED_NOTE);
+  }
+
+  // ---------------------------------------------------------------- for drivers and operators
+
+  /** True if a port has refused a packet for a host. */
+  public boolean isWaiting() {
+    return member != null && member.isWaiting();
+  }
+
+  /** The local hosts, in the fabric's order. */
+  public List<HostStatus> status() {
+    return member == null ? List.of() : member.status();
+  }
+
+  /** Feeds a local host anew from an empty server; false if there is no such host. */
+  public boolean resync(String host) {
+    wake();
+    return member != null && member.resync(host);
+  }
+
+  /** The local hosts have had packets that the group no longer knows of. */
+  public void distrust() {
+    if (member != null) {
+      member.distrust();
+      wake();
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.index.LongMap;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Ipv4;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What all parts of one switch's {@link ServiceHosts} share: the fabric, and ways to the others.
+ */
+final class Site {
+
+  static final long MS = 1_000_000;
+
+  final Fabric fabric;
+  final String switchName;
+  final HostSetup setup;
+  final HostOutput output;
+  final int noteBytesMax;
+
+  /** The service's hosts; notes name them by their index here. */
+  final List<Host> hosts;
+
+  /** 0 if the switch is no member. */
+  final int node;
+
+  /** How long a packet or a vote may be under way before it counts as lost. */
+  final long patienceNs;
+
+  private final LongMap<Host> clients = new LongMap<>();
+
+  /** A client of each edge switch, whose address leads a note there. */
+  private final Map<String, Host> edges = new LinkedHashMap<>();
+
+  Site(Fabric fabric, String switchName, HostSetup setup, int noteBytesMax, HostOutput output) {
+    this.fabric = fabric;
+    this.switchName = switchName;
+    this.setup = setup;
+    this.output = output;
+    this.noteBytesMax = noteBytesMax;
+    this.hosts = fabric.hosts().stream().filter(fabric::serves).toList();
+    this.node = fabric.group().node(switchName);
+    this.patienceNs = ServiceHosts.patienceNs(fabric.group());
+    for (Host host : fabric.hosts()) {
+      if (host.role() == Host.Role.CLIENT) {
+        clients.put(host.ipv4(), host);
+        edges.putIfAbsent(host.attachedTo(), host);
+      }
+    }
+  }
+
+  long nowNs() {
+    return output.nowNs();
+  }
+
+  @Nullable Host client(int ipv4) {
+    return clients.get(ipv4);
+  }
+
+  void toAllEdges(Note note) {
+    for (Host client : edges.values()) {
+      output.toEdge(client, Request.socket(client.ipv4(), 0), 0, note.encode());
+    }
+  }
+
+  void note(HostEvent.Kind kind, String host, String text) {
+    output.noted(new HostEvent(kind, host, text));
+  }
+
+  /** The frame itself if it fits the links, or else its fragments under this identification. */
+  List<byte[]> fitted(byte[] frame, long identification) {
+    if (frame.length - Ethernet.HEADER_BYTES <= fabric.mtuBytes()) {
+      return List.of(frame);
+    }
+    Ipv4.setIdentification(frame, Ethernet.HEADER_BYTES, (int) identification & 0xffff, false);
+    return Ipv4.fragments(frame, Ethernet.HEADER_BYTES, fabric.mtuBytes());
+  }
+}

@@ -1,0 +1,220 @@
+package io.quorate.fabric.switchprogram;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.HostOutput;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.ServiceHosts;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.paxos.Effect;
+import io.quorate.paxos.Value;
+import io.quorate.paxos.machine.Execution;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
+import io.quorate.paxos.wire.Decoded;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/** Runs {@link ServiceHosts} in a switch: its notes are REPLY messages. */
+final class LoggedHostSide extends HostSide implements HostOutput {
+
+  private static final byte[] NOTHING = {};
+
+  private final SwitchPrograms.Setup setup;
+  private final HostSetup hostSetup;
+  private final PaxosGroup group;
+  private final int node;
+  private final ProgramHost host;
+  private final ProgramCounters counters;
+  private final Registers registers;
+
+  /** Notes from this switch to itself, which need no frame. */
+  private final ArrayDeque<Value> own = new ArrayDeque<>();
+
+  private ServiceHosts hosts;
+  private boolean isServing = true;
+
+  LoggedHostSide(
+      SwitchPrograms.Setup setup,
+      HostSetup hostSetup,
+      ProgramHost host,
+      ProgramCounters counters,
+      Registers registers) {
+    super(setup.directory());
+    this.setup = setup;
+    this.hostSetup = hostSetup;
+    this.group = setup.directory().fabric().group();
+    this.node = group.node(setup.at().name());
+    this.host = host;
+    this.counters = counters;
+    this.registers = registers;
+    this.hosts = open();
+    if (registers.get(Registers.Places.GIVEN_UP) != 0) {
+      hosts.distrust();
+      registers.set(Registers.Places.GIVEN_UP, 0);
+    }
+  }
+
+  private ServiceHosts open() {
+    return new ServiceHosts(
+        setup.directory().fabric(), setup.at().name(), hostSetup, setup.valueBytesMax(), this);
+  }
+
+  /** Loses all that is not in a register or a file. */
+  void forget() {
+    own.clear();
+    hosts = open();
+    hosts.serve(isServing);
+  }
+
+  @Override
+  void delivered(Effect.Deliver delivery, boolean isNew) {
+    boolean isExecuted = delivery.outcome() == Execution.Outcome.EXECUTED;
+    byte[] value = isExecuted ? delivery.value().bytes() : NOTHING;
+    hosts.delivered(delivery.slot(), delivery.index(), delivery.last(), value);
+  }
+
+  @Override
+  void reached(long slot, boolean hasSkipped) {
+    hosts.reached(slot);
+  }
+
+  @Override
+  void serve(boolean on) {
+    isServing = on;
+    hosts.serve(on);
+  }
+
+  @Override
+  Verdict onReply(Frame frame) {
+    hosts.fromHost(frame.bytes());
+    return Verdict.STOP;
+  }
+
+  @Override
+  Verdict consolidate(Frame frame) {
+    if (!(PaxosFrame.read(frame.bytes()) instanceof Decoded.Frame read)) {
+      counters.count(Reason.MALFORMED_FRAME);
+    } else if (read.envelope().message() instanceof Message.Reply(Value note)
+        && read.envelope().group() == group.id()) {
+      hosts.fromSwitch(read.envelope().sender(), note.session(), note.sequence(), note.bytes());
+    } else {
+      counters.count(Reason.WRONG_PROGRAM);
+    }
+    return Verdict.STOP;
+  }
+
+  @Override
+  void pump() {
+    hosts.pump();
+    while (!own.isEmpty()) {
+      for (Value note = own.poll(); note != null; note = own.poll()) {
+        hosts.fromSwitch(node, note.session(), note.sequence(), note.bytes());
+      }
+      hosts.pump();
+    }
+  }
+
+  @Override
+  long dueNs() {
+    return hosts.dueNs();
+  }
+
+  @Override
+  boolean isWaiting() {
+    return hosts.isWaiting();
+  }
+
+  @Override
+  List<HostStatus> hosts() {
+    return hosts.status();
+  }
+
+  @Override
+  boolean resync(String name) {
+    return hosts.resync(name);
+  }
+
+  // ---------------------------------------------------------------- what the hosts' logic asks for
+
+  @Override
+  public long nowNs() {
+    return host.nowNs();
+  }
+
+  @Override
+  public void toEdge(Host client, long socket, long number, byte[] note) {
+    send(
+        client.attachedTo().equals(setup.at().name()),
+        client.mac(),
+        Value.of(socket, number, note));
+  }
+
+  @Override
+  public void toMember(int to, byte[] note) {
+    send(to == node, Addressing.ofNode(group.id(), to), Value.of(0, 0, note));
+  }
+
+  private void send(boolean isOwn, long mac, Value note) {
+    if (isOwn) {
+      own.add(note);
+      return;
+    }
+    long source =
+        node == 0
+            ? setup.directory().fabric().service().mac()
+            : Addressing.ofNode(group.id(), node);
+    host.relay(
+        PaxosFrame.of(mac, source, new Envelope(group.id(), node, 0, new Message.Reply(note))));
+  }
+
+  @Override
+  public void toClient(byte[] frame) {
+    host.relay(frame);
+  }
+
+  @Override
+  public boolean toHost(Host to, byte[] frame) {
+    return host.handOver(to, frame);
+  }
+
+  @Override
+  public void noted(HostEvent event) {
+    host.noted(event);
+  }
+
+  @Override
+  public void count(Count what) {
+    counters.count(
+        switch (what) {
+          case MALFORMED_NOTE -> Reason.MALFORMED_FRAME;
+          case UNDELIVERABLE -> Reason.UNDELIVERABLE;
+          case NOT_LOGGED -> Reason.NOT_LOGGED;
+          case LOG_DAMAGED -> Reason.PACKET_LOG_DAMAGED;
+          case BAD_REPLY -> Reason.BAD_REPLY;
+          case UNFINISHED_REPLY -> Reason.UNFINISHED_REPLY;
+          case UNASKED_REPLY -> Reason.UNASKED_REPLY;
+          case WITHHELD_REPLY -> Reason.WITHHELD_REPLY;
+          case LATE_REPLY -> Reason.LATE_REPLY;
+          case UNDECIDED_REPLY -> Reason.UNDECIDED_REPLY;
+          case DIFFERING_REPLIES -> Reason.DIFFERING_REPLIES;
+          case RETRY_ANSWERED -> Reason.RETRY_ANSWERED;
+          case RETRY_UNANSWERED -> Reason.RETRY_UNANSWERED;
+        });
+  }
+
+  @Override
+  public long register(int index) {
+    return registers.get(Registers.Places.HOSTS + index);
+  }
+
+  @Override
+  public void setRegister(int index, long value) {
+    registers.set(Registers.Places.HOSTS + index, value);
+  }
+}

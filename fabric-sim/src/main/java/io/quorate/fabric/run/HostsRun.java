@@ -1,0 +1,215 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.invariant.RightAnswers;
+import io.quorate.fabric.observe.HostAgreement;
+import io.quorate.fabric.observe.Observer;
+import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.sim.HostNode;
+import io.quorate.fabric.sim.ServedPort;
+import io.quorate.fabric.sim.SwitchNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The service hosts of one service in a run: their servers, their checks and their figures. */
+final class HostsRun {
+
+  /** Further findings are only counted. */
+  private static final int FINDINGS_MAX = 10;
+
+  private final RunContext context;
+  private final Fabric serviceFabric;
+  private final int serviceIndex;
+  private final ViolationSink report;
+  private final Predicate<String> isLearner;
+  private final EqualAnswers equalAnswers;
+  private final HostAgreement agreement;
+  private final List<Observer> observers = new ArrayList<>();
+  private final List<ServedPort> servers = new ArrayList<>();
+  private final List<HostEvent> events = new ArrayList<>();
+
+  /** {@code isLearner} tells by a switch's name whether the newest configuration has it learn. */
+  HostsRun(
+      RunContext context,
+      Fabric serviceFabric,
+      int serviceIndex,
+      Predicate<String> isLearner,
+      ViolationSink report) {
+    this.context = context;
+    this.serviceFabric = serviceFabric;
+    this.serviceIndex = serviceIndex;
+    this.isLearner = isLearner;
+    this.report = report;
+    this.equalAnswers = new EqualAnswers(report);
+    Service service = serviceFabric.service();
+    boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
+    HostAgreement.Listener listener = HostAgreement.Listener.NONE;
+    if (hasHosts && context.scenario.application() instanceof Protocol shipped) {
+      RightAnswers answers = new RightAnswers(shipped.service(), service.ipv4(), report);
+      observers.add(answers);
+      listener = answers;
+    }
+    this.agreement =
+        new HostAgreement(RequestId.of(context.scenario.application()), listener, report);
+    if (hasHosts) {
+      observers.add(agreement);
+    }
+  }
+
+  List<Observer> observers() {
+    return observers;
+  }
+
+  /** Starts the service on one of its hosts. */
+  void serve(HostNode host) {
+    ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> copy(host.name()));
+    if (isSpared(host.name())) {
+      server.watch(
+          (port, _, _, payload) ->
+              agreement.handed(host.name(), port.receivedCount() - 1, payload));
+    }
+    servers.add(server);
+  }
+
+  /** A user's service may be nondeterministic, so the answers of its copies are compared. */
+  private UdpService copy(String host) {
+    Application application = context.scenario.application();
+    return application instanceof Protocol
+        ? application.service()
+        : equalAnswers.compared(host, application.service());
+  }
+
+  /** True if nothing in the run can make the host's server miss a packet unnoticed for a while. */
+  private boolean isSpared(String host) {
+    List<Link> links =
+        serviceFabric.links().stream()
+            .filter(e -> e.a().equals(host) || e.b().equals(host))
+            .toList();
+    return links.stream().allMatch(link -> link.loss() == 0)
+        && context.scenario.faults().faults().stream()
+            .noneMatch(
+                timed ->
+                    switch (timed.fault()) {
+                      case Fault.OfHost of -> of.host().equals(host);
+                      case Fault.OfLink on ->
+                          links.stream().anyMatch(e -> e.name().equals(on.link()));
+                      case Fault.Partition cut ->
+                          cut.from().contains(host) || cut.to().contains(host);
+                      default -> false;
+                    });
+  }
+
+  void noted(HostEvent event) {
+    events.add(event);
+  }
+
+  private HostStatus status(ServedPort server) {
+    String at = server.host().host().attachedTo();
+    SwitchNode node = Objects.requireNonNull(context.fabric.switches().get(at));
+    return node.instances().get(serviceIndex).programs().hosts().stream()
+        .filter(each -> each.name().equals(server.host().name()))
+        .findFirst()
+        .orElseGet(
+            () -> new HostStatus(server.host().name(), HostStatus.State.NOT_SERVED, 0, 0, ""));
+  }
+
+  private Stream<ServedPort> served() {
+    return servers.stream().filter(each -> isLearner.test(each.host().host().attachedTo()));
+  }
+
+  private boolean isGivenUp(ServedPort server) {
+    return status(server).state() == HostStatus.State.GIVEN_UP;
+  }
+
+  /** True if no host can answer any more: none has the state, or its switch is not a learner. */
+  boolean areLost() {
+    return !servers.isEmpty() && served().allMatch(this::isGivenUp);
+  }
+
+  /** True if every served host has handled all requests, and counts. */
+  boolean haveAll() {
+    return areLost() || served().allMatch(this::hasAll);
+  }
+
+  private boolean hasAll(ServedPort server) {
+    return status(server).hasAll() && server.receivedCount() == agreement.expected();
+  }
+
+  /** Hosts that their switches take to be in step must have had the same packets. */
+  void demandEqualHosts() {
+    List<ServedPort> inStep = served().filter(this::hasAll).toList();
+    for (ServedPort each : inStep) {
+      if (each.receivedDigest() != inStep.getFirst().receivedDigest()) {
+        report.violation(
+            "same packets in the same order",
+            "%s and %s count as in step, but have had different packets"
+                .formatted(inStep.getFirst().host().name(), each.host().name()));
+        return;
+      }
+    }
+  }
+
+  /** Client datagrams that were ordered whole. */
+  long ordered() {
+    return agreement.ordered();
+  }
+
+  /** The progress of each host, each followed by a comma. */
+  String positions() {
+    StringBuilder text = new StringBuilder();
+    for (ServedPort server : servers) {
+      HostStatus status = status(server);
+      text.append(status.name()).append(" has ").append(server.receivedCount());
+      text.append(status.reason().isEmpty() ? "" : " (" + status.reason() + ")").append(", ");
+    }
+    return text.toString();
+  }
+
+  /** The replies that differed, and the hosts that cannot come back. */
+  Stream<String> findings() {
+    Stream<String> differences =
+        events.stream()
+            .filter(
+                each ->
+                    List.of(
+                            HostEvent.Kind.CONTRADICTED,
+                            HostEvent.Kind.SPLIT,
+                            HostEvent.Kind.VARIED)
+                        .contains(each.kind()))
+            .limit(FINDINGS_MAX)
+            .map(HostEvent::text);
+    return Stream.concat(
+        differences,
+        served().filter(this::isGivenUp).map(this::status).map(e -> e.name() + ": " + e.reason()));
+  }
+
+  void addFigures(Map<Figure, Long> figures) {
+    long most = servers.stream().mapToLong(ServedPort::receivedCount).max().orElse(0);
+    figures.merge(Figure.HOST_PACKETS, most, Math::max);
+    figures.merge(Figure.HOSTS_GIVEN_UP, served().filter(this::isGivenUp).count(), Long::sum);
+    figures.merge(Figure.HOSTS_NOT_SERVED, servers.size() - served().count(), Long::sum);
+    figures.merge(Figure.HOSTS_OUTVOTED, count(HostEvent.Kind.CONTRADICTED), Long::sum);
+    figures.merge(Figure.HOSTS_RESTARTED, count(HostEvent.Kind.RESTARTED), Long::sum);
+    figures.merge(Figure.HOSTS_MISSED, count(HostEvent.Kind.MISSED), Long::sum);
+    figures.merge(Figure.HOSTS_SILENT, count(HostEvent.Kind.SILENT), Long::sum);
+    figures.merge(Figure.HOSTS_BACK, count(HostEvent.Kind.BACK), Long::sum);
+    figures.merge(Figure.HOSTS_SAVED, count(HostEvent.Kind.SAVED), Long::sum);
+  }
+
+  private long count(HostEvent.Kind kind) {
+    return events.stream().filter(each -> each.kind() == kind).count();
+  }
+}
