@@ -26,3 +26,8 @@ faults:
   - at: 300ms
     partition: {from: [WAN0, S1], to: [S2, S3, WAN1]}
     for: 500ms
+
+  # Otherwise the new leader would redirect S1's requests to itself.
+  - at: 300ms
+    controller-cut: S1
+    for: 500ms

@@ -87,4 +87,18 @@ final class Phase2Test {
     assertThat(c.replica(3).counters().handOversTaken()).isOne();
     assertThat(c.replica(2).counters().handOversBegun()).isOne();
   }
+
+  @Test
+  void aLeaderThatHasHandedOverMaySleepLikeAnyFollower() {
+    c.stabilize();
+
+    c.step(1, new Event.HandOver(2));
+    for (int tick = 0; tick < 10; tick++) {
+      c.tickAll();
+      c.stabilize();
+    }
+
+    assertThat(c.leader()).isEqualTo(2);
+    assertThat(c.replica(1).quietTicks()).isPositive();
+  }
 }

@@ -11,6 +11,8 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.time.Agenda;
 import io.quorate.fabric.trace.TraceLog;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -209,6 +211,20 @@ public final class ClientProcesses {
     return processes.stream()
         .map(ClosedLoopClient::counts)
         .reduce(ClientCounts.NONE, ClientCounts::plus);
+  }
+
+  /** When the oldest pending request was first sent; {@code Long.MAX_VALUE} if there is none. */
+  public long waitingSinceNs() {
+    return longestWaiting().waitingSinceNs();
+  }
+
+  /** Describes that request. */
+  public String longestPending() {
+    return longestWaiting().toString();
+  }
+
+  private ClosedLoopClient longestWaiting() {
+    return Collections.min(processes, Comparator.comparingLong(ClosedLoopClient::waitingSinceNs));
   }
 
   /** Describes the pending requests, to explain why a run does not finish. */

@@ -124,6 +124,11 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     return pending != null;
   }
 
+  /** When the pending request was first sent; {@code Long.MAX_VALUE} if there is none. */
+  long waitingSinceNs() {
+    return pending == null ? Long.MAX_VALUE : invokedNs;
+  }
+
   /** Schedules the next request, if any, after the think time or at its listed time. */
   private void pause() {
     if (!hasMoreRequests()) {

@@ -120,6 +120,11 @@ public final class FlowPlan {
     return COOKIE_LEADER | (long) serviceIndex << COOKIE_PLACE_SHIFT;
   }
 
+  /** The table of those entries. */
+  public int orderingTable() {
+    return ordering.table();
+  }
+
   /** True if generated entries may have the cookie. */
   static boolean isOurs(long cookie) {
     long part = cookie & ((1L << COOKIE_PLACE_SHIFT) - 1);

@@ -1,6 +1,7 @@
 package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import java.util.List;
 
@@ -35,6 +36,22 @@ public final class RoundTrips {
   /** The shortest time-out, in ticks, with which an election among the members can end. */
   public int patience(PaxosGroup group) {
     return OF_AN_ELECTION * ticks(group);
+  }
+
+  /**
+   * An ample time for one request in a healthy group: four crossings of the farthest client's path
+   * to a member, four round trips between members, and four syncs.
+   */
+  public long requestNs() {
+    PaxosGroup group = fabric.group();
+    long farthestNs = 0;
+    for (Host host : fabric.hosts()) {
+      long ownNs = UsedLinks.meanNs(ways.joining(host.name(), host.attachedTo()).latency());
+      for (String member : group.members()) {
+        farthestNs = Math.max(farthestNs, ownNs + wayNs(host.attachedTo(), member));
+      }
+    }
+    return 4 * (farthestNs + ticks(group) * group.tickNs() + UsedLinks.meanNs(group.disk().sync()));
   }
 
   /** A warning for each group whose time-outs are too short. */

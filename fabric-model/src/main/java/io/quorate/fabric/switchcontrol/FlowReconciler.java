@@ -1,12 +1,16 @@
 package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.plan.Routes;
+import io.quorate.fabric.switchcontrol.FlowUpdate.Trust;
+import io.quorate.paxos.Ballot;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +21,15 @@ import org.jspecify.annotations.Nullable;
  * this class: a frame that wrong flows lose is sent again. Not thread-safe.
  *
  * <ul>
- *   <li>The own switch follows the leaders that its replicas trust, the participants and the links.
- *   <li>A new leader redirects every other participant once, because a switch whose process is dead
- *       would keep sending requests to the old leader. It retries for as long as it leads.
- *   <li>The own switch is checked periodically. Flows carry no ballots, so a deposed leader's
- *       redirect may land after a newer one. That is likeliest just after a change, so the checks
- *       start at a short interval then, and back off.
+ *   <li>A leader claims and redirects every participant, again at each check, because a switch's
+ *       own member may be dead, stuck or unable to hear it. It releases its claims when it stops
+ *       leading.
+ *   <li>The own switch follows the participants, the links, and the highest ballot that its replica
+ *       trusts or that claims it. So neither a member that has missed an election nor a deposed
+ *       leader undoes a redirect.
+ *   <li>The own switch is checked periodically. Reading a switch and changing it are two steps, so
+ *       an outdated change may still land last. That is likeliest just after a change, so the
+ *       checks start at a short interval then, and back off.
  * </ul>
  */
 public final class FlowReconciler {
@@ -32,57 +39,77 @@ public final class FlowReconciler {
 
   public static final long CHECK_MAX_NS = 500_000_000;
 
+  /**
+   * How long a claim lasts unless it is renewed. Without an end, a ballot that the group has lost
+   * with its disks could keep every later leader from its clients.
+   */
+  public static final long CLAIM_NS = 4 * CHECK_MAX_NS;
+
   private record Target(String switchName, int serviceIndex) {}
 
   private final Fabric fabric;
   private final String switchName;
-  private final List<Integer> leaders;
+  private final List<Trust> trusts = new ArrayList<>();
   private List<Participants> participants;
   private Set<String> linksDown = new LinkedHashSet<>();
   private Routes routes;
 
-  /** Redirects to send now. */
+  /** The switches to redirect now, or to release if this one does not lead. */
   private final SequencedSet<Target> unsent = new LinkedHashSet<>();
-
-  /** Redirects to repeat at the next check. */
-  private final Set<Target> failed = new LinkedHashSet<>();
 
   private boolean changed = true;
   private long intervalNs = CHECK_MIN_NS;
   private long checkNs;
 
-  /** Starts with no leaders and all links up; the first update installs the tables. */
+  /**
+   * Starts with no leaders and all links up. The first update installs the tables, and the next
+   * ones release what an earlier process of this switch may have claimed.
+   */
   public FlowReconciler(Fabric fabric, String switchName, List<Participants> participants) {
     this.fabric = fabric;
     this.switchName = switchName;
     this.participants = List.copyOf(participants);
-    this.leaders = new ArrayList<>(Collections.nCopies(participants.size(), 0));
     this.routes = new Routes(fabric, _ -> true);
-  }
-
-  /** The node that the switch's replica trusts, for each service; 0 for none. */
-  public List<Integer> leaders() {
-    return List.copyOf(leaders);
-  }
-
-  /** The switch's replica trusts this node; 0 if it trusts none or restarts. */
-  public void leaderChanged(int serviceIndex, int leader) {
-    leaders.set(serviceIndex, leader);
-    changed = true;
-    unsent.removeIf(target -> target.serviceIndex() == serviceIndex);
-    failed.removeIf(target -> target.serviceIndex() == serviceIndex);
-    if (leads(serviceIndex)) {
-      for (String member : participants.get(serviceIndex).members()) {
-        if (!member.equals(switchName)) {
-          unsent.add(new Target(member, serviceIndex));
-        }
+    for (int serviceIndex = 0; serviceIndex < participants.size(); serviceIndex++) {
+      trusts.add(new Trust(group(serviceIndex).node(switchName), null));
+      if (trusts.getLast().self() > 0) {
+        enqueue(serviceIndex, group(serviceIndex).members());
       }
     }
   }
 
+  private PaxosGroup group(int serviceIndex) {
+    return fabric.services().get(serviceIndex).group();
+  }
+
+  /** The node that the switch's replica trusts, for each service; 0 for none. */
+  public List<Integer> leaders() {
+    return trusts.stream().map(Trust::leader).toList();
+  }
+
+  /** The switch's replica trusts this node in this round; node 0 if it trusts none or restarts. */
+  public void leaderChanged(int serviceIndex, int leader, int round) {
+    boolean led = leads(serviceIndex);
+    Ballot ballot = leader == 0 ? null : new Ballot(round, leader);
+    trusts.set(serviceIndex, new Trust(trusts.get(serviceIndex).self(), ballot));
+    changed = true;
+    if (leads(serviceIndex)) {
+      unsent.removeIf(target -> target.serviceIndex() == serviceIndex);
+    } else if (led) {
+      enqueue(serviceIndex, group(serviceIndex).members());
+    }
+  }
+
   private boolean leads(int serviceIndex) {
-    int node = fabric.services().get(serviceIndex).group().node(switchName);
-    return node > 0 && leaders.get(serviceIndex) == node;
+    Trust trust = trusts.get(serviceIndex);
+    return trust.self() > 0 && trust.leader() == trust.self();
+  }
+
+  /** The own switch comes last: its check has pointed it already. */
+  private void enqueue(int serviceIndex, List<String> switches) {
+    switches.stream()
+        .sorted(Comparator.comparing(switchName::equals))
+        .forEach(each -> unsent.add(new Target(each, serviceIndex)));
   }
 
   /** The participants of each service's group. */
@@ -100,41 +127,41 @@ public final class FlowReconciler {
     }
   }
 
-  /** The switch may have lost or missed entries: it reconnected, or reported a deleted flow. */
+  /** Some switch may have lost or missed entries: it reconnected, or reported a deleted flow. */
   public void tablesInDoubt() {
     changed = true;
   }
 
-  /** A redirect did not reach its switch. The own switch needs no report: each check retries. */
-  public void redirectFailed(FlowUpdate.Redirect redirect) {
-    if (leads(redirect.serviceIndex())) {
-      failed.add(new Target(redirect.switchName(), redirect.serviceIndex()));
-    }
-  }
-
   /**
    * The next update, or null if none is due. They come one at a time so that a leader which is
-   * deposed while its driver waits for a switch sends no further redirects.
+   * deposed while its driver waits for a switch sends no further redirects. A driver drops an
+   * update that does not reach its switch: checks and redirects are repeated, and claims end.
    */
   public @Nullable FlowUpdate next(long nowNs) {
     if (changed || nowNs >= checkNs) {
       intervalNs = changed ? CHECK_MIN_NS : Math.min(2 * intervalNs, CHECK_MAX_NS);
       checkNs = nowNs + intervalNs;
       changed = false;
-      unsent.addAll(failed);
-      failed.clear();
-      return new FlowUpdate.Synchronise(leaders(), routes, participants);
+      for (int serviceIndex = 0; serviceIndex < trusts.size(); serviceIndex++) {
+        if (leads(serviceIndex)) {
+          enqueue(serviceIndex, participants.get(serviceIndex).members());
+        }
+      }
+      return new FlowUpdate.Check(List.copyOf(trusts), routes, participants);
     }
-    if (unsent.isEmpty()) {
-      return null;
-    }
-    Target target = unsent.removeFirst();
+    return unsent.isEmpty() ? null : update(unsent.removeFirst());
+  }
+
+  private FlowUpdate update(Target target) {
     int serviceIndex = target.serviceIndex();
-    return new FlowUpdate.Redirect(
-        target.switchName(),
-        serviceIndex,
-        leaders.get(serviceIndex),
-        participants.get(serviceIndex));
+    Trust trust = trusts.get(serviceIndex);
+    return leads(serviceIndex)
+        ? new FlowUpdate.Redirect(
+            target.switchName(),
+            serviceIndex,
+            Objects.requireNonNull(trust.ballot()),
+            participants.get(serviceIndex))
+        : new FlowUpdate.Release(target.switchName(), serviceIndex, trust.self());
   }
 
   /** The time of the next check, once {@link #next} has returned null. */

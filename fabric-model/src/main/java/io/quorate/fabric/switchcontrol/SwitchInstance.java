@@ -182,6 +182,17 @@ public final class SwitchInstance {
     }
   }
 
+  /** True if the member has its state, its log and its ticks. */
+  public boolean isWell() {
+    Replica replica = replica();
+    return replica != null
+        && !(isFull()
+            || !damage().isEmpty()
+            || replica.isRecovering()
+            || replica.isDisowned()
+            || clock.isBehind());
+  }
+
   /** True if a record did not fit. The member ignores all events until it restarts. */
   public boolean isFull() {
     Journal journal = journal();

@@ -83,6 +83,11 @@ public final class TickClock {
     return ticks;
   }
 
+  /** True while no ticks come, because the clock was set back. */
+  public boolean isBehind() {
+    return behind > 0;
+  }
+
   /** Sets the clock back by skipping ticks. */
   void fallBehind(int ticks) {
     behind += ticks;

@@ -14,8 +14,9 @@ import java.util.SequencedMap;
 import java.util.function.LongFunction;
 
 /**
- * The scenarios of a campaign on one fabric. Some have random faults ({@link Knobs}), and the
- * others have faults that a {@link Nemesis} aims while it rehearses the run.
+ * The scenarios of a campaign on one fabric. Some have random faults ({@link Knobs}), a few have a
+ * {@link SickMinority}, and the others have faults that a {@link Nemesis} aims while it rehearses
+ * the run.
  *
  * <p>A seed's scenario depends on that seed, the constructor's arguments and the code under test,
  * and not on which other seeds are run, where, or in which order. Steering is confined to fixed
@@ -29,6 +30,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private static final int PILOT_SEEDS = 4;
   private static final int BLOCKS_KEPT = 64;
   private static final int LOTS = 4;
+  private static final int MINORITY_ONE_IN = 10;
   private static final int TACTICS_MOST = 20;
 
   /** Paxos is given short timeouts, so its runs need only a part of the duration. */
@@ -77,6 +79,9 @@ public final class FabricScenarios implements LongFunction<Scenario> {
 
   @Override
   public Scenario apply(long seed) {
+    if (hasSickMinority(seed)) {
+      return SickMinority.of(Knobs.tight(fabric, workload, seed, durationNs, application));
+    }
     if (!isAimed(seed)) {
       return Knobs.drawn(fabric, workload, seed, durationNs, application);
     }
@@ -84,6 +89,12 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     return place < PILOT_SEEDS
         ? pilot(seed).scenario()
         : aimed(seed, pilot(seed - place + PILOT_SEEDS - 1).covered().copy());
+  }
+
+  private boolean hasSickMinority(long seed) {
+    return application.protocol() == null
+        && Math.floorMod(seed, BLOCK_SEEDS) >= PILOT_SEEDS
+        && new SeededRandom(seed).split("whether a minority").nextInt(MINORITY_ONE_IN) == 0;
   }
 
   /** A volatile group gets mostly random faults, which may restart several members at once. */

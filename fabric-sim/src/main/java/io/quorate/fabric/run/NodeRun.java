@@ -116,7 +116,7 @@ public final class NodeRun implements ClusterWatcher, FaultWatcher {
             new ServiceVerdict(group, verdict, recorded, cluster.answered(), cluster.commands())),
         figures(recorded),
         RunEvaluator.percentiles(latencies),
-        FailOvers.of(leaderLossesNs, recorded),
+        FailOvers.of(leaderLossesNs, recorded, scenario.fabric().group()),
         new TreeMap<>(),
         new FlowTallies(network.fabric()).counted(),
         List.of(),

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * One run of a scenario, in two phases. First clients send requests while faults are injected. Then
  * everything is healed, clients send nothing new, every pending request must be answered, and every
- * replica must catch up. Safety is checked throughout, and liveness at the end.
+ * replica must catch up. Safety is checked throughout. Liveness is checked at the end, and before
+ * that for the clients that a healthy quorum can serve.
  *
  * <p>A plain network is probed and checked against its {@code expect} instead, and a fabric with
  * both gets both. A state machine for nodes runs on the fabric's hosts, and the switches only
@@ -95,6 +96,9 @@ public final class Run {
     context.start();
     while (goesOn() && context.simulator.nowNs() < context.scenario.durationNs() && !isDone()) {
       runSlice(context.scenario.durationNs());
+      if (goesOn()) {
+        context.serviceRuns.forEach(each -> each.served.check());
+      }
       if (network != null && network.roundDueNs() <= context.simulator.nowNs()) {
         network.startRound();
       }

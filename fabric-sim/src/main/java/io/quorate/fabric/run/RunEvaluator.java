@@ -5,6 +5,7 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.invariant.LogOrder;
@@ -84,7 +85,9 @@ final class RunEvaluator {
     List<Long> timesNs = new ArrayList<>();
     for (int serviceIndex = 0; serviceIndex < verdicts.size(); serviceIndex++) {
       List<Long> lossesNs = context.serviceRuns.get(serviceIndex).watch.leaders().lossesNs();
-      timesNs.addAll(FailOvers.of(lossesNs, verdicts.get(serviceIndex).history()).timesNs());
+      PaxosGroup group = context.serviceRuns.get(serviceIndex).serviceFabric.group();
+      History history = verdicts.get(serviceIndex).history();
+      timesNs.addAll(FailOvers.of(lossesNs, history, group).timesNs());
     }
     return new FailOvers(timesNs.stream().sorted().toList());
   }

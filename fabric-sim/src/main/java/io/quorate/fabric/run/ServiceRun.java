@@ -34,10 +34,11 @@ final class ServiceRun {
   final LogOrder logOrder = new LogOrder();
   final Invariants invariants;
   final RunWatch watch;
+  final ServedClients served;
   final List<ClientProcesses> clients = new ArrayList<>();
   final HostsRun hosts;
   private final RunContext context;
-  private final int serviceIndex;
+  final int serviceIndex;
   private final String suffix;
   private int processes;
 
@@ -79,6 +80,7 @@ final class ServiceRun {
             hosts::noted,
             at -> new MemberTrace(context, at, serviceFabric.group().members(), suffix),
             suffix);
+    this.served = new ServedClients(context, this, this::violated);
   }
 
   /** Faults may wait for what happens in the group. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ final class ControlPlane implements SwitchControl {
   /** From a new configuration until the reconcilers know of it. */
   static final long RECONFIGURE_NS = 5_000_000;
 
-  /** From the loss of a switch's flows until its reconciler knows of it. */
+  /** From the loss of a switch's flows until the reconcilers know of it. */
   static final long REPAIR_NS = 50_000_000;
 
   /** From a leader's reconciler to another switch. */
@@ -82,9 +83,9 @@ final class ControlPlane implements SwitchControl {
   }
 
   /** The switch's replica trusts this node. Must not be called while its pipeline runs. */
-  void leaderChanged(SwitchNode node, int serviceIndex, int leader) {
+  void leaderChanged(SwitchNode node, int serviceIndex, int leader, int round) {
     Agent agent = agent(node.name());
-    agent.reconciler.leaderChanged(serviceIndex, leader);
+    agent.reconciler.leaderChanged(serviceIndex, leader, round);
     agent.reconcile();
   }
 
@@ -95,6 +96,14 @@ final class ControlPlane implements SwitchControl {
       reconfiguring = true;
       after(RECONFIGURE_NS, this::announceParticipants);
     }
+  }
+
+  boolean isChanging(int serviceIndex) {
+    return rollouts.get(serviceIndex).isUnderWay();
+  }
+
+  Set<String> linksDown() {
+    return new LinkedHashSet<>(linksDown);
   }
 
   private void announceParticipants() {
@@ -132,9 +141,13 @@ final class ControlPlane implements SwitchControl {
 
   @Override
   public void wiped(SwitchNode node) {
-    Agent agent = agent(node.name());
-    agent.tables.lost();
-    after(REPAIR_NS, agent::doubt);
+    agent(node.name()).tables.lost();
+    after(REPAIR_NS, this::doubtAll);
+  }
+
+  /** Every process is connected to every switch, so a leader learns that it has lost a claim. */
+  private void doubtAll() {
+    agents.values().forEach(Agent::doubt);
   }
 
   @Override
@@ -146,6 +159,7 @@ final class ControlPlane implements SwitchControl {
     agent.tables.lost();
     agent.reconciler = newReconciler(node);
     agent.reconcile();
+    after(REPAIR_NS, this::doubtAll);
   }
 
   private FlowReconciler newReconciler(SwitchNode node) {
@@ -164,7 +178,7 @@ final class ControlPlane implements SwitchControl {
     Agent agent = agent(node.name());
     agent.cuts += on ? 1 : -1;
     if (agent.cuts == 0) {
-      after(agent.tables.areLost() ? REPAIR_NS : 0, agent::doubt);
+      after(agent.tables.areLost() ? REPAIR_NS : 0, this::doubtAll);
     }
   }
 
@@ -206,9 +220,12 @@ final class ControlPlane implements SwitchControl {
       long nowNs = simulator.nowNs();
       for (FlowUpdate next = reconciler.next(nowNs); next != null; next = reconciler.next(nowNs)) {
         switch (next) {
-          case FlowUpdate.Synchronise wanted when cuts == 0 -> tables.synchronise(wanted);
-          case FlowUpdate.Synchronise _ -> {}
-          case FlowUpdate.Redirect redirect -> after(REDIRECT_NS, () -> deliver(redirect));
+          case FlowUpdate.Check check when cuts == 0 -> tables.check(check);
+          case FlowUpdate.Check _ -> {}
+          case FlowUpdate.Redirect redirect ->
+              send(redirect.switchName(), to -> to.redirect(redirect));
+          case FlowUpdate.Release(String name, int serviceIndex, int owner) ->
+              send(name, to -> to.release(serviceIndex, owner));
         }
       }
       if (timerNs != reconciler.dueNs()) {
@@ -223,14 +240,16 @@ final class ControlPlane implements SwitchControl {
       reconcile();
     }
 
-    /** A paused switch accepts the redirect, as a live one does whose process is stopped. */
-    private void deliver(FlowUpdate.Redirect redirect) {
-      Agent target = agent(redirect.switchName());
-      if (target.cuts > 0 || target.node.isDown()) {
-        reconciler.redirectFailed(redirect);
-      } else {
-        target.tables.point(redirect.serviceIndex(), redirect.leader(), redirect.participants());
-      }
+    /** A paused switch accepts the change, as a live one does whose process is stopped. */
+    private void send(String switchName, Consumer<SimulatedTables> change) {
+      Agent target = agent(switchName);
+      after(
+          REDIRECT_NS,
+          () -> {
+            if (target.cuts == 0 && !target.node.isDown()) {
+              change.accept(target.tables);
+            }
+          });
     }
   }
 }

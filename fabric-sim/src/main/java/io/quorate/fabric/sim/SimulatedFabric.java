@@ -49,6 +49,10 @@ public final class SimulatedFabric {
   private final @Nullable Supplier<? extends OrderingProtocol> protocols;
   private final SimulatedKeeper.Settings hostSettings;
   private final SwitchControl control;
+
+  /** Null in a plain network. */
+  private @Nullable ControlPlane plane;
+
   private final Map<String, SwitchNode> switches = new LinkedHashMap<>();
   private final Map<String, HostNode> hosts = new LinkedHashMap<>();
   private final List<Cable> cables = new ArrayList<>();
@@ -112,6 +116,7 @@ public final class SimulatedFabric {
     this.random = random;
     this.fabric = fabric;
     ControlPlane plane = new ControlPlane(simulator, fabric);
+    this.plane = plane;
     this.control =
         fabric.pipeline() == null
             ? plane
@@ -362,6 +367,16 @@ public final class SimulatedFabric {
         operators.get(serviceIndex).want(requested.change());
       }
     }
+  }
+
+  /** True from when a change of a service's group is chosen until it is in force. */
+  public boolean isChanging(int serviceIndex) {
+    return plane != null && plane.isChanging(serviceIndex);
+  }
+
+  /** The names of the links that the flows of Paxos avoid because they are down. */
+  public Set<String> linksDown() {
+    return plane == null ? Set.of() : plane.linksDown();
   }
 
   /** In the order of the fabric's services. */

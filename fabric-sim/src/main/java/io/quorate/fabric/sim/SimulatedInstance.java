@@ -49,6 +49,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   private long timerNs = Long.MAX_VALUE;
 
   private int leader;
+  private int round;
   private boolean leaderPending;
 
   private Consumer<Message> operator = message -> {};
@@ -117,6 +118,11 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return at.isRunning();
   }
 
+  /** True if the member has its state, its log and its ticks. */
+  public boolean isWell() {
+    return logic.isWell();
+  }
+
   SwitchInstance logic() {
     return logic;
   }
@@ -180,7 +186,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   void repoint() {
     if (leaderPending) {
       leaderPending = false;
-      control.leaderChanged(at, serviceIndex(), leader);
+      control.leaderChanged(at, serviceIndex(), leader, round);
     }
   }
 
@@ -232,6 +238,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   @Override
   public void leaderChanged(int trusted, Ballot ballot) {
     leader = trusted;
+    round = ballot.round();
     leaderPending = true;
     if (!isForeign) {
       watcher.leaderChanged(this, trusted, ballot);

@@ -7,7 +7,10 @@ import io.quorate.fabric.flow.Pipeline;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.plan.Participants;
+import io.quorate.fabric.switchcontrol.FlowReconciler;
 import io.quorate.fabric.switchcontrol.FlowUpdate;
+import io.quorate.paxos.Ballot;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,8 @@ final class SimulatedTables {
   /** What the leader entries of a service were generated from. */
   private record Pointer(int leader, Participants participants) {}
 
+  private record Claim(int serviceIndex, Ballot ballot, long endNs) {}
+
   private final Simulator simulator;
   private final FlowBook book;
   private final SwitchNode node;
@@ -31,6 +36,8 @@ final class SimulatedTables {
 
   /** By service index. */
   private final @Nullable Pointer[] pointers;
+
+  private final List<Claim> claims = new ArrayList<>();
 
   /** What all other entries were generated from; null while the switch lacks them. */
   private FlowUpdate.@Nullable Synchronise installed;
@@ -46,6 +53,7 @@ final class SimulatedTables {
   /** The switch lost its entries; the next synchronisation installs all of them. */
   void lost() {
     installed = null;
+    claims.clear();
     Arrays.fill(pointers, null);
   }
 
@@ -53,7 +61,29 @@ final class SimulatedTables {
     return installed == null;
   }
 
-  void synchronise(FlowUpdate.Synchronise wanted) {
+  void redirect(FlowUpdate.Redirect redirect) {
+    int serviceIndex = redirect.serviceIndex();
+    release(serviceIndex, redirect.leader());
+    claims.add(
+        new Claim(serviceIndex, redirect.ballot(), simulator.nowNs() + FlowReconciler.CLAIM_NS));
+    if (redirect.prevails(claims(serviceIndex))) {
+      point(serviceIndex, redirect.leader(), redirect.participants());
+    }
+  }
+
+  void release(int serviceIndex, int node) {
+    claims.removeIf(each -> each.serviceIndex() == serviceIndex && each.ballot().node() == node);
+  }
+
+  private List<Ballot> claims(int serviceIndex) {
+    return claims.stream()
+        .filter(each -> each.serviceIndex() == serviceIndex && each.endNs() > simulator.nowNs())
+        .map(Claim::ballot)
+        .toList();
+  }
+
+  void check(FlowUpdate.Check check) {
+    FlowUpdate.Synchronise wanted = check.wanted(this::claims);
     FlowUpdate.Synchronise before = installed;
     installed = wanted;
     if (before == null) {
@@ -79,7 +109,7 @@ final class SimulatedTables {
   }
 
   /** Points the leader entries of one service to a node. */
-  void point(int serviceIndex, int leader, Participants participants) {
+  private void point(int serviceIndex, int leader, Participants participants) {
     Pointer wanted = new Pointer(leader, participants);
     if (!wanted.equals(pointers[serviceIndex])) {
       pointers[serviceIndex] = wanted;

@@ -15,6 +15,10 @@ final class SwitchBugs {
                   "if (Checksum.of(type.code(), bytes, at) != i32(bytes, at + Layout.CRC)) {",
                   "if (false) {"),
           named(
+                  "redirect-undone",
+                  "A member points its switch to whom it trusts, whatever a later leader has claimed.")
+              .in("fabric/switchcontrol/FlowUpdate", "if (claim.node() != self &&", "if (false &&"),
+          named(
                   "copied-packet-stamped-anew",
                   "A packet that the network has doubled on its way in is taken for two.")
               .in(

@@ -3,11 +3,16 @@ package io.quorate.fabric.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.TestFabrics;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class FailOversTest {
+
+  private static final PaxosGroup GROUP = TestFabrics.shipped("wan-three-kv").group();
+  private static final long ELECTION_NS = GROUP.electionTicksMax() * GROUP.tickNs();
 
   private final HistoryRecorder history = new HistoryRecorder();
 
@@ -17,30 +22,43 @@ class FailOversTest {
   }
 
   private FailOvers failOvers(Long... lossesNs) {
-    return FailOvers.of(List.of(lossesNs), history.history());
+    return FailOvers.of(List.of(lossesNs), history.history(), GROUP);
   }
 
   @Test
-  void aLossLastsUntilALaterRequestIsAnswered() {
-    request(0, 10, 20);
-    request(0, 40, 90);
-
-    assertThat(failOvers(30L).timesNs()).containsExactly(60L);
-  }
-
-  @Test
-  void anAnswerToAnEarlierRequestDoesNotEndIt() {
-    request(0, 10, 50);
-    request(0, 60, 70);
+  void aLossCostsTheLongestWaitAfterIt() {
+    request(0, 0, 25);
+    request(0, 40, 45);
+    request(1, 50, 90);
 
     assertThat(failOvers(30L).timesNs()).containsExactly(40L);
   }
 
   @Test
-  void oneAnswerMayEndSeveral() {
-    request(0, 40, 90);
+  void aWaitCountsFromItsRequestAndOnceForSeveralLosses() {
+    request(0, 10, 90);
 
-    assertThat(failOvers(30L, 35L, 50L).timesNs()).containsExactly(55L, 60L);
+    assertThat(failOvers(30L, 35L, 50L).timesNs()).containsExactly(80L);
+  }
+
+  @Test
+  void aWaitIncludesRequestsThatWereGivenUpButNotThePausesBetween() {
+    history.invoke(0, "read", null, 40);
+    history.info(0, "no answer", 60);
+    request(0, 100, 105);
+
+    assertThat(failOvers(30L).timesNs()).containsExactly(25L);
+  }
+
+  @Test
+  void aFaultThatCostsNoLeaderCountsIfAClientWaitsForLongerThanAnElection() {
+    request(0, 40, 50);
+    history.fault("start", "loss S1-S2 10%", 60);
+    request(0, 70, 70 + ELECTION_NS);
+    history.fault("start", "disk-full S2", 2 * ELECTION_NS);
+    request(0, 3 * ELECTION_NS, 5 * ELECTION_NS);
+
+    assertThat(failOvers(30L).timesNs()).containsExactly(10L, 2 * ELECTION_NS);
   }
 
   @Test

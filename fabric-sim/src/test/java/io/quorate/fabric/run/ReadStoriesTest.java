@@ -113,6 +113,7 @@ class ReadStoriesTest {
               .at("100ms", "clock-rate: {on: S2, rate: " + ofTheOthers + "}")
               .at("100ms", "clock-rate: {on: S3, rate: " + ofTheOthers + "}")
               .at("300ms", "partition: {from: [WAN0, S1], to: [S2, S3, WAN1]}", "for: 400ms")
+              .at("300ms", "controller-cut: S1", "for: 400ms")
               .isFine();
 
       assertThat(run.count(Figure.ELECTIONS)).isPositive();

@@ -216,7 +216,9 @@ class SwitchNodeTest {
     fabric.runMs(10);
     fabric.fault("flow-wipe: S2");
     fabric.runMs(150);
-    assertThat(fabric.entries("S2")).isEmpty();
+    assertThat(fabric.entries("S2"))
+        .as("all but the leader's redirect")
+        .hasSizeLessThanOrEqualTo(2);
     fabric.runMs(100);
 
     assertThat(fabric.entries("S2")).hasSize(before);

@@ -14,6 +14,7 @@ import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.switchprocess.CachedCounts;
+import io.quorate.ovs.switchprocess.Claims;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
@@ -33,7 +34,8 @@ import java.util.stream.Stream;
 
 /**
  * Collects the flow counters and slots of a live run for {@link
- * io.quorate.fabric.tally.Comparison}. Flows with unsupported fields or actions are left out.
+ * io.quorate.fabric.tally.Comparison}. Claims, and flows with unsupported fields or actions are
+ * left out.
  */
 final class RunCounters {
 
@@ -150,6 +152,7 @@ final class RunCounters {
       return new SwitchTally(
           switchName,
           connection.flowStatistics().stream()
+              .filter(each -> !Claims.isClaim(each.flow()))
               .flatMap(each -> counted(each, live.isShared()))
               .map(cached::plus)
               .sorted(AS_TABLES_ARE_READ)

@@ -130,7 +130,7 @@ final class AttachedFlows {
     return action instanceof Action.ToGroup(long group) ? new Action.ToGroup(id(group)) : action;
   }
 
-  private static int table(int table) {
+  static int table(int table) {
     return table == 0 ? 0 : AttachedTables.FIRST_TABLE - 1 + table;
   }
 

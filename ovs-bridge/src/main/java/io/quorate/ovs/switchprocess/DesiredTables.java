@@ -61,10 +61,14 @@ final class DesiredTables {
         .toList();
   }
 
-  /** Excludes the entries of a shared switch's owner, and those of the controller's apps. */
+  /**
+   * Excludes claims, the entries of a shared switch's owner, and those of the controller's apps.
+   */
   Scope scope() {
     if (guest != null) {
-      return AttachedFlows.scope();
+      Scope ours = AttachedFlows.scope();
+      return new Scope(
+          ours.flows().and(flow -> !Claims.isClaim(flow)), ours.groups(), ours.meters());
     }
     Scope all = Scope.everything();
     Scope apps = OpenFlowController.APPS;
@@ -104,13 +108,23 @@ final class DesiredTables {
         : flow;
   }
 
+  Claims claims(int serviceIndex) {
+    FlowPlan plan = book.plans().get(serviceIndex);
+    int group = book.fabric().services().get(serviceIndex).group().id();
+    return guest == null
+        ? new Claims(group, plan.orderingTable(), plan.leaderCookie())
+        : new Claims(
+            group,
+            AttachedFlows.table(plan.orderingTable()),
+            AttachedFlows.cookie(plan.leaderCookie()));
+  }
+
   /** The entries that a redirect changes. */
   SwitchTables leaderEntries(FlowUpdate.Redirect redirect) {
     int serviceIndex = redirect.serviceIndex();
     List<Flow> flows =
         book.towardsLeader(of, serviceIndex, redirect.leader(), redirect.participants());
-    long plain = book.plans().get(serviceIndex).leaderCookie();
-    long cookie = guest == null ? plain : AttachedFlows.cookie(plain);
+    long cookie = claims(serviceIndex).cookie();
     return new SwitchTables(
         List.of(),
         List.of(),

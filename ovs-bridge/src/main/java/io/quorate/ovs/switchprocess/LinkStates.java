@@ -61,7 +61,7 @@ final class LinkStates implements AutoCloseable {
 
             @Override
             public void flowRemoved(FlowRemoved removed) {
-              if (each.equals(own) && removed.flow().cookie() == FlowPlan.COOKIE_PAXOS) {
+              if (removed.flow().cookie() == FlowPlan.COOKIE_PAXOS) {
                 changed.run();
               }
             }

@@ -7,11 +7,14 @@ import io.quorate.fabric.switchcontrol.FlowReconciler;
 import io.quorate.fabric.switchcontrol.FlowUpdate;
 import io.quorate.ovs.openflow.Change;
 import io.quorate.ovs.openflow.Detours;
-import io.quorate.ovs.openflow.OpenFlowException;
+import io.quorate.ovs.openflow.FlowSync;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.topology.Deployment;
+import io.quorate.paxos.Ballot;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,7 @@ final class LiveFlows implements AutoCloseable {
 
   private final Deployment live;
   private final Switch of;
+  private final boolean isMember;
   private final FlowBook book;
   private final DesiredTables own;
   private final LinkStates links;
@@ -51,7 +56,7 @@ final class LiveFlows implements AutoCloseable {
   /** Guarded by itself. Nothing waits for a switch under this lock. */
   private final FlowReconciler reconciler;
 
-  /** By name, the other switches that this one has redirected. */
+  /** By name, the switches that this one has redirected. */
   private final Map<String, DesiredTables> others = new HashMap<>();
 
   private final CountDownLatch ready = new CountDownLatch(1);
@@ -78,6 +83,8 @@ final class LiveFlows implements AutoCloseable {
       Consumer<String> logger) {
     this.of = of;
     this.live = live;
+    this.isMember =
+        live.fabric().services().stream().anyMatch(each -> each.group().node(of.name()) > 0);
     this.logger = logger;
     this.book = new FlowBook(live.fabric()).withoutOtherApps();
     this.reconciler =
@@ -96,10 +103,10 @@ final class LiveFlows implements AutoCloseable {
     return ready.await(timeoutMs, TimeUnit.MILLISECONDS);
   }
 
-  /** The switch's replica for a service trusts this node. */
-  void leaderChanged(int serviceIndex, int leader) {
+  /** The switch's replica for a service trusts this node in this round. */
+  void leaderChanged(int serviceIndex, int leader, int round) {
     synchronized (reconciler) {
-      reconciler.leaderChanged(serviceIndex, leader);
+      reconciler.leaderChanged(serviceIndex, leader, round);
     }
     thread.execute(this::reconcile);
   }
@@ -130,10 +137,14 @@ final class LiveFlows implements AutoCloseable {
     return repairs.get();
   }
 
-  /** True if the switch's flows point to the leaders that its replicas trust. */
+  /** True if the switch's flows point to each leader that one of its replicas trusts. */
   boolean arePointed() {
     synchronized (reconciler) {
-      return pointed.equals(reconciler.leaders());
+      List<Integer> trusted = reconciler.leaders();
+      List<Integer> now = pointed;
+      return !now.isEmpty()
+          && IntStream.range(0, now.size())
+              .allMatch(i -> trusted.get(i) == 0 || trusted.get(i).equals(now.get(i)));
     }
   }
 
@@ -177,8 +188,10 @@ final class LiveFlows implements AutoCloseable {
     for (FlowUpdate update = next(); update != null; update = next()) {
       try {
         switch (update) {
-          case FlowUpdate.Synchronise wanted -> synchronise(wanted);
-          case FlowUpdate.Redirect redirect -> redirect(redirect);
+          case FlowUpdate.Check check -> check(check);
+          case FlowUpdate.Redirect redirect ->
+              change(redirect.switchName(), () -> redirect(redirect));
+          case FlowUpdate.Release release -> change(release.switchName(), () -> release(release));
         }
       } catch (RuntimeException e) {
         report(String.valueOf(e.getMessage()));
@@ -209,7 +222,9 @@ final class LiveFlows implements AutoCloseable {
     }
   }
 
-  private void synchronise(FlowUpdate.Synchronise wanted) {
+  private void check(FlowUpdate.Check check) {
+    List<SwitchFlow> held = isMember ? connection().readFlows() : List.of();
+    FlowUpdate.Synchronise wanted = check.wanted(index -> own.claims(index).among(held));
     List<Change> changes = cache.synchronise(connection(), own.all(wanted), own.scope());
     pointed = wanted.leaders();
     if (!changes.isEmpty()) {
@@ -222,21 +237,42 @@ final class LiveFlows implements AutoCloseable {
     ready.countDown();
   }
 
-  private void redirect(FlowUpdate.Redirect redirect) {
-    DesiredTables tables =
-        others.computeIfAbsent(
-            redirect.switchName(),
-            name -> new DesiredTables(live, live.switchNamed(name), book, new Detours()));
-    try {
-      OpenFlowSwitch other = links.connection(redirect.switchName());
-      SwitchTables entries = tables.leaderEntries(redirect);
-      CacheLease.changeAsPeer(
-          live, redirect.switchName(), () -> other.synchroniseOnce(entries, DELETE_NOTHING));
-    } catch (OpenFlowException unreachable) {
-      synchronized (reconciler) {
-        reconciler.redirectFailed(redirect);
-      }
+  /** A switch that is down is no problem: the reconciler repeats what matters. */
+  private void change(String switchName, Runnable change) {
+    if (links.connection(switchName).isConnected()) {
+      change.run();
     }
+  }
+
+  private DesiredTables tables(String switchName) {
+    return others.computeIfAbsent(
+        switchName, name -> new DesiredTables(live, live.switchNamed(name), book, new Detours()));
+  }
+
+  /** No frame meets a claim, so the switch's cache stays open while only that is renewed. */
+  private void redirect(FlowUpdate.Redirect redirect) {
+    DesiredTables tables = tables(redirect.switchName());
+    Claims claims = tables.claims(redirect.serviceIndex());
+    OpenFlowSwitch other = links.connection(redirect.switchName());
+    List<SwitchFlow> held = other.readFlows();
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.AddFlow(claims.entry(redirect.ballot())));
+    if (redirect.prevails(claims.among(held))) {
+      SwitchTables have = new SwitchTables(List.of(), List.of(), held);
+      changes.addAll(
+          FlowSync.diff(have, tables.leaderEntries(redirect), DELETE_NOTHING, other.version()));
+    }
+    if (changes.size() == 1) {
+      other.apply(changes);
+    } else {
+      CacheLease.changeAsPeer(live, redirect.switchName(), () -> other.apply(changes));
+    }
+  }
+
+  private void release(FlowUpdate.Release release) {
+    Claims claims = own.claims(release.serviceIndex());
+    SwitchFlow claim = claims.entry(new Ballot(0, release.node()));
+    links.connection(release.switchName()).apply(List.of(new Change.DeleteFlow(claim)));
   }
 
   /** Logs a problem once. */

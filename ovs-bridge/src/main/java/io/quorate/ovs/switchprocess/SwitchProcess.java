@@ -209,7 +209,7 @@ final class SwitchProcess implements AutoCloseable {
   private void restart(LiveInstance instance) {
     int serviceIndex = instance.position().serviceIndex();
     instance.close();
-    flows.leaderChanged(serviceIndex, 0);
+    flows.leaderChanged(serviceIndex, 0, 0);
     instances.replace(serviceIndex, factory.open(serviceIndex, new PortOutput(serviceIndex)));
     instances.faults(faults);
     instances.boot(serviceIndex, System.nanoTime(), 0);
@@ -315,7 +315,7 @@ final class SwitchProcess implements AutoCloseable {
 
     @Override
     public void leaderChanged(int leader, Ballot ballot) {
-      flows.leaderChanged(serviceIndex, leader);
+      flows.leaderChanged(serviceIndex, leader, ballot.round());
       logger.accept((leader == 0 ? "trusts nobody" : "trusts node " + leader) + ", " + ballot);
     }
 

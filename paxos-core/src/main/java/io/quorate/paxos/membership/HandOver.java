@@ -100,7 +100,12 @@ public final class HandOver {
 
   /** True if nothing is being handed over, so that there is nothing to {@link #proceed} with. */
   public boolean isIdle() {
-    return leader == null;
+    return !isUnderWay();
+  }
+
+  /** True if this node has stepped down during a hand-over, until it leads again. */
+  public boolean hasGivenWay() {
+    return leader != null && isIdle();
   }
 
   /** Does what can be done now; to be called when something may have changed. */

@@ -78,7 +78,8 @@ public final class EventRouter {
   public void receive(Envelope envelope, EffectSink out) {
     dispatch(envelope, out);
     parts.delivery.deliver(out);
-    if (mayWait) {
+    // A former leader concludes every step: recordings fix the step in which it merges old votes.
+    if (mayWait || parts.handOver.hasGivenWay()) {
       parts.handOver.proceed(out);
       conclude(out);
     }

@@ -1,0 +1,49 @@
+package io.quorate.fabric.scenario;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.plan.GroupCapacity;
+import io.quorate.fabric.plan.RoundTrips;
+import io.quorate.fabric.switchcontrol.FlowReconciler;
+
+/**
+ * The time within which a request must be answered while a {@link HealthyQuorum} can serve it.
+ *
+ * @param withLeaderNs if a healthy member of that quorum leads all the while
+ * @param ns whoever leads, if anybody
+ */
+public record ServiceBound(long withLeaderNs, long ns) {
+
+  /** One check finds that flows are wrong or lost, and one undoes a change that came late. */
+  private static final long FLOWS_NS = 2 * FlowReconciler.CHECK_MIN_NS;
+
+  /** The client's timeout that is running, and one for a retry that comes too early. */
+  private static final int RETRIES = 2;
+
+  /** A timeout that has adapted to a slow leader is up to four times as long; then split votes. */
+  private static final int ELECTIONS = 8;
+
+  /** The least time for which an edge waits before silent hosts stop counting. */
+  private static final long SILENCE_MIN_NS = 100_000_000;
+
+  /** {@code fabric} is as one service sees it. */
+  public static ServiceBound of(Fabric fabric, Workload workload) {
+    PaxosGroup group = fabric.group();
+    long electionNs = group.electionTicksMax() * group.tickNs();
+    long silenceNs =
+        fabric.service().delivery() == Service.Delivery.PACKETS
+            ? Math.max(SILENCE_MIN_NS, group.electionTicksMin() * group.tickNs())
+            : 0;
+    long withLeaderNs =
+        FLOWS_NS
+            + electionNs
+            + RETRIES * workload.timeoutMaxNs()
+            + 2 * silenceNs
+            + new RoundTrips(fabric).requestNs()
+            + GroupCapacity.backlogNs(fabric, workload.processesPerClient());
+    long leaseNs = group.reads().lease().endedAfter() * group.tickNs();
+    return new ServiceBound(withLeaderNs, withLeaderNs + ELECTIONS * electionNs + 2 * leaseNs);
+  }
+}

@@ -1,0 +1,176 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.link.DropReason;
+import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.scenario.HealthyQuorum;
+import io.quorate.fabric.scenario.ServiceBound;
+import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Replica;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The invariant "a minority stops nobody": while a client has a way to a {@link HealthyQuorum}, no
+ * request of it waits longer than the {@link ServiceBound}. The time counts from the last change of
+ * the conditions. docs/replication.md states the promise and what it leaves out.
+ */
+final class ServedClients {
+
+  static final String INVARIANT = "a minority stops nobody";
+
+  /** A member's time as the leader in one ballot, as far as it was seen. */
+  private record Term(Ballot ballot, long fromNs, long toNs) {}
+
+  /** The counts also change with what begins and ends between two checks. */
+  private record Seen(
+      HealthyQuorum.Conditions conditions, List<Host> hosts, long faults, long overflows) {}
+
+  private final RunContext context;
+  private final ServiceRun service;
+  private final Fabric fabric;
+  private final ViolationSink report;
+  private final ServiceBound bound;
+  private final List<Host> clients;
+
+  /** By member, its last term. */
+  private final Map<String, Term> terms = new LinkedHashMap<>();
+
+  private @Nullable Seen seen;
+  private long steadySinceNs;
+  private long refusals;
+  private long answers;
+
+  ServedClients(RunContext context, ServiceRun service, ViolationSink report) {
+    this.context = context;
+    this.service = service;
+    this.fabric = service.serviceFabric;
+    this.report = report;
+    this.bound = ServiceBound.of(fabric, context.scenario.workload());
+    this.clients = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).toList();
+  }
+
+  /** Call at short intervals. Nothing is known of a user's protocol, or of a user's flows. */
+  void check() {
+    if (context.scenario.application().protocol() != null || !fabric.flows().isEmpty()) {
+      return;
+    }
+    long nowNs = context.simulator.nowNs();
+    Seen now = new Seen(conditions(), hostsInStep(), context.faults.begunCount(), overflows());
+    boolean isOverloaded = isOverloaded();
+    if (!now.equals(seen) || isOverloaded || context.fabric.isChanging(service.serviceIndex)) {
+      seen = now;
+      steadySinceNs = nowNs;
+    }
+    service.members().forEach(member -> noteTerm(member, nowNs));
+    if (nowNs - steadySinceNs > bound.withLeaderNs()) {
+      for (ClientProcesses each : service.clients) {
+        if (nowNs - each.waitingSinceNs() > bound.withLeaderNs()) {
+          judge(clients.get(service.clients.indexOf(each)), each, now);
+        }
+      }
+    }
+  }
+
+  private void judge(Host client, ClientProcesses processes, Seen now) {
+    HealthyQuorum quorum = new HealthyQuorum(fabric, now.conditions());
+    List<Host> servers =
+        now.hosts().stream().filter(host -> quorum.canAnswer(host, client)).toList();
+    if (!quorum.serves(client) || servers.size() < hostsNeeded()) {
+      return;
+    }
+    long nowNs = context.simulator.nowNs();
+    long sinceNs = Math.max(steadySinceNs, processes.waitingSinceNs());
+    long ledSinceNs = Long.MAX_VALUE;
+    for (Map.Entry<String, Term> each : terms.entrySet()) {
+      String leader = each.getKey();
+      Term term = each.getValue();
+      long hearing =
+          servers.stream().filter(host -> quorum.talk(leader, host.attachedTo())).count();
+      if (!quorum.isInReach(client, leader) || hearing < hostsNeeded()) {
+        sinceNs = Math.max(sinceNs, term.toNs());
+      } else if (term.toNs() == nowNs && quorum.isInQuorum(leader)) {
+        ledSinceNs = Math.min(ledSinceNs, term.fromNs());
+      }
+    }
+    boolean isLed = nowNs - Math.max(sinceNs, ledSinceNs) > bound.withLeaderNs();
+    if (isLed || nowNs - sinceNs > bound.ns()) {
+      report.violation(
+          INVARIANT,
+          String.format(
+              Locale.ROOT,
+              "%s has had a way to a healthy quorum%s for more than %d ms, and is not answered: %s",
+              client.name(),
+              isLed ? " and its leader" : "",
+              (isLed ? bound.withLeaderNs() : bound.ns()) / 1_000_000,
+              processes.longestPending()));
+    }
+  }
+
+  private void noteTerm(SimulatedInstance member, long nowNs) {
+    Replica replica = member.replica();
+    if (replica != null && replica.isLeader() && member.isRunning()) {
+      Ballot ballot = replica.promised();
+      Term last = terms.get(member.name());
+      long fromNs = last != null && last.ballot().equals(ballot) ? last.fromNs() : nowNs;
+      terms.put(member.name(), new Term(ballot, fromNs, nowNs));
+    }
+  }
+
+  private HealthyQuorum.Conditions conditions() {
+    Set<String> sick = new LinkedHashSet<>();
+    service.members().stream()
+        .filter(each -> !each.isWell())
+        .forEach(each -> sick.add(each.name()));
+    return new HealthyQuorum.Conditions(
+        context.faults.active().stream().map(TimedFault::fault).toList(),
+        sick,
+        context.fabric.linksDown(),
+        service.watch.changes().newest());
+  }
+
+  private int hostsNeeded() {
+    return fabric.service().delivery() == Service.Delivery.PACKETS ? 1 : 0;
+  }
+
+  private List<Host> hostsInStep() {
+    return List.of();
+  }
+
+  /** Frames that links have dropped because their queues were full. */
+  private long overflows() {
+    return context.fabric.cables().stream()
+        .mapToLong(
+            each ->
+                each.forth().dropped(DropReason.QUEUE_FULL)
+                    + each.back().dropped(DropReason.QUEUE_FULL))
+        .sum();
+  }
+
+  /**
+   * True if, since the last check, the group has served some clients and had no slot or session for
+   * others. Nothing makes them take turns.
+   */
+  private boolean isOverloaded() {
+    long refusalsBefore = refusals;
+    long answersBefore = answers;
+    answers = service.counts().answered();
+    refusals =
+        service.members().stream()
+            .map(each -> each.programs().counters())
+            .mapToLong(each -> each.get(Reason.REFUSED_BUSY) + each.get(Reason.REFUSED_EXPIRED))
+            .sum();
+    return refusals != refusalsBefore && answers != answersBefore;
+  }
+}
