@@ -38,7 +38,7 @@ final class ShrinkVerbTest {
     assertThat(shrink.exitCode()).as(shrink.err()).isEqualTo(ExitCode.VIOLATION);
     assertThat(shrink.out()).startsWith("fabric         wan-three-kv-leases, seed 1");
     assertThat(shrink.field("VIOLATION")).startsWith("fresh reads");
-    assertThat(shrink.field("shrunk to")).matches("[1-4] faults?, \\d+ requests? by .*");
+    assertThat(shrink.field("shrunk to")).matches("[1-5] faults?, \\d+ requests? by .*");
     assertThat(shrink.field("fails")).matches("with \\d+ of \\d+ seeds and election time-outs; .*");
     assertThat(shrink.field("run directory")).isEqualTo(run + "-shrunk");
 

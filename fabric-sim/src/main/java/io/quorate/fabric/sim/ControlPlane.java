@@ -240,16 +240,20 @@ final class ControlPlane implements SwitchControl {
       reconcile();
     }
 
-    /** A paused switch accepts the change, as a live one does whose process is stopped. */
     private void send(String switchName, Consumer<SimulatedTables> change) {
       Agent target = agent(switchName);
-      after(
-          REDIRECT_NS,
-          () -> {
-            if (target.cuts == 0 && !target.node.isDown()) {
-              change.accept(target.tables);
-            }
-          });
+      if (switchName.equals(node.name())) {
+        target.accept(change);
+      } else {
+        after(REDIRECT_NS, () -> target.accept(change));
+      }
+    }
+
+    /** A paused switch accepts a change, as a live one does whose process is stopped. */
+    private void accept(Consumer<SimulatedTables> change) {
+      if (cuts == 0 && !node.isDown()) {
+        change.accept(tables);
+      }
     }
   }
 }
