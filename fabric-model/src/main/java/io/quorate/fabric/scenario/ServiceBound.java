@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.plan.GroupCapacity;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.switchcontrol.FlowReconciler;
@@ -25,16 +26,13 @@ public record ServiceBound(long withLeaderNs, long ns) {
   /** A timeout that has adapted to a slow leader is up to four times as long; then split votes. */
   private static final int ELECTIONS = 8;
 
-  /** The least time for which an edge waits before silent hosts stop counting. */
-  private static final long SILENCE_MIN_NS = 100_000_000;
-
   /** {@code fabric} is as one service sees it. */
   public static ServiceBound of(Fabric fabric, Workload workload) {
     PaxosGroup group = fabric.group();
     long electionNs = group.electionTicksMax() * group.tickNs();
     long silenceNs =
         fabric.service().delivery() == Service.Delivery.PACKETS
-            ? Math.max(SILENCE_MIN_NS, group.electionTicksMin() * group.tickNs())
+            ? ServiceHosts.patienceNs(group)
             : 0;
     long withLeaderNs =
         FLOWS_NS

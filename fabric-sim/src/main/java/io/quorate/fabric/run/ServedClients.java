@@ -5,6 +5,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.scenario.HealthyQuorum;
@@ -141,11 +142,17 @@ final class ServedClients {
   }
 
   private int hostsNeeded() {
-    return fabric.service().delivery() == Service.Delivery.PACKETS ? 1 : 0;
+    return fabric.service().delivery() == Service.Delivery.PACKETS
+        ? Math.max(1, fabric.service().agree())
+        : 0;
   }
 
   private List<Host> hostsInStep() {
-    return List.of();
+    return service.members().stream()
+        .flatMap(each -> each.programs().hosts().stream())
+        .filter(each -> each.state() == HostStatus.State.IN_STEP)
+        .map(each -> fabric.host(each.name()))
+        .toList();
   }
 
   /** Frames that links have dropped because their queues were full. */

@@ -16,8 +16,12 @@ final class SwitchBugs {
                   "if (false) {"),
           named(
                   "redirect-undone",
-                  "A member points its switch to whom it trusts, whatever a later leader has claimed.")
-              .in("fabric/switchcontrol/FlowUpdate", "if (claim.node() != self &&", "if (false &&"),
+                  "A member points its switch to whom it trusts, and a later leader does not insist.")
+              .in("fabric/switchcontrol/FlowUpdate", "if (claim.node() != self &&", "if (false &&")
+              .in(
+                  "fabric/switchcontrol/FlowReconciler",
+                  "if (leads(serviceIndex)) { enqueue(",
+                  "if (leads(serviceIndex) && intervalNs == CHECK_MIN_NS) { enqueue("),
           named(
                   "copied-packet-stamped-anew",
                   "A packet that the network has doubled on its way in is taken for two.")
