@@ -21,6 +21,7 @@ service:
   ip: 10.0.0.100
   port: 7000
   delivery: packets
+  agree: majority
 
 paxos:
   members: [P1, P2, L1, L2, L3]

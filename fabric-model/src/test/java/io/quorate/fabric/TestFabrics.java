@@ -59,7 +59,7 @@ public final class TestFabrics {
 
   /** A shipped fabric whose client is answered when so many hosts agree. */
   public static Fabric agreeing(int hosts) {
-    return changed("wan-three", "agree: 1", "agree: " + hosts);
+    return changed("wan-three", "agree: majority", "agree: " + hosts);
   }
 
   /** The host with this name. */

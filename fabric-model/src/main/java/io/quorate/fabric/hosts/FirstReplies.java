@@ -10,7 +10,7 @@ final class FirstReplies {
   private static final long BYTES_MAX = 16 << 20;
 
   /** Counted for each datagram beside its payload. */
-  private static final int OVERHEAD_BYTES = 192;
+  private static final long OVERHEAD_BYTES = 192;
 
   private final long reachBytes;
 

@@ -269,8 +269,8 @@ final class HostFeed {
     if (offset < registers.get(COUNTS_FROM)) {
       return nowNs;
     }
-    long doneNs =
-        retry.original() >= registers.get(READ) ? Long.MAX_VALUE : matcher.doneNs(retry.original());
+    // It waits for the requests before it, so that the client gets its replies in order.
+    long doneNs = unread.isEmpty() ? matcher.doneNs(retry.original()) : Long.MAX_VALUE;
     if (doneNs > nowNs) {
       return doneNs;
     }

@@ -93,10 +93,7 @@ public interface Registers {
 
     /** How many registers the programs of a switch need for one service of a fabric. */
     public static int count(Directory directory) {
-      int hosts = directory.serviceHosts().size();
-      return Math.max(
-          HOSTS + ServiceHosts.registers(hosts),
-          ANSWERS + 2 * directory.fabric().switches().size() * hosts);
+      return HOSTS + ServiceHosts.registers(directory.serviceHosts().size());
     }
   }
 }

@@ -253,7 +253,8 @@ class FlowPlanTest {
   @ValueSource(ints = {40_000, 7_000})
   void aServiceHostsOwnPacketBecomesTheClientsAnswer(int clientPort) {
     for (String name : List.of("wan-three", "leaf-spine-five")) {
-      WiredPipelines wired = WiredPipelines.shipped(name);
+      WiredPipelines wired =
+          new WiredPipelines(TestFabrics.changed(name, "agree: majority", "agree: 1"));
       Host client = wired.hosts(Host.Role.CLIENT).getLast();
       for (Host host : wired.hosts(Host.Role.SERVICE)) {
         byte[] answer =

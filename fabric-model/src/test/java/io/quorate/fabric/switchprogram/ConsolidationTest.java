@@ -27,9 +27,9 @@ class ConsolidationTest {
 
   private static final int IP = Ethernet.HEADER_BYTES;
 
-  private LoneSwitch s1 = LoneSwitch.of("wan-three", "S1").booted();
-  private LoneSwitch s2 = LoneSwitch.of("wan-three", "S2").booted();
-  private final LoneSwitch wan = LoneSwitch.of("wan-three", "WAN0");
+  private LoneSwitch s1 = LoneSwitch.former("S1").booted();
+  private LoneSwitch s2 = LoneSwitch.former("S2").booted();
+  private final LoneSwitch wan = LoneSwitch.former("WAN0");
 
   private static byte[] reply(LoneSwitch at, String host, String client, String text) {
     Ran ran = at.run(Programs.ON_REPLY, at.answer(host, client, text));
@@ -51,9 +51,9 @@ class ConsolidationTest {
 
   private LoneSwitch edgeWhereSoManyAgree(int hosts) {
     Fabric fabric = TestFabrics.agreeing(hosts);
-    s1 = new LoneSwitch(fabric, "S1").booted();
-    s2 = new LoneSwitch(fabric, "S2").booted();
-    return new LoneSwitch(fabric, "WAN0");
+    s1 = LoneSwitch.former(fabric, "S1").booted();
+    s2 = LoneSwitch.former(fabric, "S2").booted();
+    return LoneSwitch.former(fabric, "WAN0");
   }
 
   private boolean passesOn(LoneSwitch edge, byte[] reply) {
@@ -121,7 +121,7 @@ class ConsolidationTest {
   /** As a switch of e45452b7 does, and one of a fabric in which two hosts must agree. */
   @Test
   void aSwitchThatSendsTheAnswersOfAllItsHostsCanBeBesideOneThatMerges() {
-    LoneSwitch sendsAll = new LoneSwitch(TestFabrics.agreeing(2), "S2").booted();
+    LoneSwitch sendsAll = LoneSwitch.former(TestFabrics.agreeing(2), "S2").booted();
 
     assertThat(passesOn(wan, reply(sendsAll, "h4", "c1", "ok"))).isTrue();
     assertThat(passesOn(wan, reply(sendsAll, "h5", "c1", "ok"))).isFalse();
@@ -132,11 +132,11 @@ class ConsolidationTest {
 
   @Test
   void aSwitchThatStartsAgainSendsNoAnswerThatItMayHaveSent() {
-    Fabric fabric = TestFabrics.shipped("wan-three");
+    Fabric fabric = TestFabrics.agreeing(1);
     Registers kept = AskedBefore.times(2, new Directory(fabric));
-    assertThat(leaves(new LoneSwitch(fabric, "S1", kept), "h1", "ok")).isTrue();
+    assertThat(leaves(LoneSwitch.former(fabric, "S1", kept), "h1", "ok")).isTrue();
 
-    LoneSwitch again = new LoneSwitch(fabric, "S1", kept);
+    LoneSwitch again = LoneSwitch.former(fabric, "S1", kept);
 
     assertThat(leaves(again, "h2", "ok")).isFalse();
     assertThat(leaves(again, "h2", "news")).isTrue();
@@ -215,9 +215,9 @@ class ConsolidationTest {
   /** Else its numbers would run ahead, and all others would seem to be far behind. */
   @Test
   void aHostThatSaysMoreThanItWasAskedIsNotHeard() {
-    Fabric fabric = TestFabrics.shipped("wan-three");
+    Fabric fabric = TestFabrics.agreeing(1);
     Registers askedTwice = AskedBefore.times(2, new Directory(fabric));
-    LoneSwitch chatty = new LoneSwitch(fabric, "S1", askedTwice).booted();
+    LoneSwitch chatty = LoneSwitch.former(fabric, "S1", askedTwice).booted();
 
     assertThat(passesOn(wan, reply(chatty, "h1", "c1", "one"))).isTrue();
     assertThat(passesOn(wan, reply(chatty, "h1", "c1", "two"))).isTrue();
@@ -229,11 +229,11 @@ class ConsolidationTest {
   /** What runs an edge's programs was stopped, and its memory of answers with it. */
   @Test
   void anEdgeThatStartsAgainPassesNothingOnThatItMayHavePassedOn() {
-    Fabric fabric = TestFabrics.shipped("wan-three");
+    Fabric fabric = TestFabrics.agreeing(1);
     Registers kept = Registers.inMemory(Registers.Places.count(new Directory(fabric)));
-    assertThat(passesOn(new LoneSwitch(fabric, "WAN0", kept), h1Says("ok"))).isTrue();
+    assertThat(passesOn(LoneSwitch.former(fabric, "WAN0", kept), h1Says("ok"))).isTrue();
 
-    LoneSwitch again = new LoneSwitch(fabric, "WAN0", kept);
+    LoneSwitch again = LoneSwitch.former(fabric, "WAN0", kept);
 
     assertThat(passesOn(again, h4Says("ok"))).isFalse();
     assertThat(passesOn(again, h4Says("news"))).isTrue();
@@ -242,7 +242,7 @@ class ConsolidationTest {
   /** One wrong bit in the Ethernet destination takes a reply to another client's switch. */
   @Test
   void anAnswerForAClientOfAnotherEdgeIsNotPassedOn() {
-    LoneSwitch elsewhere = LoneSwitch.of("wan-three", "S3").booted();
+    LoneSwitch elsewhere = LoneSwitch.former("S3").booted();
 
     assertThat(passesOn(elsewhere, h1Says("ok"))).isFalse();
     assertThat(elsewhere.count(Reason.BAD_REPLY)).isEqualTo(1);

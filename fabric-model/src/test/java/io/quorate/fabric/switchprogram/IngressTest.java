@@ -3,6 +3,8 @@ package io.quorate.fabric.switchprogram;
 import static io.quorate.fabric.switchprogram.LoneSwitch.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.Payloads;
+import io.quorate.fabric.hosts.RequestPiece;
 import io.quorate.fabric.packet.BigEndian;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
@@ -14,7 +16,10 @@ import io.quorate.fabric.switchprogram.LoneSwitch.Ran;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.pcap4j.packet.EthernetPacket;
@@ -41,7 +46,7 @@ class IngressTest {
 
   @Test
   void aPacketIsWrappedWholeForWhoeverLeads() {
-    byte[] packet = wan.request("c1", 1, "c1.0 1 get k");
+    byte[] packet = wan.request("c1", 0, "c1.0 1 get k");
 
     Ran ran = ingress(packet);
 
@@ -54,7 +59,7 @@ class IngressTest {
 
   @Test
   void ethernetPaddingIsNotOrdered() {
-    byte[] packet = wan.request("c1", 1, "c1.0 1 get k");
+    byte[] packet = wan.request("c1", 0, "c1.0 1 get k");
 
     Value padded = wrapped(ingress(Arrays.copyOf(packet, packet.length + 20)));
 
@@ -269,11 +274,26 @@ class IngressTest {
   }
 
   @Test
-  void fragmentsAreDropped() {
-    byte[] first = wan.request("c1", 1, "x");
-    BigEndian.put16(first, IP + 6, 0x2000);
-    Ipv4.fillChecksum(first, IP);
-    assertDropped(first, Reason.FRAGMENT);
+  void fragmentsAreOrderedOnceAsOnePacketEvenIfTheNetworkDoublesThemAll() {
+    String text = "x".repeat(5_000);
+    List<byte[]> fragments = Ipv4.fragments(wan.request("c1", 1, text), IP, 1_500);
+
+    fragments.reversed().forEach(this::ingress);
+    fragments.forEach(this::ingress);
+
+    assertThat(orderedInPieces()).isEqualTo(text);
+    assertThat(wan.count(Reason.DUPLICATE_PACKET)).isEqualTo(1);
+    assertThat(wan.programs.stamped()).isEqualTo(1);
+  }
+
+  private String orderedInPieces() {
+    List<RequestPiece> pieces = new ArrayList<>();
+    for (Message each : wan.emittedMessages()) {
+      byte[] value = ((Message.Client) each).value().bytes();
+      assertThat(value.length).isLessThanOrEqualTo(LoneSwitch.VALUE_BYTES_MAX);
+      pieces.add(RequestPiece.read(value));
+    }
+    return new String(Payloads.of(RequestPiece.join(pieces)), StandardCharsets.ISO_8859_1);
   }
 
   @Test
@@ -298,17 +318,14 @@ class IngressTest {
   }
 
   @Test
-  void whatDoesNotFitAMessageIsRefusedWithTheMtuThatWould() throws Exception {
+  void whatDoesNotFitAMessageIsOrderedInPiecesWithSequencesOfTheirOwn() {
     String fits = "x".repeat(LoneSwitch.VALUE_BYTES_MAX - 28);
     assertThat(ingress(wan.request("c1", 1, fits)).goesOn()).isTrue();
-    wan.submitted.clear();
-    byte[] packet = wan.request("c1", 2, fits + "x");
 
-    assertDropped(packet, Reason.PACKET_TOO_LONG);
+    assertThat(ingress(wan.request("c1", 2, fits + "x")).goesOn()).isFalse();
 
-    assertUnreachable(packet, Icmp.CODE_FRAGMENTATION_NEEDED);
-    byte[] answer = wan.lastEmitted();
-    assertThat(BigEndian.u16(answer, Icmp.at(answer) + 6)).isEqualTo(LoneSwitch.VALUE_BYTES_MAX);
+    assertThat(orderedInPieces()).isEqualTo(fits + "x");
+    assertThat(wan.submitted).extracting(Value::sequence).containsExactly(1L, 2L, 3L);
   }
 
   /** Read by Pcap4J: back to the sender, checksums right, and the packet's beginning quoted. */

@@ -87,7 +87,7 @@ final class LoneSwitch implements ProgramHost {
   }
 
   LoneSwitch(Fabric fabric, String switchName, Registers registers) {
-    this(fabric, switchName, registers, ProgramRevision.LEAN);
+    this(fabric, switchName, registers, ProgramRevision.LOGGED);
   }
 
   LoneSwitch(Fabric fabric, String switchName, Registers registers, ProgramRevision revision) {
@@ -113,6 +113,19 @@ final class LoneSwitch implements ProgramHost {
             replica == null ? null : MemberProgram.paxos(replica),
             this,
             registers);
+  }
+
+  /** With the programs that replay older recordings, and their default of {@code agree}. */
+  static LoneSwitch former(String switchName) {
+    return former(TestFabrics.agreeing(1), switchName);
+  }
+
+  static LoneSwitch former(Fabric fabric, String switchName) {
+    return former(fabric, switchName, AskedBefore.times(1 << 20, new Directory(fabric)));
+  }
+
+  static LoneSwitch former(Fabric fabric, String switchName, Registers registers) {
+    return new LoneSwitch(fabric, switchName, registers, ProgramRevision.LEAN);
   }
 
   static LoneSwitch of(String fabric, String switchName) {

@@ -28,7 +28,7 @@ class PacketDeliveryTest {
   /** Well within the window: the leader says from time to time what may be forgotten. */
   private static final int HEARTBEAT_SLOTS = 1024;
 
-  final LoneSwitch s2 = LoneSwitch.of("wan-three", "S2").booted();
+  final LoneSwitch s2 = LoneSwitch.former("S2").booted();
   private long sequence;
   private long slot;
 

@@ -34,7 +34,6 @@ public final class Observers implements Observer {
   private final Observer[] onTicked;
   private final Observer[] onDurable;
   private final Observer[] onDelivered;
-  private final Observer[] onHanded;
   private final Observer[] onAsked;
   private final Observer[] onAnswered;
 
@@ -46,7 +45,6 @@ public final class Observers implements Observer {
     this.onTicked = overriding("ticked");
     this.onDurable = overriding("durable");
     this.onDelivered = overriding("delivered");
-    this.onHanded = overriding("handed");
     this.onAsked = overriding("asked");
     this.onAnswered = overriding("answered");
   }

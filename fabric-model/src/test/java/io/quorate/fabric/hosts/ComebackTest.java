@@ -1,0 +1,244 @@
+package io.quorate.fabric.hosts;
+
+import static io.quorate.fabric.hosts.Programs.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.HostStatus.State;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** How a host gets back in step. */
+class ComebackTest {
+
+  private static final int SMALL_LOG_BYTES = 1 << 15;
+
+  private final Rack rack = new Rack("majority", Programs::counterWithIds);
+  private int added;
+
+  private void add(int times) {
+    for (int i = 0; i < times; i++) {
+      rack.send(id(added++) + "add");
+      rack.run(1);
+    }
+  }
+
+  private void assertAllInStep() {
+    rack.run(3_000);
+    for (String host : List.of("h1", "h2", "h3")) {
+      assertThat(rack.status(host)).isEqualTo(new HostStatus(host, State.IN_STEP, added, 0, ""));
+      assertThat(rack.server(host).handled).hasSize(added).isEqualTo(rack.server("h1").handled);
+    }
+    assertThat(rack.replies).doesNotHaveDuplicates();
+    rack.replies.forEach(
+        reply -> assertThat(reply).startsWith(id(Integer.parseInt(reply.substring(3)) - 1)));
+  }
+
+  @Test
+  void serversThatRestartEmptyAreFedAgainWithTheirRepliesWithheld() {
+    rack.started();
+    add(100);
+
+    rack.server("h1").restart();
+    rack.server("h2").restart();
+    rack.run(100);
+    add(100);
+
+    assertAllInStep();
+    assertThat(rack.replies).hasSize(200);
+    assertThat(rack.events(Kind.RESTARTED)).hasSize(2);
+    assertThat(rack.count(Count.WITHHELD_REPLY)).isGreaterThanOrEqualTo(200);
+  }
+
+  @Test
+  void aServerThatHasEndedIsStartedAgain() {
+    rack.started();
+    add(10);
+    rack.server("h1").socket = 0;
+    add(200);
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.DOWN);
+    assertAllInStep();
+  }
+
+  @Test
+  void aStalledServerLosesNothingAndNeedsNoRestart() {
+    rack.started();
+    rack.server("h2").stall(true);
+    add(1_000);
+    assertThat(rack.status("h2").state()).isEqualTo(State.SILENT);
+
+    rack.server("h2").stall(false);
+
+    assertAllInStep();
+    assertThat(rack.server("h2").socket).isEqualTo(1);
+  }
+
+  @Test
+  void requestsThatALinkHasSwallowedAreSentAgainWithoutARestart() {
+    rack.started();
+    add(10);
+    rack.server("h1").loses = _ -> true;
+    add(500);
+
+    rack.server("h1").loses = _ -> false;
+
+    assertAllInStep();
+    assertThat(rack.server("h1").socket).isEqualTo(1);
+  }
+
+  @Test
+  void aLostReplyCostsTheHostNothing() {
+    rack.started();
+    rack.server("h1").loses = (id(5) + "=6")::equals;
+    add(20);
+
+    assertAllInStep();
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
+  void theOnlyLivingHostGivesNoAnswerAfterARequestThatItMissed() {
+    rack.started();
+    rack.server("h2").stall(true);
+    rack.server("h3").stall(true);
+    add(200);
+    rack.server("h1").received += 7; // Other traffic of the host must not hide the loss.
+    rack.run(100);
+
+    rack.server("h1").loses = (id(200) + "add")::equals;
+    add(5);
+    rack.server("h1").loses = _ -> false;
+    rack.run(1_000);
+
+    assertThat(rack.events(Kind.MISSED)).singleElement().asString().contains("request 201");
+    rack.server("h2").stall(false);
+    rack.server("h3").stall(false);
+    assertAllInStep();
+  }
+
+  @Test
+  void aServerThatTheUserRunsWaitsForItsRestart() {
+    rack.canRestart = false;
+    rack.started();
+    rack.server("h1").handle("zzadd");
+    add(10);
+    rack.run(5_000);
+    assertThat(rack.status("h1").state()).isEqualTo(State.OUT_OF_STEP);
+    assertThat(rack.status("h1").reason()).endsWith("restart its server, empty");
+
+    rack.server("h1").restart();
+
+    assertAllInStep();
+  }
+
+  @Test
+  void aNewServerThatGotRequestsBeforeItWasSeenIsNotTakenForEmpty() {
+    rack.canRestart = false;
+    rack.started();
+    add(10);
+    rack.server("h1").restart();
+    add(200);
+    assertThat(rack.status("h1").state()).isEqualTo(State.OUT_OF_STEP);
+
+    rack.server("h1").restart();
+
+    assertAllInStep();
+  }
+
+  @Test
+  void theOperatorsCommandMendsWhatNoSwitchCanSee() {
+    rack.started();
+    add(10);
+    rack.server("h1").handle("zzunseen");
+
+    rack.node("S1").act(hosts -> assertThat(hosts.resync("h2")).isFalse());
+    rack.node("S1").act(hosts -> assertThat(hosts.resync("h1")).isTrue());
+
+    assertAllInStep();
+  }
+
+  @Test
+  void switchesThatAreOffInTurnGetTheirHostsPacketsFromEachOther() {
+    rack.started();
+    for (String name : List.of("S3", "S2", "S1")) {
+      add(10);
+      rack.node(name).isOff = true;
+      add(400);
+      rack.node(name).start();
+    }
+
+    assertAllInStep();
+    assertThat(rack.replies).hasSize(added);
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
+  void whatOnlyASwitchWithAGapHasDeliveredSurvivesItsRestart() {
+    rack.started();
+    rack.node("S2").isOff = rack.node("S3").isOff = true;
+    add(10);
+    rack.node("S1").isOff = true;
+    rack.node("S2").start();
+    add(10);
+
+    List.of("S2", "S1", "S3").forEach(name -> rack.node(name).start());
+
+    assertAllInStep();
+  }
+
+  @Test
+  void aLogThatWasTornOrDamagedIsFetchedAgain() {
+    rack.started();
+    add(300);
+    for (String name : List.of("S1", "S2")) {
+      MemoryFiles files = rack.node(name).files;
+      String file = files.names().getFirst();
+      byte[] bytes = files.read(file, 0, Integer.MAX_VALUE);
+      bytes[name.equals("S1") ? bytes.length - 5 : 100] ^= 1;
+      files.truncate(file, 0);
+      files.append(file, bytes);
+    }
+
+    rack.node("S1").start();
+    rack.server("h2").restart();
+
+    assertAllInStep();
+    assertThat(rack.count(Count.LOG_DAMAGED)).isEqualTo(1);
+  }
+
+  @Test
+  void aHistoryLongerThanTheLogGoesOnFromASavedState() {
+    rack.logBytes = SMALL_LOG_BYTES;
+    rack.canSave = true;
+    rack.started();
+    add(2_000);
+
+    rack.server("h1").restart();
+    rack.node("S2").isOff = true;
+    rack.run(100);
+    add(2_000);
+    rack.node("S2").start();
+
+    assertAllInStep();
+    MemoryFiles files = rack.node("S3").files;
+    assertThat(files.names()).filteredOn(name -> name.startsWith("state")).hasSize(1);
+    assertThat(files.names().stream().filter(e -> e.startsWith("log")).mapToLong(files::size).sum())
+        .isBetween(SMALL_LOG_BYTES / 2L, SMALL_LOG_BYTES + 100L);
+  }
+
+  @Test
+  void withoutSavedStatesSuchAHostIsGivenUpAndItsServerLeftAlone() {
+    rack.logBytes = SMALL_LOG_BYTES;
+    rack.started();
+    rack.server("h1").stall(true);
+    add(2_000);
+    rack.server("h1").stall(false);
+    rack.run(3_000);
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.GIVEN_UP);
+    assertThat(rack.server("h1").socket).isEqualTo(1);
+    assertThat(rack.replies).hasSize(2_000);
+  }
+}

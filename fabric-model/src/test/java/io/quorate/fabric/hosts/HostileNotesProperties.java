@@ -1,0 +1,69 @@
+package io.quorate.fabric.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** The parsers of notes, pieces and log entries, given damaged input. */
+class HostileNotesProperties {
+
+  private static final Note.Voter VOTER = new Note.Voter(1, 0);
+  private static final byte[] ENTRY =
+      new LogEntry(LogEntry.Position.FIRST, true, LogEntry.Kind.PIECE, 0, 0, new byte[9]).encode();
+
+  private static final List<byte[]> SAMPLES =
+      List.of(
+          new Note.Vote(0, 0, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 1, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
+          new Note.Withdrawn(VOTER).encode(),
+          new Note.Outvoted(VOTER, 0, "text").encode(),
+          new Note.LogWanted(0).encode(),
+          new Note.LogPart(0, true, true, ENTRY).encode(),
+          new Note.StateWanted(0, 0, 0).encode(),
+          new Note.StatePart(40, 1, 3, 0, true, new byte[3]).encode(),
+          RequestPiece.cut(new byte[60], 1, 1, 100).getFirst(),
+          ENTRY);
+
+  private static byte[] damaged(Random random) {
+    byte[] sample = SAMPLES.get(random.nextInt(SAMPLES.size()));
+    byte[] bytes = Arrays.copyOf(sample, random.nextBoolean() ? sample.length : random.nextInt(70));
+    for (int left = random.nextInt(3); left > 0 && bytes.length > 0; left--) {
+      bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(random.nextBoolean() ? 4 : 256);
+    }
+    return bytes;
+  }
+
+  @Property(tries = 100)
+  void noNoteOrValueMakesASwitchThrow(@ForAll long seed) {
+    Random random = new Random(seed);
+    Rack rack = new Rack("majority", Programs::counter);
+    rack.canSave = true;
+    rack.started().ask("add");
+    long socket = Request.socket(rack.client.ipv4(), 4_000);
+
+    for (long slot = 1; slot < 300; slot++) {
+      byte[] bytes = damaged(random);
+      long at = slot + random.nextInt(2);
+      Rack.Node node = rack.node(random.nextBoolean() ? "W" : "S2");
+      node.act(hosts -> hosts.fromSwitch(random.nextInt(5), socket, 1, bytes));
+      node.act(hosts -> hosts.delivered(at, 0, true, bytes));
+      assertThat(Payloads.of(bytes).length).isLessThanOrEqualTo(bytes.length);
+    }
+    rack.run(200);
+
+    assertThat(rack.count(HostOutput.Count.MALFORMED_NOTE)).isPositive();
+  }
+
+  @Property(tries = 500)
+  void aNoteThatCanBeReadIsWrittenAsOneThatReadsTheSame(@ForAll long seed) {
+    Note note = Note.decode(damaged(new Random(seed)), 3);
+
+    if (note != null) {
+      assertThat(Note.decode(note.encode(), 3)).usingRecursiveComparison().isEqualTo(note);
+    }
+  }
+}

@@ -1,0 +1,316 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Reassembly;
+import io.quorate.fabric.packet.Udp;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An edge W and members S1 to S3 with a host each, in virtual time and without Paxos: the test
+ * orders the requests. Its servers speak any protocol, which those of the simulator do not.
+ */
+final class Rack {
+
+  static final long MS = 1_000_000;
+  static final int VALUE_BYTES_MAX = 1_402;
+  private static final int IP = Ethernet.HEADER_BYTES;
+  private static final long HOP_NS = MS / 20;
+
+  /** Between the requests of a saved state. */
+  private static final String SEPARATOR = "<next>";
+
+  private record Event(long atNs, long order, Runnable action) {}
+
+  final Fabric fabric;
+  final Host client;
+  final List<HostEvent> events = new ArrayList<>();
+  final Map<HostOutput.Count, Integer> counts = new EnumMap<>(HostOutput.Count.class);
+
+  /** What the client has got, on any port. */
+  final List<String> replies = new ArrayList<>();
+
+  long logBytes = HostSetup.LOG_BYTES_DEFAULT;
+  @Nullable RequestId requestId;
+  boolean canRestart = true;
+  boolean canSave;
+
+  private final Map<String, Node> nodes = new LinkedHashMap<>();
+  private final Map<String, Server> servers = new LinkedHashMap<>();
+  private final PriorityQueue<Event> agenda =
+      new PriorityQueue<>(Comparator.comparingLong(Event::atNs).thenComparingLong(Event::order));
+  private final Reassembly atClient = new Reassembly();
+  private long nowNs;
+  private long scheduled;
+  private long slot;
+
+  /** {@code programs} makes an empty server's program from its host's name. */
+  Rack(String agree, Function<String, Function<String, List<String>>> programs) {
+    this.fabric =
+        TestFabrics.parse(
+            "fabric: rack",
+            "service: {agree: " + agree + "}",
+            "paxos: {members: [S1, S2, S3]}",
+            "switches: [W, S1, S2, S3]",
+            "hosts:",
+            "  - {client: c1, on: W}",
+            "  - {service-host: h1, on: S1}",
+            "  - {service-host: h2, on: S2}",
+            "  - {service-host: h3, on: S3}",
+            "links: [{between: [W, S1]}, {between: [S1, S2]}, {between: [S2, S3]}]");
+    this.client = fabric.host("c1");
+    for (String name : List.of("h1", "h2", "h3")) {
+      servers.put(name, new Server(this, fabric.host(name), () -> programs.apply(name)));
+    }
+  }
+
+  /** Starts the switches with the settings that the fields have now. */
+  Rack started() {
+    fabric.switches().forEach(each -> nodes.put(each.name(), new Node(each.name())));
+    nodes.values().forEach(Node::start);
+    run(1);
+    return this;
+  }
+
+  Node node(String name) {
+    return Objects.requireNonNull(nodes.get(name));
+  }
+
+  Server server(String host) {
+    return Objects.requireNonNull(servers.get(host));
+  }
+
+  HostStatus status(String host) {
+    return node(fabric.host(host).attachedTo()).hosts.status().getFirst();
+  }
+
+  List<String> events(HostEvent.Kind kind) {
+    return events.stream().filter(each -> each.kind() == kind).map(HostEvent::text).toList();
+  }
+
+  int count(HostOutput.Count what) {
+    return counts.getOrDefault(what, 0);
+  }
+
+  void after(long delayNs, Runnable action) {
+    agenda.add(new Event(nowNs + delayNs, scheduled++, action));
+  }
+
+  void run(long ms) {
+    long endNs = nowNs + ms * MS;
+    while (!agenda.isEmpty() && agenda.element().atNs() <= endNs) {
+      nowNs = agenda.element().atNs();
+      agenda.remove().action().run();
+    }
+    nowNs = endNs;
+  }
+
+  /** Orders a request from the client's port 4000. */
+  void send(String request) {
+    send(4_000, request);
+  }
+
+  void send(int port, String request) {
+    byte[] frame =
+        Udp.frame(1, 2, client.ipv4(), fabric.service().ipv4(), port, 7_000, bytes(request));
+    Ipv4.setIdentification(frame, IP, (int) (nowNs / (1_000 * MS)), true);
+    byte[] packet = Arrays.copyOfRange(frame, IP, frame.length);
+    for (byte[] value :
+        packet.length <= VALUE_BYTES_MAX
+            ? List.of(packet)
+            : RequestPiece.cut(packet, port, slot, VALUE_BYTES_MAX).reversed()) {
+      long at = slot++;
+      nodes.values().forEach(node -> node.act(hosts -> hosts.delivered(at, 0, true, value)));
+    }
+  }
+
+  /** Sends a request, and returns all that the client gets within a third of a second. */
+  List<String> ask(String request) {
+    replies.clear();
+    send(request);
+    run(333);
+    return List.copyOf(replies);
+  }
+
+  static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  static String text(byte[] bytes) {
+    return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  /** A frame of a host reaches its switch. */
+  void fromHost(Host host, byte[] frame) {
+    after(HOP_NS, () -> node(host.attachedTo()).act(hosts -> hosts.fromHost(frame)));
+  }
+
+  /** One switch. */
+  final class Node implements HostOutput, HostKeeper {
+    final MemoryFiles files = new MemoryFiles();
+    private final String name;
+    private final long[] registers = new long[ServiceHosts.registers(3)];
+    private long timerNs = Long.MAX_VALUE;
+    ServiceHosts hosts;
+    boolean isOff;
+
+    Node(String name) {
+      this.name = name;
+      this.hosts = open();
+    }
+
+    private ServiceHosts open() {
+      HostSetup setup = new HostSetup(logBytes, requestId, files, this);
+      return new ServiceHosts(fabric, name, setup, VALUE_BYTES_MAX, this);
+    }
+
+    /** Starts a new process, whose replica goes on with the next slot. */
+    void start() {
+      isOff = false;
+      hosts = open();
+      act(each -> each.reached(slot));
+    }
+
+    void act(Consumer<ServiceHosts> action) {
+      if (isOff) {
+        return;
+      }
+      action.accept(hosts);
+      hosts.pump();
+      if (hosts.dueNs() < timerNs) {
+        long dueNs = Math.max(hosts.dueNs(), nowNs + 1);
+        timerNs = dueNs;
+        after(dueNs - nowNs, () -> wake(dueNs));
+      }
+    }
+
+    private void wake(long dueNs) {
+      if (timerNs == dueNs) {
+        timerNs = Long.MAX_VALUE;
+        act(_ -> {});
+      }
+    }
+
+    @Override
+    public long nowNs() {
+      return nowNs;
+    }
+
+    private void send(String to, long socket, long number, byte[] note) {
+      if (note.length > VALUE_BYTES_MAX) {
+        throw new AssertionError("a note of " + note.length + " bytes fits no frame");
+      }
+      int from = fabric.group().node(name);
+      after(HOP_NS, () -> node(to).act(each -> each.fromSwitch(from, socket, number, note)));
+    }
+
+    @Override
+    public void toEdge(Host of, long socket, long number, byte[] note) {
+      send(of.attachedTo(), socket, number, note);
+    }
+
+    @Override
+    public void toMember(int node, byte[] note) {
+      send("S" + node, 0, 0, note);
+    }
+
+    @Override
+    public void toClient(byte[] frame) {
+      byte[] whole = whole(atClient, frame);
+      if (whole != null) {
+        replies.add(text(Udp.payload(whole, Udp.at(whole))));
+      }
+    }
+
+    @Override
+    public boolean toHost(Host host, byte[] frame) {
+      after(HOP_NS, () -> server(host.name()).receive(frame));
+      return true;
+    }
+
+    @Override
+    public void noted(HostEvent event) {
+      events.add(event);
+    }
+
+    @Override
+    public void count(Count what) {
+      counts.merge(what, 1, Integer::sum);
+    }
+
+    @Override
+    public long register(int index) {
+      return registers[index];
+    }
+
+    @Override
+    public void setRegister(int index, long value) {
+      registers[index] = value;
+    }
+
+    private void later(Runnable callback) {
+      after(HOP_NS, () -> act(_ -> callback.run()));
+    }
+
+    @Override
+    public void look(Host host, Consumer<Look> seen) {
+      later(() -> seen.accept(server(host.name()).look()));
+    }
+
+    @Override
+    public boolean canRestart() {
+      return canRestart;
+    }
+
+    @Override
+    public void restart(Host host, Consumer<String> done) {
+      server(host.name()).restart();
+      later(() -> done.accept(""));
+    }
+
+    @Override
+    public boolean canSave() {
+      return canSave;
+    }
+
+    @Override
+    public void save(Host host, String file, Consumer<String> done) {
+      files.append(file, bytes(String.join(SEPARATOR, server(host.name()).handled)));
+      later(() -> done.accept(""));
+    }
+
+    @Override
+    public void load(Host host, String file, Consumer<String> done) {
+      String saved = text(files.read(file, 0, Integer.MAX_VALUE));
+      Arrays.stream(saved.split(SEPARATOR, -1)).forEach(server(host.name())::handle);
+      later(() -> done.accept(""));
+    }
+  }
+
+  /** The datagram that this frame is or completes, which must be intact; null if there is none. */
+  byte @Nullable [] whole(Reassembly fragments, byte[] frame) {
+    if (frame.length - IP > fabric.mtuBytes()) {
+      throw new AssertionError("a frame of " + frame.length + " bytes fits no link");
+    }
+    byte[] whole = Ipv4.isFragment(frame, IP) ? fragments.add(frame, IP, nowNs) : frame;
+    if (whole != null && !Udp.isIntact(whole, IP, Udp.at(whole))) {
+      throw new AssertionError("a datagram is damaged");
+    }
+    return whole;
+  }
+}

@@ -1,0 +1,258 @@
+package io.quorate.fabric.hosts;
+
+import static io.quorate.fabric.hosts.Programs.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.HostOutput.Count;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which of the hosts' replies a client gets. */
+class RepliesTest {
+
+  private static Rack counters() {
+    return new Rack("majority", Programs::counter).started();
+  }
+
+  @Test
+  void aHostWithAWrongStateIsOutvotedNamedAndBroughtBack() {
+    Rack rack = counters();
+    rack.server("h1").handle("add");
+    rack.server("h2").stepNs = rack.server("h3").stepNs = Rack.MS;
+
+    assertThat(rack.ask("add")).containsExactly("=1");
+
+    assertThat(rack.events(Kind.CONTRADICTED))
+        .containsExactly(
+            "h1 answered request 1 of 10.0.0.1:4000 'add' with '=2' where a majority answered '=1'");
+    assertThat(rack.status("h1").hasAll()).isTrue();
+    assertThat(rack.server("h1").handled).containsExactly("add");
+  }
+
+  @Test
+  void aHostThatContradictsOnlyAfterTheClientHasItsReplyIsOutvotedToo() {
+    Rack rack = counters();
+    rack.server("h1").handle("add");
+    rack.server("h1").stall(true);
+    assertThat(rack.ask("add")).containsExactly("=1");
+
+    rack.server("h1").stall(false);
+    rack.run(1);
+
+    assertThat(rack.events(Kind.CONTRADICTED)).hasSize(1);
+    assertThat(rack.replies).containsExactly("=1");
+  }
+
+  @Test
+  void theLastLivingHostServesAndOnlyTheFirstRequestWaitsForTheOthers() {
+    Rack rack = counters();
+    rack.server("h1").stall(true);
+    rack.node("S2").isOff = true;
+
+    assertThat(rack.ask("add")).containsExactly("=1");
+    rack.send("add");
+    rack.run(1);
+
+    assertThat(rack.replies).containsExactly("=1", "=2");
+  }
+
+  @Test
+  void ofTwoHostsThatDifferTheOneThatHasJustRestartedIsNotBelieved() {
+    Rack rack = counters();
+    rack.server("h3").stall(true);
+    rack.ask("add");
+    rack.server("h1").restart();
+
+    assertThat(rack.ask("get")).containsExactly("=1");
+    assertThat(rack.events(Kind.SPLIT)).isEmpty();
+  }
+
+  @Test
+  void repliesThatNeverAgreeGiveOneHostsWholeReplyAndCostNoHostItsPlace() {
+    Rack rack = counters();
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(rack.ask("who")).containsExactly("=h1", "=bye from h1");
+    }
+
+    assertThat(rack.count(Count.DIFFERING_REPLIES)).isEqualTo(5);
+    assertThat(rack.events).extracting(HostEvent::kind).containsOnly(Kind.VARIED);
+    assertThat(rack.ask("add")).containsExactly("=1");
+  }
+
+  @Test
+  void twoHostsThatDifferAreReportedWithBothReplies() {
+    Rack rack = counters();
+    rack.server("h3").stall(true);
+
+    assertThat(rack.ask("who")).hasSize(2);
+    assertThat(rack.events(Kind.SPLIT))
+        .containsExactly(
+            "no majority answered request 1 of 10.0.0.1:4000 alike: h1 '=h1', h2 '=h2'");
+  }
+
+  @Test
+  void agreeOneTakesTheFirstReplyAndAgreeThreeWaitsForAllHosts() {
+    Rack first = new Rack("1", Programs::counter).started();
+    Rack all = new Rack("3", Programs::counter).started();
+    for (Rack rack : List.of(first, all)) {
+      rack.server("h2").stall(true);
+      rack.server("h3").stall(true);
+      rack.send("add");
+    }
+
+    first.run(1);
+    all.run(1_000);
+    assertThat(first.replies).containsExactly("=1");
+    assertThat(all.replies).isEmpty();
+
+    for (Rack rack : List.of(first, all)) {
+      rack.server("h2").stall(false);
+      rack.server("h3").stall(false);
+      rack.run(1);
+      assertThat(rack.replies).containsExactly("=1");
+    }
+    assertThat(first.ask("who")).containsExactly("=h1", "=bye from h1");
+    assertThat(all.ask("who")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1_374, 1_375, 1_472, 1_473, 3_000, 65_507})
+  void requestsAndRepliesOfAnySizeArriveWholeAndOnce(int bytes) {
+    Rack rack = counters();
+
+    assertThat(rack.ask("long " + bytes)).containsExactly("x".repeat(bytes));
+    assertThat(rack.ask("y".repeat(bytes))).containsExactly("=" + bytes + " bytes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repliesOfNoneOneOrSeveralDatagramsFindTheirRequestsOnHostsOfAnySpeed(boolean hasIds) {
+    Rack rack = new Rack("3", hasIds ? Programs::counterWithIds : Programs::counter).started();
+    rack.server("h2").stepNs = Rack.MS;
+    rack.ask((hasIds ? id(999) : "") + "parts 2");
+    rack.replies.clear();
+    List<String> expected = new ArrayList<>();
+
+    for (int i = 0; i < 300; i++) {
+      String prefix = hasIds ? id(i) : "";
+      int count = i / 3 + 1;
+      rack.send(prefix + List.of("quiet", "parts 3", "get").get(i % 3));
+      List.of(List.<String>of(), List.of(".0", ".1", ".2"), List.of(""))
+          .get(i % 3)
+          .forEach(end -> expected.add(prefix + "=" + count + end));
+    }
+    rack.run(10_000);
+
+    assertThat(rack.replies).isEqualTo(expected);
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
+  void aFloodOfRequestsWithoutRepliesPassesAtTheSpeedOfLooks() {
+    Rack rack = new Rack("majority", Programs::counterWithIds).started();
+    IntStream.range(0, 5_000).forEach(i -> rack.send(id(i) + "quiet"));
+
+    assertThat(rack.ask("zzget")).containsExactly("zz=5000");
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
+  void aHostThatLosesOneDatagramOfAReplyKeepsItsPlace() {
+    Rack rack = counters();
+    rack.server("h1").loses = "=0.0"::equals;
+
+    assertThat(rack.ask("parts 3")).containsExactly("=0.0", "=0.1", "=0.2");
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
+  void anEdgeThatRestartsPassesNoReplyOnAgain() {
+    Rack rack = counters();
+    rack.server("h1").stall(true);
+    rack.ask("add");
+
+    rack.node("W").start();
+    rack.server("h1").stall(false);
+    rack.run(1_000);
+
+    assertThat(rack.replies).containsExactly("=1");
+    assertThat(rack.count(Count.LATE_REPLY)).isEqualTo(1);
+  }
+
+  @Test
+  void aDatagramThatAnswersNoRequestIsCountedAndOtherFragmentedTrafficGoesOn() {
+    Rack rack = counters();
+
+    rack.server("h1").send(7_000, 9, "hello");
+    rack.server("h1").send(53, 9, "z".repeat(4_000));
+    rack.run(1);
+
+    assertThat(rack.count(Count.UNASKED_REPLY)).isEqualTo(1);
+    assertThat(rack.replies).containsExactly("z".repeat(4_000));
+  }
+
+  // ---------------------------------------------------------------- retries
+
+  private static Rack withRequestIds() {
+    Rack rack = new Rack("majority", Programs::counterWithIds);
+    rack.requestId = RequestId.parse("memcached");
+    return rack.started();
+  }
+
+  @Test
+  void aRetryGetsTheFirstReplyAgainAndRunsOnce() {
+    Rack rack = withRequestIds();
+    rack.send("01add");
+    rack.send("01add");
+    rack.send("02add");
+    rack.send("03parts 2");
+    rack.run(10);
+
+    assertThat(rack.replies).containsExactly("01=1", "01=1", "02=2", "03=2.0", "03=2.1");
+    assertThat(rack.ask("01add")).containsExactly("01=1");
+    assertThat(rack.ask("03parts 2")).containsExactly("03=2.0", "03=2.1");
+  }
+
+  @Test
+  void theSameIdIsANewRequestFromAnotherPortWithOtherContentOrMuchLater() {
+    Rack rack = withRequestIds();
+    rack.ask("01add");
+
+    rack.send(4_001, "01add");
+    rack.run(10);
+    assertThat(rack.ask("01add ")).containsExactly("01=3");
+    rack.run(31_000);
+    assertThat(rack.ask("01add ")).containsExactly("01=4");
+  }
+
+  @Test
+  void aRetryIsKnownAfterRestartsAndAnsweredByASwitchThatHasTheFirstReply() {
+    Rack rack = withRequestIds();
+    rack.ask("01add");
+    rack.node("S1").start();
+    rack.node("S2").start();
+
+    assertThat(rack.ask("01add")).containsExactly("01=1");
+    rack.node("S3").start();
+    assertThat(rack.ask("01add")).isEmpty();
+    assertThat(rack.ask("02get")).containsExactly("02=1");
+  }
+
+  @Test
+  void aReplyNeedNotRepeatTheRequestsId() {
+    Rack rack = new Rack("majority", Programs::counter);
+    rack.requestId = RequestId.parse("4:2");
+    rack.started();
+
+    List.of("add 01", "add 02", "add 01", "add 03").forEach(rack::send);
+    rack.run(10);
+
+    assertThat(rack.replies).containsExactly("=1", "=2", "=1", "=3");
+  }
+}

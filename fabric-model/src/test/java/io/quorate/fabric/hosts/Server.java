@@ -1,0 +1,117 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Reassembly;
+import io.quorate.fabric.packet.Udp;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** A host of a {@link Rack}, with its link and its server. */
+final class Server {
+
+  private static final int IP = Ethernet.HEADER_BYTES;
+
+  /** The requests that the present server has handled. */
+  final List<String> handled = new ArrayList<>();
+
+  /** The link loses the requests and replies that match. */
+  Predicate<String> loses = _ -> false;
+
+  /** The time between two datagrams that the server sends. */
+  long stepNs = Rack.MS / 100;
+
+  /** Counts the server's starts; 0 while it is down. */
+  long socket = 1;
+
+  /** All datagrams that the host has read. */
+  long received;
+
+  private final Rack rack;
+  private final Host host;
+  private final Supplier<Function<String, List<String>>> programs;
+  private final Reassembly fragments = new Reassembly();
+  private final ArrayDeque<byte[]> queue = new ArrayDeque<>();
+  private Function<String, List<String>> program;
+  private long starts = 1;
+  private boolean isStalled;
+  private boolean isBusy;
+  private int identification;
+
+  Server(Rack rack, Host host, Supplier<Function<String, List<String>>> programs) {
+    this.rack = rack;
+    this.host = host;
+    this.programs = programs;
+    this.program = programs.get();
+  }
+
+  HostKeeper.Look look() {
+    return new HostKeeper.Look(socket, !queue.isEmpty(), received);
+  }
+
+  void restart() {
+    socket = ++starts;
+    queue.clear();
+    handled.clear();
+    program = programs.get();
+  }
+
+  void stall(boolean on) {
+    isStalled = on;
+    serve();
+  }
+
+  List<String> handle(String request) {
+    handled.add(request);
+    return program.apply(request);
+  }
+
+  void receive(byte[] frame) {
+    byte[] whole = rack.whole(fragments, frame);
+    if (whole != null && socket != 0 && !loses.test(payload(whole))) {
+      queue.add(whole);
+      if (queue.size() > 256) {
+        throw new AssertionError("the socket of " + host.name() + " overflows");
+      }
+      serve();
+    }
+  }
+
+  private static String payload(byte[] frame) {
+    return Rack.text(Udp.payload(frame, Udp.at(frame)));
+  }
+
+  private void serve() {
+    if (isStalled || isBusy || queue.isEmpty()) {
+      return;
+    }
+    byte[] request = queue.remove();
+    received++;
+    isBusy = true;
+    long delayNs = 0;
+    for (String reply : handle(payload(request))) {
+      delayNs += stepNs;
+      rack.after(delayNs, () -> send(7_000, Udp.sourcePort(request, Udp.at(request)), reply));
+    }
+    rack.after(
+        delayNs,
+        () -> {
+          isBusy = false;
+          serve();
+        });
+  }
+
+  void send(int from, int to, String text) {
+    byte[] frame =
+        Udp.frame(1, host.mac(), host.ipv4(), rack.client.ipv4(), from, to, Rack.bytes(text));
+    Ipv4.setIdentification(frame, IP, ++identification & 0xffff, false);
+    if (!loses.test(text)) {
+      Ipv4.fragments(frame, IP, 1_500).forEach(each -> rack.fromHost(host, each));
+    }
+  }
+}
