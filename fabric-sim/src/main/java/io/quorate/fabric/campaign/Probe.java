@@ -32,7 +32,7 @@ public enum Probe {
   PACKET_LOST("a request packet was lost on the way in"),
   DUPLICATE("a packet that the network had duplicated was dropped"),
   REPEATED_REQUEST("a request was ordered twice and executed once"),
-  REPEATED_REPLY("an answer was held back because the client had it"),
+  REPEATED_REPLY("an answer was held back because the client may have had it"),
   DAMAGED("a damaged message was refused"),
   BAD_PACKET("a damaged client packet was refused"),
   HEALING("requests were pending when the fabric was healed"),
@@ -53,7 +53,12 @@ public enum Probe {
   DISK_LOST("a member lost its disk"),
   DISK_SET_BACK("a member was given an older copy of its disk"),
   DISK_FOREIGN("a member started from a disk of another group"),
-  AIMED("faults were aimed at messages between members");
+  AIMED("faults were aimed at messages between members"),
+  HOST_MISSED("a service host missed a packet"),
+  HOST_OUTVOTED("a service host contradicted the majority"),
+  HOST_SAVED("a service host's state was saved"),
+  HOST_BACK("a service host came back in step"),
+  RETRY_ANSWERED("a retry got its first answer again");
 
   private final String meaning;
 
@@ -94,7 +99,7 @@ public enum Probe {
       case PACKET_LOST -> run.figure(Figure.LOST);
       case DUPLICATE -> dropped(run, Reason.DUPLICATE_PACKET);
       case REPEATED_REQUEST -> run.figure(Figure.REPEATED);
-      case REPEATED_REPLY -> dropped(run, Reason.REPEATED_REPLY);
+      case REPEATED_REPLY -> dropped(run, Reason.WITHHELD_REPLY) + dropped(run, Reason.LATE_REPLY);
       case DAMAGED -> dropped(run, Reason.MALFORMED_FRAME);
       case BAD_PACKET -> dropped(run, Reason.BAD_PACKET);
       case HEALING -> run.figure(Figure.DRAIN_NS);
@@ -116,6 +121,11 @@ public enum Probe {
       case DISK_SET_BACK -> run.faults().getOrDefault("disk-set-back", 0L);
       case DISK_FOREIGN -> run.faults().getOrDefault("disk-foreign", 0L);
       case AIMED -> run.faults().getOrDefault("messages", 0L);
+      case HOST_MISSED -> run.figure(Figure.HOSTS_MISSED);
+      case HOST_OUTVOTED -> run.figure(Figure.HOSTS_OUTVOTED);
+      case HOST_SAVED -> run.figure(Figure.HOSTS_SAVED);
+      case HOST_BACK -> run.figure(Figure.HOSTS_BACK);
+      case RETRY_ANSWERED -> dropped(run, Reason.RETRY_ANSWERED);
     };
   }
 

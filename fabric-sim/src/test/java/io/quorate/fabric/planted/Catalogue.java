@@ -13,6 +13,7 @@ final class Catalogue {
               LearnerBugs.ALL,
               MemoryBugs.ALL,
               SwitchBugs.ALL,
+              HostBugs.ALL,
               ReadBugs.ALL,
               SessionBugs.ALL,
               LeadBugs.ALL,

@@ -42,9 +42,9 @@ final class DiskBugs {
                   "hosts-served-again-after-a-lost-disk",
                   "A member that lost its disk sends its service hosts the packets that it fetches again.")
               .in(
-                  "fabric/switchprogram/DeliveryProgress",
-                  "if (served().isPast(deliver) || isForeign()) {",
-                  "if (isForeign()) {"));
+                  "fabric/hosts/OrderedPackets",
+                  "if (!isKnown && !follow(entry)",
+                  "if (position.isBefore(log.next())) { add(recent.decide(entry)); } else if (!isKnown && !follow(entry)"));
 
   private DiskBugs() {}
 }

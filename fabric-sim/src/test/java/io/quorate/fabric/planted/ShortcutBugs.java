@@ -40,14 +40,7 @@ final class ShortcutBugs {
               .in(
                   "fabric/switchprogram/Journal",
                   "if (!deliversEarly || isReconfiguring",
-                  "if (isReconfiguring"),
-          named(
-                  "replies-renamed-but-not-merged",
-                  "A switch sends the replies of all its hosts as those of one.")
-              .in(
-                  "fabric/switchprogram/OnReply",
-                  "if (local != null && !local.isFirst(",
-                  "if (false && !local.isFirst("));
+                  "if (isReconfiguring"));
 
   private ShortcutBugs() {}
 }
