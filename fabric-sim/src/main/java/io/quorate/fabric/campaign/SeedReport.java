@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param outcome of its checks
  * @param problems why it was not fine, a line each; empty if it was
  * @param figures what was counted
- * @param failOvers how long no client was served after a leader was lost
+ * @param failOvers how long clients waited when a leader was lost
  * @param drops what programs did not pass on, by reason
  * @param faults faults in the schedule, by kind
  * @param elapsedNs by the machine's clock

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param totals figures, summed
  * @param faults faults in the schedules, by kind
  * @param probes in how many runs each situation came about
- * @param failOvers how long no client was served after a leader was lost
+ * @param failOvers how long clients waited when a leader was lost
  * @param failure the lowest seed that failed, or null
  * @param elapsedNs by the machine's clock
  * @param slowestSeed the seed that took longest

@@ -91,8 +91,8 @@ public final class SoakSummary {
     String text =
         String.format(
             Locale.ROOT,
-            "%s lost, time without service: median %.0f ms, p99 %.0f, max %.0f",
-            Line.counted(times.count(), "leader"),
+            "%,d, in which clients waited: median %.0f ms, p99 %.0f, max %.0f",
+            times.count(),
             times.p50Ns() / NS_PER_MS,
             times.p99Ns() / NS_PER_MS,
             times.maxNs() / NS_PER_MS);

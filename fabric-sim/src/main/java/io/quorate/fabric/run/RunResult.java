@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *     plain network, which has no {@link #verdict} and no {@link #history}
  * @param counts figures, by name; see {@link Figure}
  * @param latency of answered requests, in virtual time
- * @param failOvers the times without service after a leader was lost
+ * @param failOvers how long clients waited when a leader was lost
  * @param drops packets and frames that programs did not pass on, by reason
  * @param flows what each flow entry has counted since the first frame that a client sent
  * @param troubles what needs an operator, a sentence each: stuck members, or apps' warnings

@@ -5,6 +5,7 @@ import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -166,7 +167,11 @@ public final class LiveRun {
     for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
       History history =
           MergedHistory.of(load.histories(serviceIndex), faults.player().marks(), originNs);
-      int group = live.fabric().perService().get(serviceIndex).group().id();
+      Fabric serviceFabric = live.fabric().perService().get(serviceIndex);
+      int group = serviceFabric.group().id();
+      figures.put(
+          serviceIndex == 0 ? "longest wait" : "longest wait " + group,
+          ClientWaits.text(serviceFabric, scenario.workload(), scenario.faults(), history));
       Model<?> model = scenario.application().model();
       Verdict verdict = Checker.check(history, model, budget);
       String name = serviceIndex == 0 ? "history.edn" : "history-" + group + ".edn";
