@@ -15,7 +15,8 @@ import java.util.List;
 
 /**
  * A scenario in which one member falls sick and stays so for longer than clients may wait, while
- * the leader changes or flows are lost. Other scenarios change their faults too often for that.
+ * the leader changes, it restarts, or its switch loses its flows. Other scenarios change their
+ * faults too often for that.
  */
 final class SickMinority {
 
@@ -55,8 +56,10 @@ final class SickMinority {
     add(atNs, sickness(sick));
     for (int more = random.nextInt(3); more > 0; more--) {
       atNs += pauseNs();
-      boolean wipes = random.nextInt(3) == 0;
-      add(atNs, wipes ? new Fault.FlowWipe(sick) : new Fault.HandOver(pick(group.members())));
+      Fault handOver = new Fault.HandOver(pick(group.members()));
+      add(
+          atNs,
+          pick(List.of(handOver, handOver, new Fault.FlowWipe(sick), new Fault.Reboot(sick))));
     }
     return atNs;
   }

@@ -65,6 +65,23 @@ class MinorityStoriesTest {
   }
 
   @Test
+  void clientsAreServedPastAVolatileMemberThatCannotRecover() {
+    assertServed(
+        slowly("wan-three-volatile")
+            .at("300ms", "messages: {drop: all, from: [S1], to: [S2, S3]}")
+            .at("300ms", "reboot: S1"));
+  }
+
+  @Test
+  void clientsAreServedPastARemovedMemberThatHearsNothing() {
+    assertServed(
+        slowly("wan-three-standby-kv")
+            .at("100ms", "messages: {drop: all, from: [S1], to: [S2, S3, S4, S5]}")
+            .at("500ms", "reconfigure: {add: S4, remove: S1}")
+            .at("1500ms", "hand-over: {to: S4}"));
+  }
+
+  @Test
   void theLeaderRedirectsASickMembersSwitchAgainWhenThatLosesItsFlows() {
     assertServed(
         slowly("wan-three-kv")
