@@ -81,6 +81,8 @@ class FaultEffectsTest {
         "{at: 9ms, disk-full: S2} # S2: .*no room for the log",
         "{at: 9ms, disk-lost: S2} # S1: leader 1, voters .1, 3., learners .2.",
         "{at: 9ms, reconfigure: {remove: S1, add: S5}} # voters .2, 3, 5.",
+        "{at: 9ms, reconfigure: {learn: [S3, S4]}} # S1: leader 1, voters .1, 2., learners .3, 4.",
+        "{at: 9ms, reconfigure: {learn: S4}}, {at: 99ms, reconfigure: {add: S4}} # promotes S4(?s).*voters .1, 2, 3, 4.",
         "{at: when slot 90 is decided, crash: S1, until: S2 first leads}, {at: when crash S1 begins + 1ms, hand-over: {to: S2}} # S1: starts\\n.*ends: crash S1",
       })
   void theTimelineShowsTheEffect(String faults, String effect) throws IOException {
@@ -153,7 +155,7 @@ class FaultEffectsTest {
     assertThat(kinds)
         .containsExactlyInAnyOrderElementsOf(
             List.of(
-                "crash reboot pause hand-over reconfigure link-down partition loss duplication reordering delay corruption clock-rate clock-jump flow-wipe disk-full slow-disk disk-lost"
+                "crash reboot pause hand-over reconfigure link-down partition loss duplication reordering delay corruption clock-rate clock-jump flow-wipe disk-full slow-disk disk-lost log-torn controller-cut data-plane-down"
                     .split(" ", -1)));
   }
 }

@@ -403,7 +403,12 @@ class NodeTrialTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"log-lost: S1", "disk-set-back: S2", "crash: WAN0", "reconfigure: {learn: S4}"})
+      strings = {
+        "log-lost: S1",
+        "disk-set-back: S2",
+        "crash: WAN0",
+        "reconfigure: {acceptors: [S1, S2, S3], phase2: 1}"
+      })
   void aFaultThatNodesCannotHaveIsRefused(String fault) throws IOException {
     NodeTrial trial = trial(Stock::new).faults(faults("- {at: 1ms, " + fault + "}"));
 

@@ -18,6 +18,7 @@ import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Lease;
 import io.quorate.paxos.Quorums;
+import io.quorate.paxos.machine.KeyValueMachine;
 
 /**
  * Turns the knobs of a scenario by its seed: constants that somebody chose once, and with which
@@ -34,7 +35,7 @@ public final class Knobs {
   /** The most slots that a drawn window has; the fewest are 4. */
   private static final int WINDOW_SCALES = 7;
 
-  /** Frames that still carry the longest value and the longest answer of the workload. */
+  /** Frames that still carry the longest command and answer of a state machine. */
   private static final int SMALL_MTU_BYTES = 800;
 
   private static final long THINK_NS_LEAST = 250_000;
@@ -49,6 +50,9 @@ public final class Knobs {
   private static final int CROWD_LEAST = 6;
   private static final int LONG_VALUE_BYTES = 50;
   private static final int VALUE_SCALES = 3;
+  private static final int LONGEST_VALUE_BYTES = 4_000;
+  private static final int RETRYING_ONE_IN = 8;
+  private static final int FRAGMENTING_ONE_IN = 8;
   private static final int LEASE_HEARTBEATS = 4;
   private static final int LEASE_LENGTHS = 3;
   private static final int DRIFT_PPM = 100_000;
@@ -93,7 +97,8 @@ public final class Knobs {
     Knobs knobs = new Knobs(new SeededRandom(seed).split("knobs"), true);
     Fabric turned = knobs.fabric(fabric, application instanceof Protocol);
     Workload paced = workload.equals(Workload.DEFAULT) ? knobs.slowCrowd(fabric) : workload;
-    return new Scenario(turned, paced, FaultSchedule.NONE, seed, durationNs, application);
+    Scenario calm = new Scenario(turned, paced, FaultSchedule.NONE, seed, durationNs, application);
+    return knobs.withDatagrams(calm, workload);
   }
 
   private Workload slowCrowd(Fabric fabric) {
@@ -132,8 +137,41 @@ public final class Knobs {
     Fabric turned = knobs.fabric(fabric, application instanceof Protocol);
     Workload paced = knobs.pace(fabric, workload);
     long lengthNs = knobs.lengthNs(durationNs);
-    FaultSchedule faults = Swarm.draw(turned, random.split("faults"), 0, lengthNs);
-    return new Scenario(turned, paced, faults, seed, lengthNs, application);
+    FaultSchedule faults = Swarm.drawFor(application, turned, faultRandom(seed), lengthNs);
+    return knobs.withDatagrams(
+        new Scenario(turned, paced, faults, seed, lengthNs, application), workload);
+  }
+
+  static SeededRandom faultRandom(long seed) {
+    return new SeededRandom(seed).split("faults");
+  }
+
+  /**
+   * Where hosts get the packets, some runs have clients whose retries the fabric must recognise,
+   * and some have requests and replies that need fragments or several datagrams.
+   */
+  private Scenario withDatagrams(Scenario drawn, Workload written) {
+    boolean hasHosts =
+        drawn.fabric().services().stream()
+            .allMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
+    if (!hasHosts
+        || !written.equals(Workload.DEFAULT)
+        || drawn.application() != Protocol.KEY_VALUE) {
+      return drawn;
+    }
+    SeededRandom random = this.random.split("datagrams");
+    int mtuBytes = drawn.fabric().mtuBytes();
+    if (random.nextInt(RETRYING_ONE_IN) == 0) {
+      Workload retrying = drawn.workload().withProtocol(Protocol.MEMCACHED_RETRY);
+      int bytes = Math.min(mtuBytes / 2 + random.nextInt(2 * mtuBytes), LONGEST_VALUE_BYTES);
+      return drawn
+          .with(random.nextBoolean() ? retrying.withLongValues(bytes) : retrying)
+          .with(Protocol.MEMCACHED_RETRY);
+    }
+    // A compare-and-set has two values, which then exceed a small frame.
+    boolean isLong = mtuBytes <= SMALL_MTU_BYTES && random.nextInt(FRAGMENTING_ONE_IN) == 0;
+    int bytes = KeyValueMachine.WORD_MAX - random.nextInt(KeyValueMachine.WORD_MAX / 2);
+    return isLong ? drawn.with(drawn.workload().withLongValues(bytes)) : drawn;
   }
 
   /**

@@ -122,14 +122,26 @@ public final class NodeScenarios {
   public Scenario drawn(long seed) {
     Fabric fabric = random(seed, "changes").nextInt(CHANGES_ONE_IN) == 0 ? changing : fixed;
     boolean disksHang = random(seed, "hangs").nextBoolean();
+    FaultSchedule drawn =
+        Swarm.drawSparingHosts(fabric, random(seed, "faults"), START_NS, endNs(seed));
     List<TimedFault> faults =
-        Swarm.draw(fabric, random(seed, "faults"), START_NS, endNs(seed)).faults().stream()
+        Stream.concat(earlyLearner(seed, fabric), drawn.faults().stream())
             .map(each -> each.with(withMajorities(withoutEdge(each.fault()))))
             .map(each -> disksHang ? each.with(hanging(each.fault())) : each)
             .filter(each -> appliesToNodes(each.fault()))
             .toList();
     List<TimedFault> all = Stream.concat(emptyFounder(seed, faults), faults.stream()).toList();
     return scenario(seed, fabric, FaultSchedule.keeping(all), endNs(seed));
+  }
+
+  /** Half of the groups with spare nodes have a learner from the start. */
+  private Stream<TimedFault> earlyLearner(long seed, Fabric fabric) {
+    if (!fabric.group().hasReserve() || random(seed, "learner").nextBoolean()) {
+      return Stream.empty();
+    }
+    Change change = new Change.Steps(List.of(), List.of(), List.of("S" + (founders + SPARES)));
+    return Stream.of(
+        new TimedFault(START_NS, 0, new Fault.Reconfigure(fabric.group().id(), change)));
   }
 
   /**
@@ -245,11 +257,9 @@ public final class NodeScenarios {
       case Fault.ClockJump jump -> jump.ticks() > 0;
       case Fault.OfLink link -> !link.link().contains(EDGE);
       case Fault.Partition sides -> !sides.from().isEmpty() && !sides.to().isEmpty();
-      case Fault.Reconfigure(int _, Change.Steps steps) -> steps.learn().isEmpty();
+      case Fault.Reconfigure(int _, Change.Steps _) -> true;
       case Fault.Reconfigure(int _, Change.Whole whole) ->
-          whole.phase1() == Change.DEFAULT
-              && whole.phase2() == Change.DEFAULT
-              && whole.acceptors().containsAll(whole.learners());
+          whole.phase1() == Change.DEFAULT && whole.phase2() == Change.DEFAULT;
       case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
       case Fault.Messages _, Fault.DiskForeign _, Fault.OfHost _ -> false;
       case Fault.ControllerDelay _, Fault.LogLost _, Fault.DiskSetBack _, Fault.Reload _ -> false;
@@ -276,20 +286,12 @@ public final class NodeScenarios {
         : fault;
   }
 
-  /** A group of nodes has neither lasting learners nor other quorums than majorities. */
+  /** A group of nodes has no other quorums than majorities. */
   private static Fault withMajorities(Fault fault) {
-    return switch (fault) {
-      case Fault.Reconfigure(int group, Change.Steps steps) -> {
-        List<String> leaving =
-            Stream.concat(steps.remove().stream(), steps.learn().stream()).toList();
-        yield new Fault.Reconfigure(group, new Change.Steps(leaving, steps.add(), List.of()));
-      }
-      case Fault.Reconfigure(int group, Change.Whole whole) ->
-          new Fault.Reconfigure(
-              group,
-              new Change.Whole(
-                  whole.acceptors(), whole.acceptors(), Change.DEFAULT, Change.DEFAULT));
-      default -> fault;
-    };
+    return fault instanceof Fault.Reconfigure(int group, Change.Whole whole)
+        ? new Fault.Reconfigure(
+            group,
+            new Change.Whole(whole.acceptors(), whole.learners(), Change.DEFAULT, Change.DEFAULT))
+        : fault;
   }
 }

@@ -2,8 +2,12 @@ package io.quorate.fabric.nemesis;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.swarm.HostFaults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +43,7 @@ public final class Nemesis {
    */
   public static Scenario aim(Scenario scenario, int tactics, Coverage coverage) {
     SeededRandom random = new SeededRandom(scenario.seed()).split("nemesis");
-    StagedRun stage = new StagedRun(scenario, random, coverage);
+    StagedRun stage = new StagedRun(withHostFaults(scenario), random, coverage);
     Nemesis nemesis = new Nemesis(stage);
     if (scenario.application().protocol() == null) {
       nemesis.playAgainstPaxos(tactics);
@@ -50,6 +54,31 @@ public final class Nemesis {
       nemesis.play(tactics, scenario.durationNs());
     }
     return stage.result();
+  }
+
+  /** Hosts fail at random times while the tactics are played. */
+  private static Scenario withHostFaults(Scenario scenario) {
+    if (scenario.application().protocol() != null || tacticsEndNs(scenario) == 0) {
+      return scenario;
+    }
+    SeededRandom random = new SeededRandom(scenario.seed()).split("hosts");
+    List<TimedFault> faults = new ArrayList<>(scenario.faults().faults());
+    faults.addAll(
+        new HostFaults(scenario.fabric(), random, 0, tacticsEndNs(scenario)).beside(faults));
+    return scenario.with(FaultSchedule.inOrder(faults));
+  }
+
+  private static long tacticsEndNs(Scenario scenario) {
+    return scenario.durationNs() * 2 / 3;
+  }
+
+  /** Healing would cut a host's crash so short that no switch might see it. */
+  private void outlastHostCrashes() {
+    for (TimedFault each : stage.scenario.faults().faults()) {
+      if (each.fault() instanceof Fault.HostCrash && each.endNs() > stage.nowNs()) {
+        stage.pass(each.endNs() - stage.nowNs());
+      }
+    }
   }
 
   /**
@@ -109,8 +138,9 @@ public final class Nemesis {
     }
     paxos.addNoise();
     Runnable silence = stage.keepFaults();
-    play(tactics, stage.scenario.durationNs() * 2 / 3);
+    play(tactics, tacticsEndNs(stage.scenario));
     silence.run();
+    outlastHostCrashes();
     stage.pass(stage.timeoutNs());
     if (!stage.hasDisks() && random.nextInt(3) == 0) {
       paxos.restartAnInformant();

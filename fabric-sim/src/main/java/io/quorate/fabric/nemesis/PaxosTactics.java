@@ -169,7 +169,7 @@ final class PaxosTactics {
 
   /** Plays a short schedule of random faults. */
   void storm() {
-    play(Swarm::draw, EPISODE_ELECTIONS, false);
+    play(Swarm::drawCommon, EPISODE_ELECTIONS, false);
   }
 
   /** Plays one of the scripted sequences. */

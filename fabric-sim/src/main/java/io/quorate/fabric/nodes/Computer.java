@@ -69,11 +69,12 @@ final class Computer implements SwitchFaults {
             completion -> process.loop.execute(completion));
   }
 
-  static NodeConfig config(ClusterContext context, int id, IntFunction<String> addresses) {
+  static NodeConfig config(
+      ClusterContext context, int id, IntFunction<String> addresses, @Nullable String cluster) {
     PaxosGroup group = context.group();
     Duration election = Duration.ofNanos(group.electionTicksMin() * group.tickNs());
     SeededRandom shared = context.random().split("snapshots");
-    return NodeNetwork.config(id, group.nodes(group.members()), addresses)
+    return NodeNetwork.config(id, group.nodes(group.members()), addresses, cluster)
         .withFounders(group.nodes(group.acceptors()))
         .withElectionTimeout(election)
         .withRequestTimeout(election.multipliedBy(10))
@@ -93,7 +94,10 @@ final class Computer implements SwitchFaults {
     started.loop.setPaused(paused);
     setClockRate();
     started.open(
-        config(context, id(), addresses::of), disk.content(), random, why -> stopped(started, why));
+        config(context, id(), addresses::of, addresses.clusterName(id())),
+        disk.content(),
+        random,
+        why -> stopped(started, why));
   }
 
   /** Only a full disk may stop a node, or a machine that was made to throw. */

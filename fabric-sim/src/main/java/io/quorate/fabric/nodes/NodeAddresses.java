@@ -6,16 +6,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the nodes listen. In some runs a node that restarts may do so on another port; the others
  * then have its old address until they restart with a new file, or the operator calls {@code add}.
+ * In some runs the cluster has a name, or gets one a node at a time.
  */
 final class NodeAddresses {
 
   private static final int RUNS_ONE_IN = 3;
 
+  private enum Naming {
+    NEVER,
+    ALWAYS,
+    GRADUALLY
+  }
+
   private final ClusterContext context;
+  private final SeededRandom names;
+  private final Naming naming;
+  private final Set<Integer> named = new TreeSet<>();
   private final SeededRandom random;
   private final boolean mayMove;
   private final Map<Integer, Integer> moves = new TreeMap<>();
@@ -25,6 +36,16 @@ final class NodeAddresses {
     this.context = context;
     this.random = context.random().split("addresses");
     this.mayMove = random.nextInt(RUNS_ONE_IN) == 0;
+    this.names = context.random().split("cluster names");
+    this.naming = Naming.values()[names.nextInt(Naming.values().length)];
+  }
+
+  /** The cluster name in the file of a node that starts now; null for none. */
+  @Nullable String clusterName(int id) {
+    if (naming == Naming.ALWAYS || (naming == Naming.GRADUALLY && names.nextBoolean())) {
+      named.add(id);
+    }
+    return named.contains(id) ? "trial" : null;
   }
 
   String of(int id) {

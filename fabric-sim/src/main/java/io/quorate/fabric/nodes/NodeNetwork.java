@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** A running fabric whose switches only forward, and on whose hosts nodes open connections. */
 public final class NodeNetwork {
@@ -37,6 +38,9 @@ public final class NodeNetwork {
 
   /** The latest transport of each host, by the host's name. */
   private final Map<String, SimulatedTransport> transports = new TreeMap<>();
+
+  /** The cluster names that the hosts' latest nodes have, by IPv4 address. */
+  private final Map<Integer, @Nullable String> clusters = new TreeMap<>();
 
   private int lastToken;
 
@@ -79,7 +83,13 @@ public final class NodeNetwork {
   /** The default settings of a node that knows these nodes, its own id among them or not. */
   public static NodeConfig config(
       int id, Collection<Integer> nodes, IntFunction<String> addresses) {
-    TrunkConfig trunk = TrunkConfig.of(id, Address.parse(addresses.apply(id)));
+    return config(id, nodes, addresses, null);
+  }
+
+  /** As above, with a cluster name unless that is null. */
+  static NodeConfig config(
+      int id, Collection<Integer> nodes, IntFunction<String> addresses, @Nullable String cluster) {
+    TrunkConfig trunk = TrunkConfig.of(id, Address.parse(addresses.apply(id))).withCluster(cluster);
     for (int peer : nodes) {
       if (peer != id) {
         trunk = trunk.withPeer(PeerConfig.of(peer, Address.parse(addresses.apply(peer))));
@@ -99,6 +109,7 @@ public final class NodeNetwork {
     SimulatedTransport transport = new SimulatedTransport(this, host, address, config, loop);
     resolved.values().removeIf(ip -> ip == host.ipv4());
     resolved.put(address, host.ipv4());
+    clusters.put(host.ipv4(), config.trunk().cluster());
     if (transports.put(host.name(), transport) == null) {
       host.listen(
           PORT,
@@ -123,6 +134,11 @@ public final class NodeNetwork {
   /** The IPv4 address for a node's address; 0 if no host has it. */
   int resolve(Address address) {
     return resolved.getOrDefault(address, 0);
+  }
+
+  /** The cluster name that the node on a host gives in its handshake; null for none. */
+  @Nullable String cluster(int ip) {
+    return clusters.get(ip);
   }
 
   /** A number above all earlier ones, as TCP takes its initial sequence numbers from a clock. */

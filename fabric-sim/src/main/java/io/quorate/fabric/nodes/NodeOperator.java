@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds and removes nodes until the group has the members that the schedule requests. A lost disk is
- * left to the group, which is told of new addresses.
+ * Adds, promotes and removes nodes until the group has the voters and learners that the schedule
+ * requests. A lost disk is left to the group, which is told of new addresses.
  */
 final class NodeOperator {
 
@@ -25,18 +25,29 @@ final class NodeOperator {
   private final ClusterContext context;
   private final List<Computer> computers;
   private final NodeAddresses addresses;
-  private Set<Integer> wanted;
+  private Set<Integer> voters;
+  private Set<Integer> learners = Set.of();
+
+  /** A status does not tell a learner that stays one from a voter that is catching up. */
+  private final Set<Integer> acceptedLearners = new TreeSet<>();
+
+  /** A request with an unknown outcome may make any of these a learner, even late. */
+  private final Set<Integer> formerLearners = new TreeSet<>();
 
   /** The computers include the spare ones. */
   NodeOperator(ClusterContext context, List<Computer> computers, NodeAddresses addresses) {
     this.context = context;
     this.addresses = addresses;
     this.computers = computers;
-    this.wanted = new TreeSet<>(context.group().nodes(context.group().acceptors()));
+    this.voters = new TreeSet<>(context.group().nodes(context.group().acceptors()));
   }
 
   List<Computer> wanted() {
-    return computers.stream().filter(each -> wanted.contains(each.id())).toList();
+    return computers.stream().filter(each -> isWanted(each.id())).toList();
+  }
+
+  private boolean isWanted(int id) {
+    return voters.contains(id) || learners.contains(id);
   }
 
   /** A computer that is up, and that is or will be a member, or believes so. */
@@ -46,8 +57,7 @@ final class NodeOperator {
             .filter(
                 each ->
                     each.isUp()
-                        && (wanted.contains(each.id())
-                            || each.status().voters().contains(each.id())))
+                        && (isWanted(each.id()) || each.status().voters().contains(each.id())))
             .toList();
     return up.isEmpty() ? Optional.empty() : Optional.of(up.get(random.nextInt(up.size())));
   }
@@ -59,29 +69,41 @@ final class NodeOperator {
         .findFirst();
   }
 
-  /** True if the wanted members are up, and all know that exactly they vote. */
+  /** True if the wanted members are up, and all know who votes and who learns. */
   boolean isSettled() {
-    List<Integer> ids = List.copyOf(wanted);
-    return wanted().stream()
-        .allMatch(
-            each ->
-                each.isUp()
-                    && each.status().voters().equals(ids)
-                    && each.status().learners().isEmpty());
+    return acceptedLearners.containsAll(learners)
+        && wanted().stream()
+            .allMatch(
+                each ->
+                    each.isUp()
+                        && each.status().voters().equals(List.copyOf(voters))
+                        && each.status().learners().equals(List.copyOf(learners)));
   }
 
-  /** Ignores a change that would leave no member. */
+  /** Ignores a change that would leave no voter. */
   void change(Change change) {
-    Set<Integer> next = new TreeSet<>();
+    Set<Integer> voting = new TreeSet<>();
+    Set<Integer> learning = new TreeSet<>();
     switch (change) {
-      case Change.Whole whole -> next.addAll(context.group().nodes(whole.acceptors()));
+      case Change.Whole whole -> {
+        voting.addAll(context.group().nodes(whole.acceptors()));
+        learning.addAll(context.group().nodes(whole.learners()));
+      }
       case Change.Steps steps -> {
-        next.addAll(wanted);
-        context.group().nodes(steps.remove()).forEach(next::remove);
-        next.addAll(context.group().nodes(steps.add()));
+        voting.addAll(voters);
+        learning.addAll(learners);
+        context.group().nodes(steps.remove()).forEach(voting::remove);
+        context.group().nodes(steps.remove()).forEach(learning::remove);
+        context.group().nodes(steps.learn()).forEach(voting::remove);
+        learning.addAll(context.group().nodes(steps.learn()));
+        voting.addAll(context.group().nodes(steps.add()));
       }
     }
-    wanted = next.isEmpty() ? wanted : next;
+    if (!voting.isEmpty()) {
+      learning.removeAll(voting);
+      voters = voting;
+      learners = learning;
+    }
   }
 
   void pollLater() {
@@ -105,21 +127,53 @@ final class NodeOperator {
   private Optional<Function<Group, CompletableFuture<Void>>> nextStep(GroupStatus status) {
     List<Integer> present =
         Stream.concat(status.voters().stream(), status.learners().stream()).toList();
-    for (int id : wanted) {
-      if (!present.contains(id) || (addresses.isUnrecorded(id) && computers.get(id - 1).isUp())) {
+    for (int id : voters) {
+      if (!present.contains(id) || hasMoved(id)) {
         log("adds", id);
+        acceptedLearners.remove(id);
         String address = addresses.of(id);
         return Optional.of(
             group -> group.add(id, address).thenRun(() -> addresses.recorded(id, address)));
       }
     }
+    for (int id : status.learners()) {
+      if (voters.contains(id) && formerLearners.contains(id)) {
+        log("promotes", id);
+        acceptedLearners.remove(id);
+        return Optional.of(group -> group.promote(id));
+      }
+    }
     for (int id : present) {
-      if (!wanted.contains(id) && status.voters().containsAll(wanted)) {
+      // A voter becomes a learner by way of its removal.
+      boolean stays = voters.contains(id) || (isWanted(id) && !status.voters().contains(id));
+      if (!stays && status.voters().containsAll(voters)) {
         log("removes", id);
         return Optional.of(group -> group.remove(id));
       }
     }
-    return Optional.empty();
+    return learners.stream()
+        .filter(id -> !status.voters().contains(id))
+        .filter(id -> !present.contains(id) || !acceptedLearners.contains(id) || hasMoved(id))
+        .findFirst()
+        .map(this::addLearner);
+  }
+
+  private boolean hasMoved(int id) {
+    return addresses.isUnrecorded(id) && computers.get(id - 1).isUp();
+  }
+
+  private Function<Group, CompletableFuture<Void>> addLearner(int id) {
+    log("adds the learner", id);
+    formerLearners.add(id);
+    String address = addresses.of(id);
+    return group ->
+        group
+            .addLearner(id, address)
+            .thenRun(
+                () -> {
+                  addresses.recorded(id, address);
+                  acceptedLearners.add(id);
+                });
   }
 
   private void log(String verb, int id) {

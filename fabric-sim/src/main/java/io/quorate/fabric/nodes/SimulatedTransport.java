@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of one start of a node, as packets from and to its host. They behave like a
- * trunk's: two nodes connect when both know each other's id and one has the other's address; frames
- * arrive once and in order while a connection lasts; and it closes when the peer's process ends, or
- * has been silent for three election timeouts. A paused loop is silent.
+ * trunk's: two nodes connect when both know each other's id and one has the other's address, unless
+ * their cluster names differ; frames arrive once and in order while a connection lasts; and it
+ * closes when the peer's process ends, or has been silent for three election timeouts. A paused
+ * loop is silent.
  */
 public final class SimulatedTransport implements Transport {
 
@@ -32,6 +33,7 @@ public final class SimulatedTransport implements Transport {
   private final HostNode host;
   private final Address address;
   private final NodeConfig config;
+  private final @Nullable String cluster;
   private final SimulatedLoop loop;
   private final Map<Integer, Remote> remotes = new TreeMap<>();
   private @Nullable Listener listener;
@@ -44,6 +46,7 @@ public final class SimulatedTransport implements Transport {
     this.host = host;
     this.address = address;
     this.config = config;
+    this.cluster = config.trunk().cluster();
     this.loop = loop;
     for (PeerConfig peer : config.trunk().peers()) {
       remotes.put(peer.id(), new Remote(peer.id(), Objects.requireNonNull(peer.address())));
@@ -220,6 +223,9 @@ public final class SimulatedTransport implements Transport {
     }
 
     boolean verify() {
+      if (stream != null && cluster != null && cluster.equals(network.cluster(ip))) {
+        return true;
+      }
       isVerifying = stream != null && !isAtItsAddress();
       if (isVerifying) {
         int connectedIp = ip;
@@ -231,7 +237,9 @@ public final class SimulatedTransport implements Transport {
 
     /** While one host is connected, another one with the same id is refused. */
     private boolean admits(int sourceIp) {
-      if (rejected.contains(sourceIp)) {
+      String theirs = network.cluster(sourceIp);
+      boolean isForeign = cluster != null && theirs != null && !cluster.equals(theirs);
+      if (isForeign || rejected.contains(sourceIp)) {
         return false;
       }
       if (sourceIp != tokenIp) {

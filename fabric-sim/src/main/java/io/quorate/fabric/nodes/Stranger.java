@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * A node of another cluster, which has a member's id and lists the other members as its peers. It
- * gets their connections when that member is down. Its disk is empty, or has a group of its own.
+ * gets their connections when that member is down. Its disk is empty, or has a group of its own,
+ * and its cluster may have a name.
  */
 final class Stranger {
 
@@ -40,8 +41,9 @@ final class Stranger {
 
   private void start(HostNode host, Computer twin, NodeAddresses addresses) {
     int id = twin.id();
+    String name = random.split("name").nextBoolean() ? "other" : null;
     NodeConfig config =
-        Computer.config(context, id, node -> node == id ? ADDRESS : addresses.of(node));
+        Computer.config(context, id, node -> node == id ? ADDRESS : addresses.of(node), name);
     boolean hasGroup = random.nextInt(2) == 0 || config.founders().size() == 1;
     context.log(
         "", TraceEvent.Kind.NOTE, () -> "a node of another cluster starts with the id of " + twin);

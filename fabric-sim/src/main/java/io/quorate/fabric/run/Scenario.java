@@ -74,7 +74,7 @@ public record Scenario(
     FaultSchedule faults =
         ProvidedController.isIn(fabric)
             ? ProvidedController.of(fabric).faults(fabric, random, durationNs)
-            : Swarm.draw(fabric, random, 0, durationNs);
+            : Swarm.drawFor(application, fabric, random, durationNs);
     return new Scenario(fabric, workload, faults, seed, durationNs, application);
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 final class FaultTimes {
 
   private static final int TENTHS = 10;
+  private static final int SOON_TICKS = 64;
   private static final int DURATION_SCALES = 11;
 
   private final long tickNs;
@@ -31,6 +32,15 @@ final class FaultTimes {
 
   long anyTime(FaultRandom draws) {
     return Math.max(startNs, rounded(startNs + draws.below(endNs - startNs)));
+  }
+
+  /** Any time of the window, or soon after one of the faults; always before its end. */
+  long someTime(FaultRandom draws, List<TimedFault> earlier) {
+    if (!earlier.isEmpty() && draws.oneIn(2)) {
+      long soonNs = draws.pick(earlier).atNs() + draws.below(SOON_TICKS * tickNs);
+      return Math.max(startNs, rounded(Math.min(soonNs, endNs - 1)));
+    }
+    return anyTime(draws);
   }
 
   /** From one tick to some thousands, each scale as likely as the next. */

@@ -1,6 +1,7 @@
 package io.quorate.fabric.swarm;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -15,38 +16,10 @@ import java.util.random.RandomGenerator;
  * into states that a run with all of them, each a little, never reaches. How many, when, how long,
  * how strong and where are drawn too.
  *
- * <p>Drawn schedules are hard but fair:
- *
- * <ul>
- *   <li>Of several groups on a fabric, each kind of fault affects one, which is drawn.
- *   <li>Most lone crashes, pauses, isolations and flow wipes affect the switch that leads at boot.
- *       Crashes come alone, in turn through the members, or several at once, up to the whole group:
- *       safety must hold without a majority, and progress return with it.
- *   <li>Partitions part all switches in two, isolate one, or leave one as a bridge; one in three is
- *       one-way.
- *   <li>The first leader is stranded: cut off from all other members for as long as an election
- *       takes, and some more, while clients on its side still use it.
- *   <li>Half of the faults begin soon after another one, so that they overlap; and often a member
- *       crashes just as another comes back.
- *   <li>Clocks run as they like, and jump; where reads rely on leases, they keep to the bound that
- *       the fabric states.
- *   <li>A member loses its disk, and often crashes while it catches up; or it is given an older
- *       copy of its disk.
- *   <li>Members restart alone, or all in turn; where they keep nothing, mostly no more at once than
- *       can recover, now and then one too many. Disks are full or slow.
- *   <li>Where members keep nothing, some starts are arranged ({@link RestartScenarios}).
- *   <li>Where there are standby members, the group is changed: members come and go, at any time,
- *       and soon after one another.
- *   <li>Some runs have a scripted sequence instead: a few faults around the first leader, played
- *       again and again ({@link LeaderScenarios}), or one about what members have stored when
- *       another needs it ({@link StorageScenarios}).
- *   <li>A few last until everything is healed.
- *   <li>Links between switches may fail in every way; clients' links are lossy, slow and untidy but
- *       never down. <strong>Service hosts' links are spared:</strong> with packet replication a
- *       service host gets each ordered packet once, and one that misses it is out of step for good.
- *       Nothing above UDP would tell it, so the protocol does not claim to tolerate a fault there.
- *       A schedule written by hand may do it.
- * </ul>
+ * <p>Drawn schedules are hard but fair: safety must hold without a majority, and progress return
+ * with it. docs/fault-file.md lists what is drawn, and what is not. This class draws the common
+ * faults of switches and of the links between them. {@link ScriptedScenarios} replaces them in some
+ * runs, and {@link RareFaults} and {@link HostFaults} add to them.
  */
 public final class Swarm {
 
@@ -54,7 +27,6 @@ public final class Swarm {
   private static final int SPACING_TICKS = 500;
 
   private static final int MORE_MAX = 7;
-  private static final int SOON_TICKS = 64;
 
   private static final int UNTIL_HEALED_ONE_IN = 20;
   private static final int LOSSES_ONE_IN = 8;
@@ -127,19 +99,55 @@ public final class Swarm {
    */
   public static FaultSchedule draw(
       Fabric fabric, RandomGenerator random, long startNs, long endNs) {
+    FaultRandom draws = new FaultRandom(random);
+    List<TimedFault> drawn = drawSwitches(fabric, draws, startNs, endNs, true);
+    HostFaults hosts = new HostFaults(fabric, draws, startNs, endNs);
+    if (hosts.areReboots()) {
+      drawn.removeIf(each -> !(each.fault() instanceof Fault.Duplication));
+      drawn.addAll(hosts.reboots());
+    } else {
+      drawn.addAll(hosts.beside(drawn));
+    }
+    return FaultSchedule.inOrder(drawn);
+  }
+
+  /** Like {@link #draw}, but service hosts and their links have no faults of their own. */
+  public static FaultSchedule drawSparingHosts(
+      Fabric fabric, RandomGenerator random, long startNs, long endNs) {
+    return FaultSchedule.inOrder(
+        drawSwitches(fabric, new FaultRandom(random), startNs, endNs, true));
+  }
+
+  /** Like {@link #drawSparingHosts}, and without {@link RareFaults}. */
+  public static FaultSchedule drawCommon(
+      Fabric fabric, RandomGenerator random, long startNs, long endNs) {
+    return FaultSchedule.inOrder(
+        drawSwitches(fabric, new FaultRandom(random), startNs, endNs, false));
+  }
+
+  /** The faults that suit an application: a user's ordering protocol brings no host back. */
+  public static FaultSchedule drawFor(
+      Application application, Fabric fabric, RandomGenerator random, long endNs) {
+    return application.protocol() == null
+        ? draw(fabric, random, 0, endNs)
+        : drawCommon(fabric, random, 0, endNs);
+  }
+
+  private static List<TimedFault> drawSwitches(
+      Fabric fabric, FaultRandom draws, long startNs, long endNs, boolean withRare) {
     if (startNs < 0 || endNs <= startNs) {
       throw new IllegalArgumentException("no time from " + startNs + " to " + endNs);
     }
     if (!fabric.hasPaxos()) {
-      return new NetworkSwarm(fabric, new FaultRandom(random), startNs, endNs).draw();
+      return new ArrayList<>(new NetworkSwarm(fabric, draws, startNs, endNs).draw().faults());
     }
-    FaultRandom draws = new FaultRandom(random);
-    List<TimedFault> drawn = new ArrayList<>(new Swarm(fabric, draws, startNs, endNs).draw(fabric));
+    List<TimedFault> drawn =
+        new Swarm(fabric, draws, startNs, endNs).draw(fabric, withRare && !fabric.hasNetwork());
     if (fabric.hasNetwork()) {
       draws.turnTo("network");
       drawn = new NetworkSwarm(fabric, draws, startNs, endNs).beside(drawn);
     }
-    return FaultSchedule.inOrder(drawn);
+    return new ArrayList<>(drawn);
   }
 
   /** Like {@link #draw}, but empty unless the draw is a scripted sequence. */
@@ -154,13 +162,16 @@ public final class Swarm {
         .draw(clocks, catchUps, changes.arePossible(), canSpareOne());
   }
 
-  private List<TimedFault> draw(Fabric fabric) {
+  private List<TimedFault> draw(Fabric fabric, boolean withRare) {
     Optional<List<TimedFault>> script = script(fabric);
     if (script.isPresent()) {
       return script.get();
     }
     kinds().forEach(this::drawAll);
     drawn.addAll(RestartScenarios.draw(fabric, draws, startNs, endNs));
+    if (withRare) {
+      drawn.addAll(RareFaults.draw(fabric, draws, times, drawn));
+    }
     return drawn;
   }
 
@@ -385,13 +396,8 @@ public final class Swarm {
     }
   }
 
-  /** Any time of the window, or soon after a fault that was drawn before; always before its end. */
   private long someTime() {
-    if (!drawn.isEmpty() && draws.oneIn(2)) {
-      long soonNs = draws.pick(drawn).atNs() + draws.below(SOON_TICKS * tickNs);
-      return Math.max(startNs, rounded(Math.min(soonNs, endNs - 1), tickNs / 10));
-    }
-    return times.anyTime(draws);
+    return times.someTime(draws, drawn);
   }
 
   /** From an eighth of a tick to some tens of ticks, each scale as likely as the next. */

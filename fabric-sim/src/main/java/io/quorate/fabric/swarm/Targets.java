@@ -166,6 +166,10 @@ final class Targets {
     return switchLinks.stream().filter(link -> members.containsAll(ends(link))).toList();
   }
 
+  static List<Link> links(Fabric fabric, Host host) {
+    return fabric.links().stream().filter(link -> ends(link).contains(host.name())).toList();
+  }
+
   static List<String> ends(Link link) {
     return List.of(link.a(), link.b());
   }

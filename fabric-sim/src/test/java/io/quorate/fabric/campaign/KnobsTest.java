@@ -6,6 +6,7 @@ import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.Scenario;
@@ -82,6 +83,19 @@ final class KnobsTest {
             each -> assertThat(each.durationNs()).isBetween(DURATION_NS / 64, DURATION_NS / 8));
     assertThat(drawn.stream().mapToLong(Scenario::durationNs).average().orElseThrow())
         .isBetween(0.38e9, 0.50e9);
+  }
+
+  @Test
+  void whereHostsGetPacketsSomeClientsRetryWritesAndSomeValuesExceedAFrame() {
+    List<Scenario> drawn = drawn(TestFabrics.shipped("wan-three"));
+
+    assertThat(drawn)
+        .allMatch(each -> each.application() == each.workload().protocol())
+        .filteredOn(each -> each.application() == Protocol.MEMCACHED_RETRY)
+        .hasSizeBetween(12, 40)
+        .anyMatch(each -> each.workload().valueBytes() > each.fabric().mtuBytes());
+    assertThat(drawn(TestFabrics.shipped("wan-three-kv")))
+        .allMatch(each -> each.application() == Protocol.KEY_VALUE);
   }
 
   @Test

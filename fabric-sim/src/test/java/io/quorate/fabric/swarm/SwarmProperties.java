@@ -65,8 +65,24 @@ class SwarmProperties {
         .allMatch(timed -> timed.endNs() <= endNs || timed.durationNs() == TimedFault.UNTIL_HEALED);
   }
 
+  private static FaultSchedule common(Fabric fabric, long seed) {
+    return Swarm.drawCommon(fabric, new SplittableRandom(seed), S, 5 * S);
+  }
+
+  @Test
+  void rareKindsComeInAFewRuns() {
+    List<FaultSchedule> drawn = IntStream.range(0, 500).mapToObj(e -> draw(WAN_THREE, e)).toList();
+    for (String begin : List.of("log-torn", "log-lost", "data-plane-down", "link-down c")) {
+      assertThat(drawn)
+          .as(begin)
+          .filteredOn(
+              each -> each.faults().stream().anyMatch(e -> e.fault().describe().startsWith(begin)))
+          .hasSizeBetween(5, 50);
+    }
+  }
+
   @Property(seed = "1")
-  void serviceHostsAndTheirLinksAreSpared(@ForAll long fabricSeed, @ForAll long seed) {
+  void commonFaultsSpareServiceHostsAndTheirLinks(@ForAll long fabricSeed, @ForAll long seed) {
     Fabric fabric = RandomFabric.of(fabricSeed);
     Set<String> spared = new TreeSet<>();
     for (Host host : fabric.hosts()) {
@@ -76,13 +92,13 @@ class SwarmProperties {
       }
     }
 
-    assertThat(draw(fabric, seed).faults())
+    assertThat(common(fabric, seed).faults())
         .flatMap(timed -> struck(timed.fault()))
         .noneMatch(spared::contains);
   }
 
   @Property(seed = "1")
-  void clientsAreNeverCutOff(@ForAll long fabricSeed, @ForAll long seed) {
+  void commonFaultsCutNoClientOff(@ForAll long fabricSeed, @ForAll long seed) {
     Fabric fabric = RandomFabric.of(fabricSeed);
     List<String> clientLinks =
         fabric.hosts().stream()
@@ -90,13 +106,13 @@ class SwarmProperties {
             .map(host -> linkOf(fabric, host))
             .toList();
 
-    assertThat(draw(fabric, seed).faults())
+    assertThat(common(fabric, seed).faults())
         .extracting(TimedFault::fault)
         .noneMatch(fault -> fault instanceof Fault.LinkDown(String l) && clientLinks.contains(l));
   }
 
-  /** Kinds that are never drawn, so that seeds go on drawing what they always drew. */
-  private static final List<String> WRITTEN_ONLY =
+  /** Kinds that are written, aimed or rare. */
+  private static final List<String> UNCOMMON =
       List.of(
           "messages",
           "log-torn",
@@ -123,10 +139,10 @@ class SwarmProperties {
     long types = FaultKinds.ALL.stream().map(FaultKinds.Kind::word).distinct().count() - 1;
 
     assertThat(all)
-        .as("all but changes, for nobody stands by, and those that are written or aimed")
-        .hasSize((int) types - 3 - WRITTEN_ONLY.size())
+        .as("all but changes, for nobody stands by, and the uncommon ones")
+        .hasSize((int) types - 3 - UNCOMMON.size())
         .doesNotContain("reconfigure", "disk-foreign", "reload")
-        .doesNotContainAnyElementsOf(WRITTEN_ONLY);
+        .doesNotContainAnyElementsOf(UNCOMMON);
     assertThat(all.remove("disk-set-back")).as("a member given an older copy, alone").isTrue();
     for (String kind : all) {
       assertThat(
@@ -279,7 +295,7 @@ class SwarmProperties {
   }
 
   private static Stream<FaultSchedule> schedules(int many) {
-    return IntStream.range(0, many).mapToObj(seed -> draw(WAN_THREE, seed));
+    return IntStream.range(0, many).mapToObj(seed -> common(WAN_THREE, seed));
   }
 
   private static Set<String> kinds(Stream<TimedFault> faults) {

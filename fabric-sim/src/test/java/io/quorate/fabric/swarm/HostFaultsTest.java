@@ -1,0 +1,109 @@
+package io.quorate.fabric.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.campaign.FabricScenarios;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.run.Scenario;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Service hosts fail in about half of the runs, and only in ways that a fabric claims to bear. */
+final class HostFaultsTest {
+
+  private static final long SECOND_NS = 1_000_000_000;
+  private static final Fabric WAN_THREE = TestFabrics.shipped("wan-three");
+  private static final List<List<TimedFault>> SCHEDULES = schedules(WAN_THREE);
+
+  private static List<List<TimedFault>> schedules(Fabric fabric) {
+    return IntStream.range(0, 400)
+        .mapToObj(seed -> Swarm.draw(fabric, new SeededRandom(seed), 0, 2 * SECOND_NS).faults())
+        .toList();
+  }
+
+  private static boolean isOfAHost(TimedFault timed) {
+    return timed.fault().target().matches("h\\d.*");
+  }
+
+  private static List<TimedFault> ofHosts(List<TimedFault> faults, String kind) {
+    return faults.stream().filter(e -> isOfAHost(e) && e.fault().kind().equals(kind)).toList();
+  }
+
+  @Test
+  void hostsFailInAboutHalfOfTheRunsAndNeverGetADatagramTwiceOrOutOfOrder() {
+    assertThat(SCHEDULES)
+        .filteredOn(faults -> faults.stream().anyMatch(HostFaultsTest::isOfAHost))
+        .hasSizeBetween(160, 240);
+    assertThat(SCHEDULES.stream().flatMap(List::stream).filter(HostFaultsTest::isOfAHost))
+        .map(each -> each.fault().kind())
+        .containsOnly("crash", "pause", "reboot", "loss", "corruption", "delay", "link-down");
+  }
+
+  @Test
+  void crashesLastLongEnoughToBeSeenAndMayStrikeAllHosts() {
+    assertThat(SCHEDULES)
+        .flatMap(faults -> ofHosts(faults, "crash"))
+        .allMatch(each -> each.durationNs() >= HostFaults.CRASH_NS_LEAST);
+    assertThat(SCHEDULES)
+        .anyMatch(
+            faults ->
+                ofHosts(faults, "crash").stream().map(TimedFault::fault).distinct().count() == 9);
+  }
+
+  @Test
+  void aLinkHasOneShortDelayAtMost() {
+    for (List<TimedFault> faults : SCHEDULES) {
+      List<Fault.Delay> delays =
+          ofHosts(faults, "delay").stream().map(each -> (Fault.Delay) each.fault()).toList();
+      assertThat(delays).allMatch(each -> each.extraNs() <= HostFaults.DELAY_NS_MOST);
+      assertThat(delays).map(Fault.Delay::link).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void rebootsHaveRunsOfTheirOwnAndLeaveAMajority() {
+    List<List<TimedFault>> runs =
+        SCHEDULES.stream().filter(faults -> !ofHosts(faults, "reboot").isEmpty()).toList();
+
+    assertThat(runs).hasSizeBetween(30, 70);
+    for (List<TimedFault> faults : runs) {
+      assertThat(faults)
+          .map(TimedFault::fault)
+          .hasOnlyElementsOfTypes(Fault.HostReboot.class, Fault.Duplication.class);
+      List<TimedFault> reboots = ofHosts(faults, "reboot");
+      for (int i = 4; i < reboots.size(); i++) {
+        assertThat(reboots.get(i).atNs() - reboots.get(i - 4).atNs())
+            .as("five of nine hosts")
+            .isGreaterThan(HostFaults.REBOOTS_APART_NS);
+      }
+    }
+  }
+
+  @Test
+  void aStateMachineHasNoHostsToFail() {
+    assertThat(schedules(TestFabrics.shipped("wan-three-kv")))
+        .flatMap(faults -> faults)
+        .noneMatch(HostFaultsTest::isOfAHost);
+  }
+
+  @Test
+  void aimedRunsHaveFaultsOfHostsAndOutlastTheirCrashes() {
+    FabricScenarios campaign =
+        new FabricScenarios(WAN_THREE, Workload.DEFAULT, 2 * SECOND_NS, Protocol.KEY_VALUE);
+    List<Scenario> aimed = LongStream.of(0, 7).mapToObj(campaign).toList();
+
+    assertThat(aimed).anyMatch(each -> !ofHosts(each.faults().faults(), "crash").isEmpty());
+    for (Scenario each : aimed) {
+      assertThat(ofHosts(each.faults().faults(), "crash"))
+          .allMatch(crash -> crash.endNs() <= each.durationNs());
+    }
+  }
+}
