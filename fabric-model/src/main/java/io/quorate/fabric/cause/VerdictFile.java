@@ -15,6 +15,7 @@ import io.quorate.check.report.Findings;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.RunLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,9 @@ public final class VerdictFile {
 
   private static Findings recheck(History history, String recorded) {
     String word = recorded.toLowerCase(Locale.ROOT);
+    if (word.equals(RunLines.NOT_CHECKED)) {
+      return Findings.bare("unknown", word + "\nThe run's summary says why.");
+    }
     String expected =
         word.startsWith("not") ? "invalid" : word.startsWith("linearizable") ? "valid" : "unknown";
     for (String name : Recognition.of(history)) {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The lines that reports of different kinds share. A null figure is left out. */
 public final class RunLines {
 
+  /** Labels what a verdict does not cover. */
+  public static final String NOT_CHECKED = "not checked";
+
   private RunLines() {}
 
   /** The first line: the fabric's name, then how it was run. */
@@ -71,12 +74,22 @@ public final class RunLines {
   public static Line history(@Nullable Verdict verdict, String details) {
     String words =
         switch (verdict) {
-          case null -> "not checked";
+          case null -> NOT_CHECKED;
           case Verdict.Valid _ -> "linearizable";
           case Verdict.Invalid _ -> "NOT linearizable";
           case Verdict.Unknown _ -> "unknown: the checker's budget was spent";
         };
     return Line.of("history", words + details);
+  }
+
+  /** Follows the histories, where it says how all can be linearizable in a run that failed. */
+  public static Line despite(RunOutcome outcome, List<? extends @Nullable Verdict> verdicts) {
+    String why =
+        "The run failed all the same: the history shows only what clients were answered, and the violation is not in those answers.";
+    return explanation(List.of(why))
+        .when(
+            outcome == RunOutcome.VIOLATION
+                && verdicts.stream().allMatch(Verdict.Valid.class::isInstance));
   }
 
   /** Indented lines that explain the line before them. */

@@ -60,6 +60,12 @@ function summaryTab() {
   return before.length ? [named, element('pre', 'wide', before.join('\n'))] : [named];
 }
 
+/** Why a run has no verdict, in the words of its summary. */
+function unchecked() {
+  const reasons = [...run.summary.matchAll(/^not checked +(.*)/gm)].map(([, reason]) => reason);
+  return verdict() === 'unknown' && reasons.length ? `Not checked: ${reasons.join('; ')}.` : '';
+}
+
 function verdict() {
   if (run.cause || run.outcome === 'violation') return 'invalid';
   return run.outcome === 'fine' ? 'valid' : 'unknown';
@@ -82,7 +88,7 @@ if (hasCause) showFailure();
 else showWhole();
 start({
   verdict: verdict(),
-  headline: [run.cause && `Broken rule: ${run.cause.rule}`.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), leftOut()].filter(Boolean).join(' '),
+  headline: [run.cause && `Broken rule: ${run.cause.rule}`.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), unchecked(), leftOut()].filter(Boolean).join(' '),
   facts: [
     `${run.live ? 'live' : 'simulated'} ${run.plain ? 'network' : 'run'} of ${duration(axis.end)}`,
     entries.length ? counted(operations.length, 'request') : '',

@@ -327,6 +327,8 @@ public final class SimulatedReport {
               "answered", each.answered(),
               "slots", each.slots()));
     }
+    List<Verdict> verdicts = result.services().stream().map(ServiceVerdict::verdict).toList();
+    lines.add(RunLines.despite(outcome(result.outcome()), verdicts));
     lines.add(Line.field("groups", groups).when(several));
     return lines;
   }

@@ -40,8 +40,14 @@ public final class LiveReport {
             violations(replayed))
         .plus(result.services().stream().map(LiveReport::history).toList())
         .plus(
+            RunLines.despite(
+                result.outcome(),
+                result.services().stream().map(LiveResult.ServiceResult::verdict).toList()),
             Line.field("services", result.services().stream().map(LiveReport::json).toList()),
-            Line.each("not checked", result.unchecked()).with("not-checked", result.unchecked()));
+            Line.each(RunLines.NOT_CHECKED, result.unchecked())
+                .with("not-checked", result.unchecked()),
+            Line.of("outcome", "unknown: nothing was found wrong, but not everything was checked")
+                .when(result.outcome() == RunOutcome.UNKNOWN));
   }
 
   static Report of(LiveNetworkResult result) {
