@@ -1,6 +1,6 @@
 """Quorate for Mininet's Python API and for `mn --custom`; see docs/attach.md.
 
-    with quorate.attach(net, switches=["s1", "s2", "s3"]) as run:
+    with quorate.attach(net) as run:
         run.ask("h1", "me 1 put x 5")
     assert run.verdict.ok, run.verdict
 
@@ -190,7 +190,7 @@ def _arguments(options: dict[str, Any]) -> Iterator[str]:
         elif isinstance(value, (list, tuple)):
             yield flag + "=" + ",".join(map(str, value))
         elif value is not None and value is not False:
-            seconds = name in ("duration", "budget") and isinstance(value, (int, float))
+            seconds = name in ("duration", "budget", "election_timeout") and isinstance(value, (int, float))
             yield f"{flag}={round(value * 1000)}ms" if seconds else f"{flag}={value}"
 
 
@@ -200,23 +200,34 @@ def _failure(process: "subprocess.Popen[bytes]", errors: IO[bytes]) -> AttachErr
     return AttachError(f"quorate attach exited with {code}: {errors.read().decode(errors='replace').strip()}")
 
 
+def _await_service(output: IO[bytes]) -> Optional[str]:
+    """Reads until the command has attached, and returns the service's address; None if it ends first."""
+    address = None
+    for line in output:
+        if line.startswith(b"attached:"):
+            address = line.partition(b"; udp ")[2].split()[0].decode()
+        elif line.startswith(b"Ctrl-C"):
+            return address
+    return None
+
+
 @contextlib.contextmanager
 def attach(
     net: Mininet,
     switches: Optional[Sequence[Union[str, Node]]] = None,
-    service: str = "10.0.0.100:7000",
+    service: Optional[str] = None,
     **options: Any,
 ) -> Iterator[Run]:
     """Runs `quorate attach` beside a started network for the length of a `with` block.
 
-    `switches` run the replicas; by default, all. The other options are the command's, such as
-    `clients=["h1"]`, `own_servers=True`, `faults="linear-three"` or `out="runs/mine"`. With
+    The options are the command's, and it chooses what they leave open: for example `switches`,
+    `clients=["h1"]`, `own_servers=True`, `faults="random"` or `out="runs/mine"`. With
     `duration` (seconds, or a text like "10s") the end of the block waits for the built-in clients.
     A violation raises no exception: check `verdict`.
     """
     if "json" in options or "clean" in options:
         raise TypeError("attach() takes neither json nor clean")
-    options.update(switches=list(net.switches if switches is None else switches), service=service)
+    options.update(switches=None if switches is None else list(switches), service=service)
     command = [_launcher(), "attach", "--mininet", *_arguments(options)]
     with tempfile.TemporaryFile() as errors:
         try:
@@ -230,9 +241,10 @@ def attach(
         run = None
         lines: list[bytes] = []
         try:
-            if not any(line.startswith(b"Ctrl-C") for line in process.stdout):
+            address = _await_service(process.stdout)
+            if address is None:
                 raise _failure(process, errors)
-            run = Run(net, service)
+            run = Run(net, address)
             yield run
             if options.get("duration") is not None:
                 lines += process.stdout  # Waiting without reading would block on a long summary.

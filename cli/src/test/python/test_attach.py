@@ -226,6 +226,8 @@ class InAScript(Case):
         with quorate.attach(self.net, own_servers=True) as run:
             run.ask("h1", "me 1 get x")
         self.assertIn("held data before", run.verdict.not_checked[0])
+        self.assertRegex(run.verdict.summary, r"outcome +unknown")
+        self.assertIn("has no verdict", command("explain", run.verdict.directory).stdout)
 
     def test_memcached(self):
         for host in self.net.get("h2", "h3"):

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
 import io.quorate.ovs.run.AttachPlan;
@@ -40,8 +41,9 @@ final class AttachRunOptions {
 
   @Option(
       names = "--faults",
-      paramLabel = "FILE",
-      description = "Faults to inject (docs/fault-file.md). Default: none.")
+      paramLabel = "FILE|random|none",
+      description =
+          "Faults to inject: a fault file (docs/fault-file.md), or drawn from the seed. Default: none.")
   private String faults = ScenarioOptions.NONE;
 
   @Option(
@@ -54,7 +56,7 @@ final class AttachRunOptions {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Seed of the built-in clients and the replicas. Default: 1.")
+      description = "Seed of the built-in clients, the replicas and the faults. Default: 1.")
   private long seed = 1;
 
   @Mixin private BudgetOption check = new BudgetOption();
@@ -78,25 +80,31 @@ final class AttachRunOptions {
     return json;
   }
 
+  /** Random faults may take all members down at once, which only a durable group survives. */
+  boolean drawsFaults() {
+    return faults.equals(ScenarioOptions.RANDOM);
+  }
+
+  /** Gives the schedule for a fabric, or throws {@link BadFile} if it cannot be played there. */
+  Function<Fabric, FaultSchedule> faults(Console console) {
+    if (drawsFaults()) {
+      long lengthNs = Objects.requireNonNullElse(durationNs, ScenarioOptions.DURATION_NS);
+      ScenarioOptions.requireLongEnough(lengthNs);
+      return fabric -> Scenario.drawn(fabric, Workload.parse("kv"), seed, lengthNs).faults();
+    } else if (faults.equals(ScenarioOptions.NONE)) {
+      return _ -> FaultSchedule.NONE;
+    }
+    TextFile file = new ProjectFiles(console.home()).faults(faults);
+    return fabric -> FaultFile.parse(file, fabric);
+  }
+
   /** Checks all that can be checked before the network is known. */
-  Function<Fabric, AttachPlan> plan(Console console, boolean ownServers) {
+  Function<FaultSchedule, AttachPlan> plan(Console console, boolean ownServers) {
     Workload parsed = workload(ownServers);
     long lengthNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
     ScenarioOptions.requireLongEnough(lengthNs);
-    if (faults.equals(ScenarioOptions.RANDOM)) {
-      throw BadFile.whole(
-          "--faults random",
-          "is not supported beside Mininet",
-          "name a fault file, such as linear-three");
-    }
-    TextFile file =
-        faults.equals(ScenarioOptions.NONE)
-            ? null
-            : new ProjectFiles(console.home()).faults(faults);
     Function<List<Datagram>, ObservedTraffic> reader = AttachPlan.reader(model, ownServers);
-
-    return fabric -> {
-      FaultSchedule schedule = file == null ? FaultSchedule.NONE : FaultFile.parse(file, fabric);
+    return schedule -> {
       ScenarioOptions.warnOfLate(console, schedule, faults, lengthNs);
       return new AttachPlan(ownServers, parsed, lengthNs, schedule, reader, seed, check.budget());
     };

@@ -2,13 +2,20 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.AttachedRun;
 import io.quorate.ovs.run.LiveRunDirectory;
+import io.quorate.ovs.run.LiveScenario;
+import io.quorate.ovs.topology.AttachListener;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -16,7 +23,7 @@ import java.util.stream.Collectors;
  * The terminal's side of {@code attach}. SIGINT and SIGTERM end the run but not the process, which
  * exits once this is closed: with 1 after a violation, and otherwise with 128 plus the signal.
  */
-final class AttachSession implements AutoCloseable {
+final class AttachSession implements AttachListener, AutoCloseable {
   private static final long STATUS_NS = 1_000_000_000L;
 
   private final Console console;
@@ -40,8 +47,27 @@ final class AttachSession implements AutoCloseable {
     }
   }
 
+  @Override
+  public void tell(String text) {
+    console.complain(text);
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return interrupted;
+  }
+
+  private void say(String text) {
+    if (json) {
+      console.err().print(text);
+    } else {
+      console.out().print(text);
+    }
+  }
+
   /** Runs the plan, prints the summary and returns the exit code. */
   int run(Attachment attachment, AttachPlan plan, LiveRunDirectory directory) {
+    say(new AttachChoices(attachment.attached()).text());
     Report report;
     try (StatusLine line = new StatusLine(console)) {
       report = AttachedRun.execute(attachment, plan, directory, new Progress(attachment, line));
@@ -50,9 +76,28 @@ final class AttachSession implements AutoCloseable {
       console.complain("the switches are gone");
     }
     violated = report.outcome() == RunOutcome.VIOLATION;
-    int code = console.print(report, json);
+    int code = console.print(report.plus(simulations(directory.place())), json);
     // Scripts that only attach expect 0 when Mininet ends, whatever their clients speak.
     return plan.workload() == null && !violated ? ExitCode.FINE : code;
+  }
+
+  /** The commands that take the run's network to the simulator. */
+  private List<Line> simulations(Path place) {
+    LiveScenario ran = LiveRunDirectory.scenario(place);
+    String quorate = ShellText.word(console.command());
+    String fabric = ShellText.word(place.resolve(LiveRunDirectory.FABRIC).toString());
+    String faults = ShellText.word(place.resolve(LiveRunDirectory.FAULTS).toString());
+    String workload =
+        ran.workload().equals(Workload.parse("kv"))
+            ? ""
+            : " --workload " + ShellText.word(ran.workload().toString());
+    String run =
+        "%s run %s --faults %s --duration %s --seed %d%s"
+            .formatted(quorate, fabric, faults, Units.time(ran.durationNs()), ran.seed(), workload);
+    String soak = "%s soak %s --seeds 1..1000".formatted(quorate, fabric);
+    return List.of(
+        Line.of("simulate it", run).with("run-command", run),
+        Line.of("other faults", soak).with("soak-command", soak));
   }
 
   /** Reports a failure that the ending process would otherwise take with it. */
@@ -100,11 +145,7 @@ final class AttachSession implements AutoCloseable {
                 .formatted(String.join(", ", attachment.hostsWithOffloadDisabled())));
       }
       text.append("Ctrl-C detaches and cleans up%n".formatted());
-      if (json) {
-        console.err().print(text);
-      } else {
-        console.out().print(text.toString());
-      }
+      say(text.toString());
     }
 
     private String hosts(Host.Role role) {

@@ -1,12 +1,15 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.LiveRunDirectory;
+import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.AttachedFabric;
@@ -15,6 +18,7 @@ import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,18 +30,21 @@ import picocli.CommandLine.Option;
 @Command(
     name = "attach",
     description = {
-      "Adds a port and flows to each named switch, and runs a replica behind it; other traffic is not affected.",
+      "Chooses switches for replicas, clients and service hosts, and adds a port and flows to the switches; other traffic is not affected.",
       "Records your clients until Ctrl-C, or runs its own for --duration. Then checks the run, writes a run directory and restores the network (docs/attach.md)."
     },
     footer = {
-      "  sudo ./quorate attach --mininet --switches s1,s2,s3",
+      "  sudo ./quorate attach --mininet",
       "  sudo ./quorate attach --mininet --switches s1,s2,s3 --duration 10s --out runs/mine",
-      "  sudo ./quorate attach --mininet --switches s1,s2,s3 --duration 10s --faults linear-three",
+      "  sudo ./quorate attach --mininet --duration 10s --faults random --seed 7",
       "  sudo ./quorate attach --clean"
     })
 final class AttachVerb implements Callable<Integer> {
 
   private static final int PORT_MAX = 65_535;
+  private static final int PORT = 7_000;
+  private static final long ELECTION_NS_MIN = 10_000_000;
+  private static final long ELECTION_NS_MAX = 10_000_000_000L;
 
   private final Console console;
 
@@ -48,8 +55,16 @@ final class AttachVerb implements Callable<Integer> {
       names = "--switches",
       split = ",",
       paramLabel = "S",
-      description = "Switches that run a replica, separated by commas.")
+      description =
+          "Switches that run a replica, separated by commas. Default: all of up to five, or else three with hosts.")
   private List<String> switches = List.of();
+
+  @Option(
+      names = "--standby",
+      split = ",",
+      paramLabel = "S",
+      description = "Switches whose replicas wait until a fault file adds them to the group.")
+  private List<String> standby = List.of();
 
   @Option(
       names = "--leader",
@@ -76,18 +91,28 @@ final class AttachVerb implements Callable<Integer> {
       names = "--hosts",
       split = ",",
       paramLabel = "H",
-      description = "Hosts that run the service. Default: all others on --switches.")
+      description = "Hosts that run the service. Default: the others at the replicas.")
   private List<String> hosts = List.of();
 
   @Option(
       names = "--service",
       paramLabel = "IP:PORT",
-      description = "Address of the service; must be unused. Default: 10.0.0.100:7000.")
-  private String service = "10.0.0.100:7000";
+      description =
+          "Address of the service; must be unused. Default: 10.0.0.100:7000, or another free address in the clients' subnet.")
+  private @Nullable String service;
+
+  @Option(
+      names = "--election-timeout",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description =
+          "Shortest silence of the leader after which it is replaced. Default: ten round trips between the replicas, at least 200ms.")
+  private @Nullable Long electionNs;
 
   @Option(
       names = "--durable",
-      description = "Replicas keep their state on disk while attached. Default: in memory only.")
+      description =
+          "Replicas keep their state on disk while attached. Default: in memory, unless the group or the faults need disks.")
   private boolean durable;
 
   @Option(
@@ -131,8 +156,9 @@ final class AttachVerb implements Callable<Integer> {
       return ExitCode.FINE;
     }
     AttachOptions options = options();
-    Function<Fabric, AttachPlan> plan = run.plan(console, ownServers);
-    return LiveVerb.told(console, () -> attach(options, plan));
+    Function<FaultSchedule, AttachPlan> plan = run.plan(console, ownServers);
+    Function<Fabric, FaultSchedule> faults = run.faults(console);
+    return LiveVerb.told(console, () -> attach(options, faults, plan));
   }
 
   private Path directory() {
@@ -144,22 +170,19 @@ final class AttachVerb implements Callable<Integer> {
   }
 
   private AttachOptions options() {
-    if (!mininet || switches.isEmpty()) {
+    if (!mininet) {
       throw BadFile.whole(
           "attach",
-          "--mininet and --switches are required",
-          ShellText.asCalled(
-              console, "write quorate attach --mininet --switches s1,s2,s3, or --clean"));
+          "--mininet is required",
+          ShellText.asCalled(console, "write quorate attach --mininet, or --clean"));
     }
-    int colon = service.lastIndexOf(':');
-    String port = service.substring(colon + 1);
-    if (colon < 0
-        || !port.matches("[0-9]{1,5}")
-        || Integer.parseInt(port) > PORT_MAX
-        || !isAddress(service.substring(0, colon))) {
+    if (electionNs != null && (electionNs < ELECTION_NS_MIN || electionNs > ELECTION_NS_MAX)) {
       throw BadFile.whole(
-          "--service " + service, "is not an address and port", "write 10.0.0.100:7000");
+          "--election-timeout " + Units.time(electionNs),
+          "is out of range",
+          "write " + Units.time(ELECTION_NS_MIN) + " to " + Units.time(ELECTION_NS_MAX));
     }
+    int colon = service == null ? -1 : colonOf(service);
     String obstacle = cache ? DatapathKind.XDP.obstacle() : "";
     if (!obstacle.isEmpty()) {
       throw BadFile.whole("--cache", obstacle, "leave it out");
@@ -168,14 +191,30 @@ final class AttachVerb implements Callable<Integer> {
         directory(),
         ovsDirectory == null ? AttachOptions.defaultOvsDirectory() : ovsDirectory,
         switches,
+        standby,
         ingress,
         leader,
         clients,
         hosts,
-        service.substring(0, colon),
-        Integer.parseInt(port),
-        durable ? Durability.DURABLE : Durability.VOLATILE,
+        service == null ? "" : service.substring(0, colon),
+        service == null ? PORT : Integer.parseInt(service.substring(colon + 1)),
+        durable || run.drawsFaults() ? Durability.DURABLE : Durability.VOLATILE,
+        Objects.requireNonNullElse(electionNs, 0L),
         cache);
+  }
+
+  /** Checks an address with a port, and returns where they part. */
+  private static int colonOf(String service) {
+    int colon = service.lastIndexOf(':');
+    String port = service.substring(colon + 1);
+    if (colon < 0
+        || !port.matches("[1-9][0-9]{0,4}")
+        || Integer.parseInt(port) > PORT_MAX
+        || !isAddress(service.substring(0, colon))) {
+      throw BadFile.whole(
+          "--service " + service, "is not an address and port", "write 10.0.0.100:7000");
+    }
+    return colon;
   }
 
   private static boolean isAddress(String text) {
@@ -187,11 +226,20 @@ final class AttachVerb implements Callable<Integer> {
     }
   }
 
-  private Integer attach(AttachOptions options, Function<Fabric, AttachPlan> plan) {
+  private Integer attach(
+      AttachOptions options,
+      Function<Fabric, FaultSchedule> faults,
+      Function<FaultSchedule, AttachPlan> plan) {
     LaunchOptions processes = new LaunchOptions(PortKind.FFM, run.seed(), true);
     try (AttachSession session = new AttachSession(console, run.json())) {
-      try (Attachment attachment = Attachment.begin(options, processes)) {
-        AttachPlan planned = plan.apply(attachment.fabric());
+      try (Attachment attachment = Attachment.begin(options, processes, faults, session)) {
+        FaultSchedule wanted = faults.apply(attachment.fabric());
+        PlayableFaults playable = PlayableFaults.beside(attachment.attached());
+        AttachPlan planned =
+            plan.apply(
+                run.drawsFaults()
+                    ? playable.among(wanted, session::tell)
+                    : playable.require(wanted));
         try (LiveRunDirectory directory = run.directory(name)) {
           return session.run(attachment, planned, directory);
         }

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.run.Scenario;
@@ -10,6 +10,7 @@ import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.run.LiveRun;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.LiveScenario;
+import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
@@ -46,7 +47,7 @@ final class LiveRunVerb implements Callable<Integer> {
       names = "--faults",
       paramLabel = "FILE|random|none",
       description =
-          "Faults to inject: a fault file (docs/fault-file.md); random is for plain networks. Default: none.")
+          "Faults to inject: a fault file (docs/fault-file.md), or drawn from the seed. Default: none.")
   private String faultsName = ScenarioOptions.NONE;
 
   @Option(
@@ -70,22 +71,18 @@ final class LiveRunVerb implements Callable<Integer> {
   public Integer call() {
     Scenario scenario =
         options.read(console, fabricName, faultsName, false).bySeed().apply(building.seed());
-    if (faultsName.equals(ScenarioOptions.RANDOM) && scenario.fabric().hasPaxos()) {
-      throw BadFile.whole(
-          "--faults random",
-          "a random schedule may take down more members than a Paxos group can lose",
-          ShellText.asCalled(
-              console,
-              "write a fault file; `quorate run --faults random --out DIR` writes one to start from"));
-    }
     return LiveVerb.told(console, () -> run(live(scenario)));
   }
 
-  private static LiveScenario live(Scenario scenario) {
+  private LiveScenario live(Scenario scenario) {
+    FaultSchedule faults =
+        faultsName.equals(ScenarioOptions.RANDOM)
+            ? PlayableFaults.LIVE.among(scenario.faults(), console::complain)
+            : PlayableFaults.LIVE.require(scenario.faults());
     return new LiveScenario(
         scenario.fabric(),
         scenario.workload(),
-        scenario.faults(),
+        faults,
         scenario.seed(),
         scenario.durationNs(),
         scenario.application());
@@ -101,7 +98,6 @@ final class LiveRunVerb implements Callable<Integer> {
   }
 
   private Integer run(LiveScenario scenario) {
-    LiveRun.refuseMoments(scenario.faults());
     Path place = UpOptions.defaults().runDirectory(scenario.fabric().name());
     boolean running = LiveFabric.isOne(place);
     if (running) {

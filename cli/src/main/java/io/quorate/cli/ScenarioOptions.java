@@ -38,7 +38,7 @@ final class ScenarioOptions {
   static final String NONE = "none";
 
   private static final String WORKLOAD = "kv";
-  private static final long DURATION_NS = 8_000_000_000L;
+  static final long DURATION_NS = 8_000_000_000L;
   private static final long DURATION_NS_MIN = 1_000_000;
   private static final long BUDGET_NS = 60_000_000_000L;
 

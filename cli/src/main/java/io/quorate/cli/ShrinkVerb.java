@@ -12,6 +12,7 @@ import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
 import io.quorate.ovs.run.LiveRunDirectory;
+import io.quorate.ovs.run.LiveScenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -77,12 +78,9 @@ final class ShrinkVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (LiveRunDirectory.isOne(run)) {
-      throw BadFile.whole(
-          run.toString(), "is a live run, which cannot be repeated", "name a simulated run");
-    }
-    RunDirectory.Recorded recorded = classes.read(run);
-    Scenario original = recorded.scenario();
+    RunDirectory.Recorded recorded = LiveRunDirectory.isOne(run) ? null : classes.read(run);
+    Scenario original =
+        recorded == null ? simulated(LiveRunDirectory.scenario(run)) : recorded.scenario();
     if (!original.fabric().hasPaxos()) {
       throw BadFile.whole(
           run.toString(),
@@ -93,7 +91,12 @@ final class ShrinkVerb implements Callable<Integer> {
     SimulatedRuns runs = new SimulatedRuns(console, budget);
     RunResult result = runs.run(original, !json);
     if (result.outcome() != RunResult.Outcome.VIOLATION) {
-      throw BadFile.whole(run.toString(), fine(recorded, result), "name a failed run");
+      throw recorded == null
+          ? BadFile.whole(
+              run.toString(),
+              "is a live run, whose fabric and faults do not fail in the simulator",
+              "soak its fabric.yaml to find a run that does")
+          : BadFile.whole(run.toString(), fine(recorded, result), "name a failed run");
     }
     if (!json) {
       console.out().print(SimulatedReport.of(original, result).text());
@@ -112,6 +115,11 @@ final class ShrinkVerb implements Callable<Integer> {
     List<Line> footer = runs.footer(saved, classes.asArguments());
     var _ = console.print(report.plus(lines(shrunk)).plus(footer), json);
     return ExitCode.VIOLATION;
+  }
+
+  private static Scenario simulated(LiveScenario live) {
+    return new Scenario(
+        live.fabric(), live.workload(), live.faults(), live.seed(), live.durationNs());
   }
 
   private static List<Line> lines(Shrunk shrunk) {

@@ -44,7 +44,7 @@ final class AttachIT {
 
   private Invocation python(Path script, String... args) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("timeout", "-s", "KILL", "600"));
-    command.addAll(List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child"));
+    command.addAll(List.of("unshare", "--net", "--mount", "--pid", "--mount-proc", "--kill-child"));
     command.addAll(List.of(CASES.resolve("with-open-vswitch").toString(), "env"));
     command.add("QUORATE=" + System.getenv().getOrDefault("QUORATE", Invocation.ROOT + "/quorate"));
     command.add("PYTHONPATH=" + Invocation.ROOT.resolve("mininet"));
@@ -88,5 +88,51 @@ final class AttachIT {
       })
   void beside(String name) throws IOException, InterruptedException {
     python(CASES.resolve("test_attach.py"), name);
+  }
+
+  private void onNetwork(String name) throws IOException, InterruptedException {
+    python(CASES.resolve("test_networks.py"), name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Roles.test_one_switch", "Faults.test_a_partition_cuts_a_member_off"})
+  void theFirstThingsThatUsersTry(String name) throws IOException, InterruptedException {
+    onNetwork(name);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "minimal",
+        "single",
+        "linear_2",
+        "linear_8",
+        "tree",
+        "torus",
+        "fat_tree",
+        "linuxrouter",
+        "nat",
+        "controllers"
+      })
+  void withNoOptions(String network) throws IOException, InterruptedException {
+    onNetwork("NoOptions.test_" + network);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Roles.test_all_switches_of_a_small_network",
+        "Roles.test_leaves_of_a_tree",
+        "Roles.test_replicas_without_hosts",
+        "Roles.test_two_clients_behind_a_router",
+        "Paths.test_a_blocked_port_is_avoided",
+        "Paths.test_the_tree_changes",
+        "Paths.test_timeouts_fit_slow_links",
+        "Faults.test_clean_undoes_the_faults_of_links"
+      })
+  void rolesPathsAndFaults(String name) throws IOException, InterruptedException {
+    onNetwork(name);
   }
 }

@@ -89,7 +89,7 @@ final class BadInputTest {
           attach --mininet --switches s1 --service 10.0.0:7   | write 10.0.0.100:7000
           attach --mininet --switches s1 --model sql          | no such model
           attach --mininet --switches s1 --workload kv        | add --duration
-          attach --mininet --switches s1 --faults random      | name a fault file
+          attach --mininet --election-timeout 1ms             | write 10ms to 10s
           attach --mininet --switches s1 --duration 1s --model kv | is for your own clients
           run WAN --workload sql                              | unknown kind "sql"
           run WAN --workload kv:keys=0                        | keys is out of range

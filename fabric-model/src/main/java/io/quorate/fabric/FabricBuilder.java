@@ -222,7 +222,7 @@ public final class FabricBuilder extends Draft {
       addUnlessEmpty(lists, "paxos", here, services);
     }
     try {
-      Fabric fabric = FabricReader.read(table(lists), false);
+      Fabric fabric = FabricReader.read(table(lists));
       return pipeline == null ? fabric : fabric.with(pipeline.design());
     } catch (BadFile e) {
       throw new IllegalArgumentException(e.getMessage());

@@ -29,7 +29,7 @@ public final class FabricFile {
    * @throws BadFile if anything in it is wrong
    */
   public static Fabric parse(TextFile file) {
-    return FabricReader.read(YamlFile.parse(file), false);
+    return FabricReader.read(YamlFile.parse(file));
   }
 
   /**
@@ -39,16 +39,12 @@ public final class FabricFile {
    * @throws BadFile if anything in it is wrong
    */
   public static Fabric parseChanged(Entry root, Fabric running) {
-    return FabricReader.read(root, false, running);
+    return FabricReader.read(root, running);
   }
 
-  /**
-   * As {@link #parse}, for a discovered network: clients may also be attached to group members.
-   *
-   * @throws BadFile if anything in it is wrong
-   */
+  /** The same as {@link #parse}. */
   public static Fabric parseFound(TextFile file) {
-    return FabricReader.read(YamlFile.parse(file), true);
+    return parse(file);
   }
 
   /**
@@ -58,7 +54,7 @@ public final class FabricFile {
    */
   public static PipelineSource pipeline(TextFile file) {
     Entry root = YamlFile.parse(file);
-    return isFabric(root) ? () -> FabricReader.read(root, false).apps() : PipelineFile.of(root);
+    return isFabric(root) ? () -> FabricReader.read(root).apps() : PipelineFile.of(root);
   }
 
   private static boolean isFabric(Entry root) {

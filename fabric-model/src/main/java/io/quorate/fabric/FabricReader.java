@@ -28,26 +28,24 @@ final class FabricReader {
   private final Nodes nodes;
   private final Wiring wiring;
 
-  private final boolean clientsOnMembers;
   private final boolean plainHosts;
 
   /** The earlier version whose defaults stay, if there is one. */
   private final @Nullable Fabric running;
 
-  private FabricReader(Fields top, boolean clientsOnMembers, @Nullable Fabric running) {
+  private FabricReader(Fields top, @Nullable Fabric running) {
     this.running = running;
     this.top = top;
-    this.clientsOnMembers = clientsOnMembers;
     this.nodes = new Nodes(top.need("switches", NODES_EXAMPLE), top.get("hosts"), top.has("paxos"));
     this.plainHosts = nodes.hosts().stream().anyMatch(host -> host.role() == Host.Role.PLAIN);
     this.wiring = new Wiring(nodes, top.get("links"), top.get("bfd"));
   }
 
-  static Fabric read(Entry root, boolean clientsOnMembers) {
-    return read(root, clientsOnMembers, null);
+  static Fabric read(Entry root) {
+    return read(root, null);
   }
 
-  static Fabric read(Entry root, boolean clientsOnMembers, @Nullable Fabric running) {
+  static Fabric read(Entry root, @Nullable Fabric running) {
     List<String> known =
         List.of(
             "fabric",
@@ -63,7 +61,7 @@ final class FabricReader {
             "controller",
             "expect",
             "sampling");
-    return new FabricReader(root.fields("a fabric", known), clientsOnMembers, running).fabric();
+    return new FabricReader(root.fields("a fabric", known), running).fabric();
   }
 
   private Fabric fabric() {
@@ -230,26 +228,14 @@ final class FabricReader {
     }
   }
 
-  /**
-   * Clients attach to switches outside the group, which classify and stamp their packets; service
-   * hosts to members, which deliver to them.
-   */
+  /** A fabric needs a client, and its service hosts attach to members, which deliver to them. */
   private void refuseMisplacedHosts(List<Tenant> all, ServiceListReader services) {
     boolean anyClient = false;
     Set<Integer> served = new LinkedHashSet<>();
     for (HostDraft host : nodes.hosts()) {
       String place = Entry.quoted(host.name()) + " is on " + host.on();
       switch (host.role()) {
-        case CLIENT -> {
-          anyClient = true;
-          if (!clientsOnMembers
-              && all.stream().anyMatch(each -> each.group().members().contains(host.on()))) {
-            throw host.where()
-                .bad(
-                    "client " + place + ", a member of the Paxos group",
-                    "attach clients to a switch that is not a member, like WAN0 in wan-three");
-          }
-        }
+        case CLIENT -> anyClient = true;
         case SERVICE -> {
           Tenant own = services.of(host, all);
           served.add(own.group().id());

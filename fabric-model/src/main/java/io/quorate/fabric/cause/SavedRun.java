@@ -50,7 +50,7 @@ public final class SavedRun {
 
   private SavedRun(Path directory) {
     this.directory = directory;
-    this.fabric = has(FABRIC) ? FabricFile.parseFound(TextFile.read(file(FABRIC))) : null;
+    this.fabric = has(FABRIC) ? FabricFile.parse(TextFile.read(file(FABRIC))) : null;
   }
 
   /** Reads everything but the timeline. */

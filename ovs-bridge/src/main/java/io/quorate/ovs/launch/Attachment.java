@@ -3,10 +3,12 @@ package io.quorate.ovs.launch;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.AttachListener;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.RunningProcess;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Runs replicas beside existing switches until closed, then restores the switches. Only {@link
@@ -26,14 +29,25 @@ public final class Attachment implements AutoCloseable {
   private final AttachedFabric attached;
   private final FabricProcesses processes;
 
-  private Attachment(AttachedFabric attached, LaunchOptions options) {
+  private Attachment(AttachedFabric attached, LaunchOptions options, FaultSchedule faults) {
     this.attached = attached;
-    this.processes = FabricProcesses.separate(attached, options);
+    this.processes = FabricProcesses.separate(attached, options, faults);
   }
 
-  /** Finds the switches and adds Quorate's ports to them; nothing runs yet. */
-  public static Attachment begin(AttachOptions options, LaunchOptions processes) {
-    return new Attachment(AttachedFabric.up(options), processes);
+  /**
+   * Finds the switches and adds Quorate's ports to them; nothing runs yet.
+   *
+   * @param faults gives the schedule to be played on a fabric, or throws if it does not fit
+   */
+  public static Attachment begin(
+      AttachOptions options,
+      LaunchOptions processes,
+      Function<Fabric, FaultSchedule> faults,
+      AttachListener listener) {
+    AttachedFabric attached = AttachedFabric.up(options, faults, listener);
+    // A new port can renumber the others, which then start over in the spanning tree.
+    attached.tree().awaitSettled(listener);
+    return new Attachment(attached, processes, faults.apply(attached.fabric()));
   }
 
   /** Starts the replicas and, if asked, key-value servers; waits for a leader and all flows. */
@@ -127,7 +141,7 @@ public final class Attachment implements AutoCloseable {
             .filter(each -> !spared.contains(each))
             .filter(each -> !running.contains(FabricProcesses.processName(each)))
             .toList();
-    dead.forEach(processes::startSwitch);
+    processes.startAsBefore(dead);
     return dead;
   }
 

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -81,10 +82,17 @@ public final class FabricProcesses {
     return new FabricProcesses(live, options, true, together);
   }
 
-  /** A process for each switch, whatever the machine, because a user may kill any of them. */
-  static FabricProcesses separate(Deployment live, LaunchOptions options) {
-    boolean crowded = Runtime.getRuntime().availableProcessors() < live.fabric().switches().size();
-    return new FabricProcesses(live, options, crowded, List.of());
+  /**
+   * A process for each member, whatever the machine, because a user may kill any of them. The other
+   * switches share one, unless the faults kill or stop theirs.
+   */
+  static FabricProcesses separate(Deployment live, LaunchOptions options, FaultSchedule faults) {
+    List<String> together =
+        new ArrayList<>(live.fabric().switches().stream().map(Switch::name).toList());
+    boolean crowded = Runtime.getRuntime().availableProcessors() < together.size();
+    together.removeAll(live.fabric().group().members());
+    together.removeAll(struckProcesses(faults));
+    return new FabricProcesses(live, options, crowded, together);
   }
 
   /** Starts all processes and waits until servers listen and every group has a leader. */
@@ -121,13 +129,16 @@ public final class FabricProcesses {
   }
 
   private void startAllSwitches() {
-    if (!together.isEmpty()) {
-      startSwitches(together);
+    startAsBefore(live.fabric().switches().stream().map(Switch::name).toList());
+  }
+
+  /** Starts the processes of these switches; those that are to share one get one. */
+  void startAsBefore(List<String> names) {
+    List<String> sharing = names.stream().filter(together::contains).toList();
+    if (!sharing.isEmpty()) {
+      startSwitches(sharing);
     }
-    live.fabric().switches().stream()
-        .map(Switch::name)
-        .filter(each -> !together.contains(each))
-        .forEach(this::startSwitch);
+    names.stream().filter(each -> !together.contains(each)).forEach(this::startSwitch);
   }
 
   void endSwitches() {

@@ -90,7 +90,7 @@ final class LinkFaults {
     }
   }
 
-  private void apply(Fault fault, boolean on) {
+  synchronized void apply(Fault fault, boolean on) {
     switch (fault) {
       case Fault.LinkDown(String link) -> carrier(link, !on);
       case Fault.Partition partition -> await(() -> relay.impair(partition::cuts, BLOCK, on));

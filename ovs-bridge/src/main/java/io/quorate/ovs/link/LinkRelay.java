@@ -81,12 +81,20 @@ public final class LinkRelay implements Runnable, AutoCloseable {
     ports.add(a);
     RawPort b = RawPorts.open(PortKind.FFM, endB(number), options);
     ports.add(b);
-    RelayLane forth = new RelayLane(2 * number, link, true, a, b, random, due, tap);
-    RelayLane back = new RelayLane(2 * number + 1, link, false, b, a, random, due, tap);
-    lanes.add(forth);
-    lanes.add(back);
-    poller.add(a, taking(forth));
-    poller.add(b, taking(back));
+    addLane(new RelayLane(2 * number, link, true, a, b, random, due, tap));
+    addLane(new RelayLane(2 * number + 1, link, false, b, a, random, due, tap));
+  }
+
+  /** Takes over a port for each direction of a link, to which its frames are written back. */
+  void addReflecting(Link link, RawPort forth, RawPort back) {
+    ports.addAll(List.of(forth, back));
+    addLane(new RelayLane(lanes.size(), link, true, forth, forth, random, due, null));
+    addLane(new RelayLane(lanes.size(), link, false, back, back, random, due, null));
+  }
+
+  private void addLane(RelayLane lane) {
+    lanes.add(lane);
+    poller.add(lane.in(), taking(lane));
   }
 
   /** On the relay's thread: closes a link's ends; frames on it are lost. */

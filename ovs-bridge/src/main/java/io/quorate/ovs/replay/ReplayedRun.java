@@ -58,7 +58,7 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
       throw BadFile.whole(
           inputs.toString(), "cannot be read: " + e.getMessage(), "name a live run's directory");
     }
-    Fabric fabric = FabricFile.parseFound(TextFile.read(fabricFile));
+    Fabric fabric = FabricFile.parse(TextFile.read(fabricFile));
     List<String> violations = new ArrayList<>();
     ReplayTrace trace = new ReplayTrace(fabric, timeline);
     List<GroupObservers> groups =

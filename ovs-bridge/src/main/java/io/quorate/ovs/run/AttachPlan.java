@@ -4,9 +4,7 @@ import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.server.ServiceSource;
 import io.quorate.fabric.traffic.Datagram;
@@ -32,23 +30,6 @@ public record AttachPlan(
     Function<List<Datagram>, ObservedTraffic> reader,
     long seed,
     Budget budget) {
-
-  /** Throws {@link BadFile} for the first fault that needs switches or links of our own. */
-  public AttachPlan {
-    LiveRun.refuseMoments(faults);
-    for (TimedFault timed : faults.faults()) {
-      Fault fault = timed.fault();
-      boolean possible =
-          fault instanceof Fault.LinkDown
-              || (SwitchFaultInjector.isOne(fault) && !(fault instanceof Fault.DataPlaneDown));
-      if (!possible) {
-        throw BadFile.whole(
-            "fault \"" + timed.describe() + "\"",
-            "is not supported beside Mininet",
-            "use link-down or a fault of a replica (docs/attach.md)");
-      }
-    }
-  }
 
   /**
    * Returns the reader for a value of {@code --model}: {@code kv}, {@code memcached}, {@code none},

@@ -2,6 +2,7 @@ package io.quorate.ovs.run;
 
 import io.quorate.check.history.History;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.report.Report;
@@ -10,6 +11,7 @@ import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.topology.AttachListener;
 import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,18 +41,12 @@ public final class AttachedRun {
   private static final long MS = 1_000_000;
 
   /** The caller's side of a run. */
-  public interface Observer {
+  public interface Observer extends AttachListener {
     /** The service is ready for requests. */
     void ready();
 
     /** Called many times a second while only the user's clients run and no fault is due. */
     void idle();
-
-    /** A line of progress; from any thread. */
-    void tell(String line);
-
-    /** True ends the run, which is then checked. */
-    boolean isCancelled();
   }
 
   private record Finished(LiveRunDirectory.Heading heading, LiveResult result) {}
@@ -72,7 +69,8 @@ public final class AttachedRun {
       AttachPlan plan,
       Observer observer,
       Path directory,
-      PortRecorder ports) {
+      PortRecorder ports,
+      AttachedLinkFaults links) {
     this.attached = attachment.attached();
     this.plan = plan;
     this.observer = observer;
@@ -81,9 +79,16 @@ public final class AttachedRun {
     Set<String> struck = FabricProcesses.struckProcesses(plan.faults());
     this.outside =
         new OutsideFaults(attached, ports, () -> attachment.revive(struck), observer::tell);
+    BiConsumer<Fault, Boolean> onLinks =
+        (fault, on) -> {
+          if (fault instanceof Fault.LinkDown) {
+            outside.inject(fault, on);
+          } else {
+            links.apply(fault, on);
+          }
+        };
     this.faults =
-        new RunFaults(
-            attached, attachment.processes(), plan.seed(), outside::inject, observer::tell);
+        new RunFaults(attached, attachment.processes(), plan.seed(), onLinks, observer::tell);
     this.counters = new RunCounters(attached, Map.of(), observer::tell);
   }
 
@@ -109,9 +114,11 @@ public final class AttachedRun {
     try {
       Path capture = Files.createDirectory(draft.resolve("clients")).resolve("traffic.pcapng");
       try (PortRecorder ports =
-          new PortRecorder(attachment.attached(), capture, plan.ownServers())) {
+              new PortRecorder(attachment.attached(), capture, plan.ownServers());
+          AttachedLinkFaults links =
+              new AttachedLinkFaults(attachment.attached(), plan.faults(), plan.seed())) {
         start(attachment, plan);
-        Finished finished = new AttachedRun(attachment, plan, observer, draft, ports).run();
+        Finished finished = new AttachedRun(attachment, plan, observer, draft, ports, links).run();
         Recordings.copy(attachment.attached(), RunFile.LOGS, draft);
         return finished;
       }
@@ -193,7 +200,7 @@ public final class AttachedRun {
             attached.fabric(), workload, plan.faults(), plan.seed(), plan.durationNs());
     LiveLoad load =
         new LiveLoad(attached, scenario, directory.resolve("clients"), faults, outside::obstacle);
-    load.run("", this::begin, this::isOver);
+    load.run("", this::begin, this::isOver, () -> attached.tree().awaitSettled(observer));
     elapsedNs = elapsedNs == 0 ? plan.durationNs() : Math.min(elapsedNs, plan.durationNs());
     problems.addAll(load.problems());
     unchecked.addAll(load.unchecked());
@@ -203,6 +210,7 @@ public final class AttachedRun {
   private void observe() {
     Predicate<Boolean> poll =
         healed -> {
+          faults.operators().goOn();
           if (healed) {
             observer.idle();
           }

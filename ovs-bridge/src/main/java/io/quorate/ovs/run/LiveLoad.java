@@ -78,8 +78,9 @@ final class LiveLoad {
    * @param service see {@link LaunchOptions}
    * @param begin called when the clients are ready; returns the time from which the run counts
    * @param cancelled true ends the load phase early
+   * @param recovery waits for what the network itself needs after its faults have ended
    */
-  void run(String service, LongSupplier begin, BooleanSupplier cancelled) {
+  void run(String service, LongSupplier begin, BooleanSupplier cancelled, Runnable recovery) {
     try (LiveClients clients =
         new LiveClients(live, scenario.workload(), service, scenario.seed(), directory)) {
       long originNs = begin.getAsLong();
@@ -92,6 +93,7 @@ final class LiveLoad {
           cancelled);
       healedNs = cancelled.getAsBoolean() ? System.nanoTime() : originNs + scenario.durationNs();
       var _ = clients.all("drain");
+      recovery.run();
       drainedNs = drain(clients);
       answers = clients.all("finish");
     }

@@ -90,7 +90,7 @@ public final class LiveNetwork {
    * @param directory receives the description, the flow counters and the samples
    */
   public LiveNetworkResult run(FaultSchedule faults, long durationNs, Path directory) {
-    LiveRun.refuseMoments(faults);
+    var _ = PlayableFaults.LIVE.require(faults);
     LinkFaultInjector.check(live.links(), faults, NetworkFaultInjector::needsEmulatedLinks);
     controller.start();
     controller.awaitSynced();

@@ -7,9 +7,6 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.cause.VerdictFile;
-import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.tally.SwitchTally;
@@ -102,7 +99,7 @@ public final class LiveRun {
       Path directory,
       Budget budget,
       Consumer<String> logger) {
-    refuseMoments(scenario.faults());
+    var _ = PlayableFaults.LIVE.require(scenario.faults());
     SwitchFaultInjector.check(scenario.faults(), live.links());
     if (processes.sharesProcessHitBy(scenario.faults())) {
       throw new TopologyException(
@@ -117,32 +114,6 @@ public final class LiveRun {
       return new LiveRun(live, scenario, directory, logger, faults).run(budget, sampling);
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** Rejects faults triggered by events, because no single process observes a whole live fabric. */
-  public static void refuseMoments(FaultSchedule schedule) {
-    for (TimedFault timed : schedule.faults()) {
-      if (timed.fault() instanceof Fault.Reload) {
-        throw BadFile.whole(
-            "fault \"" + timed.describe() + "\"",
-            "is not supported in a live run",
-            "use `live up` and `live reload`, or run the file in the simulator");
-      }
-      if (timed.fault() instanceof Fault.Messages
-          || timed.fault() instanceof Fault.DiskForeign
-          || timed.fault() instanceof Fault.OfHost) {
-        throw BadFile.whole(
-            "fault \"" + timed.describe() + "\"",
-            "is not supported on live fabrics",
-            "remove it, or run the file in the simulator");
-      }
-      if (!timed.isTimed() || timed.until() != null) {
-        throw BadFile.whole(
-            "fault \"" + timed.describe() + "\"",
-            "is not supported on live fabrics: it is triggered by an event",
-            "give it a time, or run the file in the simulator");
-      }
     }
   }
 
@@ -191,7 +162,10 @@ public final class LiveRun {
     Consumer<Runnable> work =
         beginProbes ->
             load.run(
-                LaunchOptions.of(live).service(), () -> begin(sampling, beginProbes), () -> false);
+                LaunchOptions.of(live).service(),
+                () -> begin(sampling, beginProbes),
+                () -> false,
+                () -> {});
     if (!live.fabric().hasNetwork()) {
       work.accept(() -> {});
       return Map.of();

@@ -6,6 +6,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
@@ -18,6 +19,7 @@ import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 
 /**
  * What a live run leaves behind:
@@ -43,7 +45,8 @@ public final class LiveRunDirectory implements AutoCloseable {
   /** Marks the directory of a live run. */
   public static final String LIVE = "live.json";
 
-  static final String FABRIC = "fabric.yaml";
+  public static final String FABRIC = "fabric.yaml";
+  public static final String FAULTS = "faults.yaml";
 
   private final StagedDirectory draft;
 
@@ -104,18 +107,33 @@ public final class LiveRunDirectory implements AutoCloseable {
   }
 
   static String field(Path directory, String key, String absent) {
+    return read(directory, fields -> fields.has(key) ? fields.text(key) : absent);
+  }
+
+  private static <T> T read(Path directory, Function<JsonObject, T> reader) {
     Path file = directory.resolve(LIVE);
     try {
-      JsonObject fields = JsonText.object(TextFile.read(file).text());
-      return fields.has(key) ? fields.text(key) : absent;
+      return reader.apply(JsonText.object(TextFile.read(file).text()));
     } catch (IllegalArgumentException e) {
       throw BadFile.whole(
           file.toString(), String.valueOf(e.getMessage()), "use an unmodified run directory");
     }
   }
 
+  /** What was run. The default workload stands for clients that were the user's. */
+  public static LiveScenario scenario(Path directory) {
+    Fabric fabric = fabric(directory);
+    String workload = field(directory, "workload", "");
+    return new LiveScenario(
+        fabric,
+        Workload.parse(workload.isEmpty() ? "kv" : workload),
+        FaultFile.parse(TextFile.read(directory.resolve(FAULTS)), fabric),
+        read(directory, fields -> fields.has("seed") ? fields.number("seed") : 1L),
+        read(directory, fields -> fields.number("duration-ns")));
+  }
+
   public static Fabric fabric(Path directory) {
-    return FabricFile.parseFound(TextFile.read(directory.resolve(FABRIC)));
+    return FabricFile.parse(TextFile.read(directory.resolve(FABRIC)));
   }
 
   public static ReplayedRun replay(Path directory) {
@@ -141,7 +159,7 @@ public final class LiveRunDirectory implements AutoCloseable {
 
   Report finish(FaultSchedule faults, Report report) {
     try {
-      Files.writeString(draft.file("faults.yaml"), FaultFile.write(faults));
+      Files.writeString(draft.file(FAULTS), FaultFile.write(faults));
       Files.writeString(draft.file("summary.txt"), report.text());
       Files.writeString(draft.file(LIVE), report.json());
     } catch (IOException e) {

@@ -168,6 +168,8 @@ final class OutsideFaults implements AutoCloseable {
   synchronized String obstacle() {
     if (!attached.isPresent()) {
       return "Mininet has ended";
+    } else if (lasting.isEmpty() && !attached.tree().isSettled()) {
+      return "the spanning tree has not settled";
     }
     return lasting.keySet().stream()
         .map(each -> each.describe() + " has not ended")

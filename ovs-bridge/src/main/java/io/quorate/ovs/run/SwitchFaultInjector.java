@@ -85,7 +85,14 @@ public final class SwitchFaultInjector {
 
   private void dropDataPlane(boolean on) {
     if (!(live instanceof LiveFabric own)) {
-      throw new IllegalArgumentException("a shared data plane cannot be stopped");
+      // Others use this Open vSwitch. It stops for us alone: our flows go, and cannot come back.
+      for (String name : switches.keySet()) {
+        at(name).apply(new Fault.ControllerCut(name), on);
+        if (on) {
+          wipe(name);
+        }
+      }
+      return;
     }
     planeFaults += on ? 1 : -1;
     if (on && planeFaults == 1) {

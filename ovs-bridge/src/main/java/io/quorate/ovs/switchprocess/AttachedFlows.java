@@ -12,6 +12,7 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.openflow.Scope;
 import io.quorate.ovs.topology.AttachedTables;
+import io.quorate.ovs.topology.RoutedClient;
 import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +37,11 @@ final class AttachedFlows {
 
   private final Fabric fabric;
   private final List<Integer> hostPorts;
+  private final RouterPorts routers;
 
-  AttachedFlows(Fabric fabric, Switch of) {
+  AttachedFlows(Fabric fabric, Switch of, List<RoutedClient> routed) {
     this.fabric = fabric;
+    this.routers = new RouterPorts(fabric, of, routed);
     List<String> hosts = fabric.hosts().stream().map(Host::name).toList();
     this.hostPorts =
         of.ports().stream()
@@ -68,7 +71,8 @@ final class AttachedFlows {
       long cookie = cookie(FlowPlan.COOKIE_ADMISSION);
       all.add(new Flow(0, PRIORITY, cookie, 0, 0, match, List.of()));
     }
-    return new FlowBook.Entries(groups.stream().map(AttachedFlows::moved).toList(), all);
+    return new FlowBook.Entries(
+        groups.stream().map(AttachedFlows::moved).toList(), routers.substituted(all));
   }
 
   private void admission(Flow flow, List<Flow> all) {

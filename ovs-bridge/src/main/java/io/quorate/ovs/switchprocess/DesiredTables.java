@@ -14,6 +14,7 @@ import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.Scope;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.Deployment;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,10 @@ final class DesiredTables {
     this.book = book;
     this.detours = detours;
     this.samplers = new CurrentSamplers(live, of, book);
-    this.guest = live.isShared() ? new AttachedFlows(live.fabric(), of) : null;
+    this.guest =
+        live instanceof AttachedFabric attached
+            ? new AttachedFlows(live.fabric(), of, attached.routedClients())
+            : null;
     Routes routes = new Routes(live.fabric(), _ -> true);
     List<Integer> nobody = book.plans().stream().map(plan -> 0).toList();
     for (List<Participants> now : List.of(book.initial(), everybody())) {

@@ -20,14 +20,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Tracks the links between switches over OpenFlow: a link is up if both its ports are live. */
+/**
+ * Tracks the links between switches over OpenFlow: a link is up if both its ports are live, and no
+ * spanning tree blocks it.
+ */
 final class LinkStates implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final Fabric fabric;
+  private final Supplier<Set<String>> blockedLinks;
   private final LinkPorts plugs;
   private final Switch own;
   private final BiConsumer<String, Boolean> ownLinkChanged;
@@ -48,6 +53,7 @@ final class LinkStates implements AutoCloseable {
       Deployment live, Switch own, Runnable changed, BiConsumer<String, Boolean> ownLinkChanged) {
     this.fabric = live.fabric();
     this.plugs = new LinkPorts(fabric);
+    this.blockedLinks = live::blockedLinks;
     this.own = own;
     this.ownLinkChanged = ownLinkChanged;
     for (Switch each : fabric.switches()) {
@@ -95,11 +101,13 @@ final class LinkStates implements AutoCloseable {
         live.put(each.name(), ports(each, connection));
       }
     }
+    Set<String> blocked = blockedLinks.get();
     Set<String> down = new HashSet<>();
     Map<String, Boolean> neighbours = new LinkedHashMap<>();
     for (Link link : fabric.links()) {
       if (switches.containsKey(link.a()) && switches.containsKey(link.b())) {
-        boolean up = isLive(link, link.a()) && isLive(link, link.b());
+        boolean up =
+            isLive(link, link.a()) && isLive(link, link.b()) && !blocked.contains(link.name());
         if (!up) {
           down.add(link.name());
         }

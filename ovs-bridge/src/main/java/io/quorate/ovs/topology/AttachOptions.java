@@ -3,28 +3,32 @@ package io.quorate.ovs.topology;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Options for attaching to an existing network.
+ * Options for attaching to an existing network. Switches, hosts and addresses that are left empty
+ * are chosen.
  *
  * @param runDirectory where the attachment's state is kept; must not exist yet
  * @param ovsDirectory run directory of the Open vSwitch: its database's socket is there, and a
  *     socket for each bridge
- * @param switches that run a replica, by the names of their bridges
+ * @param switches that run a voting replica, by the names of their bridges
+ * @param standby switches whose replicas have no role until the group is changed
  * @param ingress further switches, at which clients come in
- * @param leader the one of the switches that leads at first; empty for the first
- * @param clients hosts that may use the service; empty for those of the ingress switches, or else
- *     the first host that is found
- * @param hosts that are to run the service; empty for all others on the switches
+ * @param leader the one of the switches that leads at first
+ * @param clients hosts that may use the service
+ * @param hosts that are to run the service
  * @param serviceAddress IPv4 address that clients send to; no host has it
  * @param servicePort its UDP port
- * @param durability what a replica still knows after a crash
+ * @param durability what a replica at least still knows after a crash
+ * @param electionNs the shortest election timeout; 0 to derive it from the links
  * @param cache whether frames between the replicas are forwarded by an XDP cache
  */
 public record AttachOptions(
     Path runDirectory,
     Path ovsDirectory,
     List<String> switches,
+    List<String> standby,
     List<String> ingress,
     String leader,
     List<String> clients,
@@ -32,6 +36,7 @@ public record AttachOptions(
     String serviceAddress,
     int servicePort,
     Durability durability,
+    long electionNs,
     boolean cache) {
 
   private static final String OVS_VARIABLE = "OVS_RUNDIR";
@@ -40,9 +45,14 @@ public record AttachOptions(
 
   public AttachOptions {
     switches = List.copyOf(switches);
+    standby = List.copyOf(standby);
     ingress = List.copyOf(ingress);
     clients = List.copyOf(clients);
     hosts = List.copyOf(hosts);
+  }
+
+  List<String> namedSwitches() {
+    return Stream.of(switches, standby, ingress).flatMap(List::stream).toList();
   }
 
   /** Where Open vSwitch runs, as its own programs find it. */

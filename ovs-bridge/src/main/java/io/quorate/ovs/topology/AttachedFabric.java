@@ -3,6 +3,7 @@ package io.quorate.ovs.topology;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.ovs.topology.AttachedState.HostEnd;
 import java.io.IOException;
@@ -11,8 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fabric on existing switches, such as Mininet's. It adds one veth port to each named bridge and
@@ -31,7 +36,8 @@ public final class AttachedFabric implements Deployment {
   private final AttachedTables tables;
   private final boolean amongSwitches;
   private AttachedState state;
-  private AttachedLinks links = AttachedLinks.NONE;
+  private @Nullable AttachedLinks links;
+  private @Nullable TreeWatch tree;
   private boolean over;
 
   private AttachedFabric(
@@ -43,11 +49,16 @@ public final class AttachedFabric implements Deployment {
     this.shell = new Shell(directory);
     this.ovs = new OvsCommands(shell, state.ovsDirectory());
     this.ports = new AttachedPorts(fabric, shell, ovs);
-    this.tables = new AttachedTables(ovs, fabric.switches().size());
+    this.tables = new AttachedTables(ovs);
   }
 
-  /** Finds the switches and their hosts and adds the ports. A failure leaves nothing behind. */
-  public static AttachedFabric up(AttachOptions options) {
+  /**
+   * Finds the switches and their hosts and adds the ports. A failure leaves nothing behind.
+   *
+   * @param faults throws for a fabric that they do not fit
+   */
+  public static AttachedFabric up(
+      AttachOptions options, Function<Fabric, FaultSchedule> faults, AttachListener listener) {
     Path directory = options.runDirectory().toAbsolutePath().normalize();
     try (FileLocks.Held held = FileLocks.ofRun(directory, "is attaching or detaching")) {
       assert held.lock().isValid();
@@ -57,47 +68,25 @@ public final class AttachedFabric implements Deployment {
                 + " --clean");
       }
       Shell shell = new Shell(directory);
-      OvsCommands ovs = new OvsCommands(shell, options.ovsDirectory());
-      List<String> switches = new ArrayList<>(options.switches());
-      switches.addAll(options.ingress());
-      Mininet found = new Mininet(ovs, shell, switches);
-      AttachedFabricFile text = new AttachedFabricFile(found, options);
       String name = String.valueOf(directory.getFileName());
-      Fabric fabric =
-          FabricFile.parseFound(new TextFile("the discovered topology", text.text(name)));
-      Map<String, List<String>> cached =
-          options.cache() ? AttachedLinks.cacheable(fabric, found) : Map.of();
-      AttachedFabric attached =
-          new AttachedFabric(directory, fabric, planned(options, text, cached, shell), false);
-      attached.refuseWhatIsInTheWay(found);
-      attached.links = new AttachedLinks(fabric, found);
+      Discovery discovery = Discovery.of(name, options, shell, faults, listener);
+      Fabric fabric = discovery.fabric();
+      AttachedLinks links = new AttachedLinks(discovery);
+      Map<String, List<String>> cached = options.cache() ? links.cacheable(fabric) : Map.of();
+      AttachedState state = AttachedState.planned(discovery, options.ovsDirectory(), cached, shell);
+      AttachedFabric attached = new AttachedFabric(directory, fabric, state, false);
+      attached.refuseWhatIsInTheWay(discovery.found());
+      attached.links = links;
+      attached.tree = discovery.tree();
       try {
         attached.build();
       } catch (TopologyException e) {
+        discovery.tree().close();
         attached.tearDown();
         throw e;
       }
       return attached;
     }
-  }
-
-  private static AttachedState planned(
-      AttachOptions options,
-      AttachedFabricFile text,
-      Map<String, List<String>> cached,
-      Shell shell) {
-    List<HostEnd> ends = new ArrayList<>();
-    for (Mininet.FoundHost host : text.hosts()) {
-      RunningProcess shellOf = host.process();
-      HostEnd end =
-          new HostEnd(
-              shellOf.name(), shellOf.pid(), shellOf.startTicks(), host.end().name(), false);
-      ends.add(isOffloaded(shell, end) ? end.offloaded() : end);
-    }
-    long self = ProcessHandle.current().pid();
-    Path ovsDirectory = options.ovsDirectory().toAbsolutePath().normalize();
-    return new AttachedState(
-        RunningProcess.of("attach", self), ovsDirectory, ends, List.of(), false, List.of(), cached);
   }
 
   private void refuseWhatIsInTheWay(Mininet found) {
@@ -122,9 +111,10 @@ public final class AttachedFabric implements Deployment {
     }
     for (HostEnd each : state.hosts()) {
       if (each.offload()) {
-        setOffload(each, "off");
+        each.setOffload(shell, "off");
       }
     }
+    tree().publishIn(directory, links().trunks());
     remember(state.readyNow());
   }
 
@@ -153,6 +143,7 @@ public final class AttachedFabric implements Deployment {
   public synchronized void down() {
     if (!over) {
       over = true;
+      tree().close();
       down(directory);
     }
   }
@@ -168,10 +159,11 @@ public final class AttachedFabric implements Deployment {
           .forEach(this::leaveSwitch);
     }
     ports.removeVeths(portsNamespace());
+    state.diversions().forEach(each -> namespaceOf(each).ifPresent(at -> each.remove(shell, at)));
     state.interfacesDown().forEach(each -> AttachedLinks.set(shell, portsNamespace(), each, true));
     state.hosts().stream()
         .filter(each -> each.offload() && each.process().isAlive())
-        .forEach(each -> setOffload(each, "on"));
+        .forEach(each -> each.setOffload(shell, "on"));
     Teardown.removeFiles(directory, directory.resolve(AttachedState.FILE));
     removeRoot();
   }
@@ -208,20 +200,6 @@ public final class AttachedFabric implements Deployment {
       each.end(true);
     }
     RunningProcess.allOf(directory, Set.of()).forEach(each -> each.end(false));
-  }
-
-  // ---------------------------------------------------------------- checksums
-
-  private static boolean isOffloaded(Shell shell, HostEnd host) {
-    return shell
-        .run("nsenter", "--net=" + host.namespace(), "--", "ethtool", "-k", host.device())
-        .lines()
-        .anyMatch(each -> each.startsWith("tx-checksumming: on"));
-  }
-
-  private void setOffload(HostEnd host, String to) {
-    shell.run(
-        "nsenter", "--net=" + host.namespace(), "--", "ethtool", "-K", host.device(), "tx", to);
   }
 
   // ---------------------------------------------------------------- what is there
@@ -266,7 +244,7 @@ public final class AttachedFabric implements Deployment {
   }
 
   private static Fabric read(Path description) {
-    return FabricFile.parseFound(TextFile.read(description));
+    return FabricFile.parse(TextFile.read(description));
   }
 
   @Override
@@ -305,12 +283,52 @@ public final class AttachedFabric implements Deployment {
 
   /** Known only to the process that attached. */
   public AttachedLinks links() {
-    return links;
+    return Objects.requireNonNull(links);
+  }
+
+  /** Known only to the process that attached. */
+  public TreeWatch tree() {
+    return Objects.requireNonNull(tree);
+  }
+
+  @Override
+  public Set<String> blockedLinks() {
+    return TreeWatch.blockedLinks(directory);
+  }
+
+  public synchronized List<RoutedClient> routedClients() {
+    return state.routed();
+  }
+
+  /** Prepares to divert both directions of a link, in the order of its nodes. */
+  public synchronized List<Diversion> prepareDiversions(String link) {
+    List<Diversion> both = new ArrayList<>();
+    for (AttachedLinks.End end : links().bothEnds(link)) {
+      Path namespace = end.atHost() ? hostNamespace(end.node()) : portsNamespace();
+      both.add(Diversion.of(shell, namespace, end));
+      remember(state.with(both.getLast()));
+      both.getLast().create(shell, namespace);
+    }
+    return both;
+  }
+
+  public void divert(Diversion diversion, boolean on) {
+    namespaceOf(diversion).ifPresent(namespace -> diversion.set(shell, namespace, on));
+  }
+
+  /** Empty if the host has ended, since another process may have its id by now. */
+  public synchronized Optional<Path> namespaceOf(Diversion diversion) {
+    return diversion.host().isEmpty()
+        ? Optional.of(portsNamespace())
+        : state.hosts().stream()
+            .filter(each -> each.name().equals(diversion.host()) && each.process().isAlive())
+            .map(HostEnd::namespace)
+            .findFirst();
   }
 
   /** Sets a link's ends at switches up or down. A host's end stays up, and so keeps its routes. */
   public synchronized void setLink(String link, boolean up) {
-    List<String> ends = links.ends(link).stream().map(NetworkInterface::name).toList();
+    List<String> ends = links().ends(link).stream().map(NetworkInterface::name).toList();
     List<String> down = new ArrayList<>(state.interfacesDown());
     down.addAll(ends);
     remember(state.withDown(down));

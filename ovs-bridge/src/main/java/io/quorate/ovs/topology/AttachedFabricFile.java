@@ -1,203 +1,215 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.file.Units;
+import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.ovs.topology.Mininet.FoundHost;
+import io.quorate.ovs.topology.Mininet.Port;
 import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.paxos.Durability;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Writes a fabric file for a discovered Mininet. */
+/** Describes a discovered Mininet as a fabric, with timeouts that fit its links. */
 final class AttachedFabricFile {
 
   private static final int MTU_BYTES = 1_500;
+  private static final int MTU_BYTES_MAX = 9_000;
+  private static final long MS = 1_000_000;
+
+  /** Below this, a measured delay is that of the measuring, and the file's default stays. */
+  private static final long DELAY_NS_MIN = 300_000;
+
+  private static final long DELAY_STEP_NS = 100_000;
+
+  /** A busy machine holds a process up for tens of milliseconds, however short the links are. */
+  private static final long ELECTION_MS_MIN = 200;
+
+  /** Leaves room for queues, and for the longer paths around a failed link. */
+  private static final int ROUND_TRIPS_PER_ELECTION = 10;
+
+  private static final int HEARTBEATS_PER_ELECTION = 10;
+  private static final long RETRANSMIT_MS_MIN = 30;
 
   private final Mininet found;
+  private final Shell shell;
+  private final AttachRoles roles;
   private final AttachOptions options;
-  private final List<FoundHost> clients = new ArrayList<>();
-  private final List<FoundHost> servers = new ArrayList<>();
+  private final Map<Trunk, Long> delaysNs;
+  private final Predicate<Trunk> blocked;
+  private final List<RoutedClient> routed = new ArrayList<>();
 
-  AttachedFabricFile(Mininet found, AttachOptions options) {
+  AttachedFabricFile(
+      Mininet found,
+      Shell shell,
+      AttachRoles roles,
+      AttachOptions options,
+      Map<Trunk, Long> delaysNs,
+      Predicate<Trunk> blocked) {
     this.found = found;
+    this.shell = shell;
+    this.roles = roles;
     this.options = options;
-    refuseTwice("switch", switches());
-    if (!options.leader().isEmpty() && !options.switches().contains(options.leader())) {
+    this.delaysNs = delaysNs;
+    this.blocked = blocked;
+    roles.clients().stream().filter(each -> !roles.entryOf(each).equals(each)).forEach(this::route);
+  }
+
+  private void route(FoundHost client) {
+    Port port = roles.portOf(client);
+    int highest = Math.max(FlowPlan.PAXOS_PORT, found.ports(port.switchName()).getLast().number());
+    long mac = MacAddress.parse(roles.entryOf(client).end().mac());
+    int planned = highest + 1 + routed.size();
+    routed.add(new RoutedClient(client.name(), port.switchName(), planned, port.number(), mac));
+  }
+
+  List<RoutedClient> routed() {
+    return routed;
+  }
+
+  /** The fabric of these switches, which include all that the roles need. */
+  Fabric fabric(String name, List<String> switches, Durability durability) {
+    String network = network(name, switches);
+    Fabric untimed = parse(network + group(durability, 0));
+    return parse(network + group(durability, new RoundTrips(untimed).ticks(untimed.group())));
+  }
+
+  private static Fabric parse(String text) {
+    try {
+      return FabricFile.parse(new TextFile("network", text));
+    } catch (BadFile e) {
+      // Names and addresses are Mininet's. The user has no file in which to look up a line.
+      String problem =
+          String.valueOf(e.getMessage())
+              .replaceFirst("^network[:0-9]* ", "")
+              .replaceFirst("(?s)( on line [0-9]+)?[;,] [^;]*$", "");
       throw new TopologyException(
-          "the leader %s runs no replica; name one of %s"
-              .formatted(options.leader(), String.join(", ", options.switches())));
-    }
-    chooseClients();
-    chooseServers();
-    refuseTwice("host", hosts().stream().map(FoundHost::name).toList());
-    clients.forEach(this::refuseLost);
-  }
-
-  private static void refuseTwice(String what, List<String> names) {
-    for (String name : names) {
-      if (names.indexOf(name) != names.lastIndexOf(name)) {
-        throw new TopologyException(
-            "%s %s is named twice; each can have only one role".formatted(what, name));
-      }
+          problem + "; change that in Mininet, or name other --switches, --clients or --hosts", e);
     }
   }
 
-  /** The service address must be free and inside the client's subnet. */
-  private void refuseLost(FoundHost client) {
-    String service = options.serviceAddress();
-    for (FoundHost host : found.hosts()) {
-      if (host.end().ipv4().equals(service)) {
-        throw new TopologyException(
-            "%s is the address of %s; give --service a free one".formatted(service, host.name()));
-      }
-    }
-    if (!client.end().ipv4().isEmpty() && !client.end().isInNetwork(service)) {
-      throw new TopologyException(
-          "the subnet of %s (%s/%d) does not contain %s; give --service an address in that subnet"
-              .formatted(client.name(), client.end().ipv4(), client.end().prefixBits(), service));
-    }
+  private String group(Durability durability, long roundTripMs) {
+    long electionMs =
+        options.electionNs() > 0
+            ? options.electionNs() / MS
+            : Math.max(ELECTION_MS_MIN, ROUND_TRIPS_PER_ELECTION * roundTripMs);
+    return """
+        service: {ip: %s, port: %d, delivery: packets}
+        paxos:
+          members: %s
+          learners: %s
+          standby: %s
+          leader: %s
+          durability: %s
+          tick: 1ms
+          heartbeat: %d ticks
+          election: %d..%d ticks
+          retransmit: %d ticks
+        """
+        .formatted(
+            roles.serviceAddress(),
+            options.servicePort(),
+            roles.members(),
+            roles.learners(),
+            options.standby(),
+            roles.leader(),
+            durability.name().toLowerCase(Locale.ROOT),
+            electionMs / HEARTBEATS_PER_ELECTION,
+            electionMs,
+            2 * electionMs,
+            Math.max(RETRANSMIT_MS_MIN, 2 * roundTripMs))
+        .replaceAll("  \\w+: \\[]\n", "");
   }
 
-  private void chooseClients() {
-    options.clients().forEach(each -> clients.add(host(each)));
-    if (clients.isEmpty()) {
-      found.hosts().stream()
-          .filter(each -> options.ingress().contains(each.switchName()))
-          .filter(each -> !options.hosts().contains(each.name()))
-          .forEach(clients::add);
-    }
-    if (clients.isEmpty()) {
-      found.hosts().stream()
-          .filter(each -> !options.hosts().contains(each.name()))
-          .findFirst()
-          .ifPresent(clients::add);
-    }
-    if (clients.isEmpty()) {
-      throw new TopologyException("no host is left to be a client; name one with --clients");
-    }
-  }
-
-  private void chooseServers() {
-    options.hosts().forEach(each -> servers.add(host(each)));
-    if (servers.isEmpty()) {
-      found.hosts().stream()
-          .filter(each -> options.switches().contains(each.switchName()))
-          .filter(each -> !clients.contains(each))
-          .forEach(servers::add);
-    }
-    if (servers.isEmpty()) {
-      throw new TopologyException("no host is left to run the service; name some with --hosts");
-    }
-  }
-
-  private FoundHost host(String name) {
-    return found.hosts().stream()
-        .filter(each -> each.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new TopologyException(
-                    "no host %s is connected to the named switches; their hosts are %s"
-                        .formatted(
-                            name,
-                            String.join(
-                                ", ", found.hosts().stream().map(FoundHost::name).toList()))));
-  }
-
-  List<FoundHost> hosts() {
-    List<FoundHost> all = new ArrayList<>(clients);
-    all.addAll(servers);
-    return all;
-  }
-
-  String text(String name) {
+  private String network(String name, List<String> switches) {
+    List<Trunk> trunks =
+        delaysNs.keySet().stream().filter(each -> switches.containsAll(each.switches())).toList();
     StringBuilder text = new StringBuilder("fabric: " + name + "\n");
-    text.append("mtu: %d bytes\n".formatted(mtuBytes()));
-    text.append(
-        "service: {ip: %s, port: %d, delivery: packets}\n"
-            .formatted(options.serviceAddress(), options.servicePort()));
-    text.append("paxos:\n  members: [" + String.join(", ", options.switches()) + "]\n");
-    text.append("  leader: " + leader() + "\n");
-    text.append(
-        "  durability: %s\n".formatted(options.durability().name().toLowerCase(Locale.ROOT)));
-    text.append("  tick: 1ms\n  heartbeat: 20 ticks\n  election: 200..400 ticks\n");
-    text.append("  retransmit: 30 ticks\n");
-    text.append("switches:\n");
-    switches().forEach(each -> text.append(ports(each)));
+    text.append("mtu: %d bytes\nswitches:\n".formatted(mtuBytes(trunks)));
+    switches.forEach(each -> text.append(ports(each, trunks)));
     text.append("hosts:\n");
-    clients.forEach(each -> text.append(host("client", each)));
-    servers.forEach(each -> text.append(host("service-host", each)));
-    Set<String> links = links();
-    if (!links.isEmpty()) {
-      text.append("links:\n");
-      links.forEach(each -> text.append("  - {between: [" + each + "]}\n"));
-    }
+    roles.clients().forEach(each -> text.append(host("client", each)));
+    roles.servers().forEach(each -> text.append(host("service-host", each)));
+    text.append(trunks.isEmpty() ? "" : "links:\n");
+    trunks.forEach(each -> text.append(link(each)));
     return text.toString();
   }
 
-  private String leader() {
-    return options.leader().isEmpty() ? options.switches().getFirst() : options.leader();
+  private int mtuBytes(List<Trunk> trunks) {
+    int least =
+        trunks.stream()
+            .flatMap(each -> Stream.of(each.a(), each.b()))
+            .flatMap(port -> found.end(port).stream())
+            .mapToInt(NetworkInterface::mtuBytes)
+            .min()
+            .orElse(MTU_BYTES);
+    return Math.min(least, MTU_BYTES_MAX);
   }
 
-  List<String> switches() {
-    List<String> all = new ArrayList<>(options.switches());
-    all.addAll(options.ingress());
-    return all;
-  }
-
-  private int mtuBytes() {
-    return found.trunks().stream().mapToInt(Trunk::mtuBytes).min().orElse(MTU_BYTES);
-  }
-
-  private String ports(String switchName) {
+  private String ports(String switchName, List<Trunk> trunks) {
     Map<Integer, String> ports = new TreeMap<>();
-    directWays(switchName).values().forEach(each -> ports.put(each.port(), each.to()));
-    hosts().stream()
+    for (Trunk each : trunks) {
+      if (each.a().switchName().equals(switchName)) {
+        ports.put(each.a().number(), each.b().switchName());
+      } else if (each.b().switchName().equals(switchName)) {
+        ports.put(each.b().number(), each.a().switchName());
+      }
+    }
+    roles.participants().stream()
         .filter(each -> each.switchName().equals(switchName))
-        .forEach(each -> ports.put(each.port(), each.name()));
-    if (found.ports(switchName).getOrDefault("q-" + switchName, 0) == FlowPlan.PAXOS_PORT) {
-      throw new TopologyException(
-          switchName + " is already attached; stop that process, or run quorate attach --clean");
-    }
-    if (found.ports(switchName).containsValue(FlowPlan.PAXOS_PORT)) {
-      throw new TopologyException(
-          "%s already has a port %d, which Quorate needs; give that port another number"
-              .formatted(switchName, FlowPlan.PAXOS_PORT));
-    }
+        .forEach(each -> ports.put(roles.portOf(each).number(), each.name()));
+    routed.stream()
+        .filter(each -> each.switchName().equals(switchName))
+        .forEach(each -> ports.put(each.planned(), each.name()));
     StringBuilder text = new StringBuilder("  - name: " + switchName + "\n    ports:\n");
     ports.forEach((number, to) -> text.append("      %d: %s\n".formatted(number, to)));
     return text.toString();
   }
 
-  /** The first link to each neighbour. */
-  private Map<String, Trunk> directWays(String switchName) {
-    Map<String, Trunk> ways = new LinkedHashMap<>();
-    found.trunks().stream()
-        .filter(each -> each.from().equals(switchName))
-        .forEach(each -> ways.putIfAbsent(each.to(), each));
-    return ways;
+  private String host(String role, FoundHost host) {
+    Shaping shaping = Shaping.read(shell, host.namespace(), host.end());
+    return "  - {%s: %s, on: %s, ip: %s, mac: \"%s\"%s}\n"
+        .formatted(
+            role,
+            host.name(),
+            roles.portOf(host).switchName(),
+            host.end().ipv4(),
+            host.end().mac(),
+            properties(shaping.delayNs(), shaping));
   }
 
-  private Set<String> links() {
-    Set<String> links = new LinkedHashSet<>();
-    for (Trunk each : found.trunks()) {
-      if (!links.contains(each.to() + ", " + each.from())) {
-        links.add(each.from() + ", " + each.to());
-      }
-    }
-    return links;
+  /** The simulator has no spanning tree, and uses a backup link as it would a blocked one. */
+  private String link(Trunk trunk) {
+    Shaping shaping =
+        found
+            .end(trunk.a())
+            .map(end -> Shaping.read(shell, found.namespace(), end))
+            .orElse(Shaping.NONE);
+    long measuredNs = Objects.requireNonNull(delaysNs.get(trunk));
+    long roundedNs = measuredNs < DELAY_NS_MIN ? 0 : measuredNs / DELAY_STEP_NS * DELAY_STEP_NS;
+    return "  - {between: %s%s%s}\n"
+        .formatted(
+            trunk.switches(),
+            properties(Math.max(roundedNs, shaping.delayNs()), shaping),
+            blocked.test(trunk) ? ", backup: yes" : "");
   }
 
-  private static String host(String role, FoundHost host) {
-    if (host.end().ipv4().isEmpty()) {
-      throw new TopologyException(
-          host.name() + " has no IPv4 address on " + host.end().name() + "; give it one");
-    }
-    return "  - {%s: %s, on: %s, ip: %s, mac: \"%s\"}\n"
-        .formatted(role, host.name(), host.switchName(), host.end().ipv4(), host.end().mac());
+  private static String properties(long delayNs, Shaping shaping) {
+    return (delayNs == 0 ? "" : ", latency: " + Units.time(delayNs))
+        + (shaping.bitsPerSecond() == 0
+            ? ""
+            : ", bandwidth: " + Units.bandwidth(shaping.bitsPerSecond()))
+        + (shaping.lossPercent().isEmpty() ? "" : ", loss: " + shaping.lossPercent() + "%");
   }
 }

@@ -4,6 +4,9 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.link.LinkPorts;
+import io.quorate.ovs.topology.Mininet.FoundHost;
+import io.quorate.ovs.topology.Mininet.Port;
+import io.quorate.ovs.topology.Mininet.Trunk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,57 +14,81 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The interfaces with which a discovered network's links end at its switches. */
+/** The interfaces with which the links of a discovered network end. */
 public final class AttachedLinks {
-  static final AttachedLinks NONE = new AttachedLinks();
 
-  private final Map<String, List<NetworkInterface>> ends = new LinkedHashMap<>();
+  /** The interface from which a node sends on a link; {@code atHost} if not beside the switches. */
+  record End(String node, boolean atHost, NetworkInterface device) {}
+
+  private final Map<String, List<End>> ends = new LinkedHashMap<>();
+  private final Map<String, Trunk> trunks = new LinkedHashMap<>();
   private final Map<String, NetworkInterface> hostPorts = new LinkedHashMap<>();
 
-  private AttachedLinks() {}
-
-  AttachedLinks(Fabric fabric, Mininet found) {
-    LinkPorts plugs = new LinkPorts(fabric);
-    for (Switch each : fabric.switches()) {
-      for (Switch.Port port : each.ports()) {
-        Link link = plugs.link(each.name(), port.number());
-        if (link != null) {
-          ends.computeIfAbsent(link.name(), _ -> new ArrayList<>())
-              .add(found.port(each.name(), port.number()));
-        }
+  AttachedLinks(Discovery discovery) {
+    Mininet found = discovery.found();
+    LinkPorts plugs = new LinkPorts(discovery.fabric());
+    for (Link link : discovery.fabric().switchLinks()) {
+      Trunk trunk =
+          discovery.trunks().stream()
+              .filter(each -> each.a().switchName().equals(link.a()))
+              .filter(each -> each.a().number() == plugs.port(link, link.a()))
+              .findFirst()
+              .orElseThrow();
+      trunks.put(link.name(), trunk);
+      List<End> both = new ArrayList<>();
+      for (Port port : List.of(trunk.a(), trunk.b())) {
+        found.end(port).ifPresent(device -> both.add(new End(port.switchName(), false, device)));
       }
+      ends.put(link.name(), both);
     }
-    found
-        .hosts()
-        .forEach(host -> hostPorts.put(host.name(), found.port(host.switchName(), host.port())));
+    for (FoundHost host : discovery.roles().participants()) {
+      Port entry = discovery.roles().portOf(host);
+      hostPorts.put(host.name(), found.end(entry).orElseThrow());
+      Port own = host.port();
+      ends.put(
+          Objects.requireNonNull(plugs.link(host.name(), 1)).name(),
+          own == null
+              ? List.of()
+              : List.of(
+                  new End(host.name(), true, host.end()),
+                  new End(entry.switchName(), false, found.end(own).orElseThrow())));
+    }
   }
 
-  /** Two interfaces for a link between switches, one for a link to a host. */
+  /** In the order of the link's nodes; none for a patch, or a client that is wired to a router. */
+  List<End> bothEnds(String link) {
+    return Objects.requireNonNull(ends.get(link), link);
+  }
+
+  /** The ends that are ports of switches: two, one for a link to a host, or none as above. */
   public List<NetworkInterface> ends(String link) {
-    return List.copyOf(Objects.requireNonNull(ends.get(link), link));
+    return bothEnds(link).stream().filter(end -> !end.atHost).map(End::device).toList();
+  }
+
+  /** By name, the links between switches. */
+  Map<String, Trunk> trunks() {
+    return trunks;
   }
 
   /**
    * By switch, its ports to other switches that can have an XDP cache. The cache would hide a
    * host's frames from the recorder, and would bypass a queueing discipline.
    */
-  static Map<String, List<String>> cacheable(Fabric fabric, Mininet found) {
-    List<String> names = fabric.switches().stream().map(Switch::name).toList();
+  Map<String, List<String>> cacheable(Fabric fabric) {
     Map<String, List<String>> cacheable = new LinkedHashMap<>();
     for (Switch each : fabric.switches()) {
       cacheable.put(
           each.name(),
-          each.ports().stream()
-              .filter(port -> names.contains(port.peer()))
-              .map(port -> found.port(each.name(), port.number()))
-              .filter(end -> end.hasPeer() && !end.shaped())
-              .map(NetworkInterface::name)
+          trunks.keySet().stream()
+              .flatMap(link -> bothEnds(link).stream())
+              .filter(end -> end.node.equals(each.name()) && !end.device.shaped())
+              .map(end -> end.device.name())
               .toList());
     }
     return cacheable;
   }
 
-  /** The switch's end of a host's link. */
+  /** The port by which a host's packets enter the fabric: its own, or its router's. */
   public NetworkInterface portOf(String host) {
     return Objects.requireNonNull(hostPorts.get(host), host);
   }

@@ -42,23 +42,27 @@ final class AttachedPorts {
   }
 
   void add(String switchName) {
-    String port = port(switchName);
     int mtu = fabric.mtuBytes() + 4; // a VLAN tag on the longest frame
     shell.feed(
-        """
-        ip link add %1$s mtu %3$d type veth peer name %2$s mtu %3$d
-        for each in %1$s %2$s; do
-          echo 1 >/proc/sys/net/ipv6/conf/$each/disable_ipv6 2>/dev/null || true
-          ethtool -K $each tx off rxvlan off txvlan off gro off gso off tso off >/dev/null
-          ip link set $each up
-        done
-        """
-            .formatted(port, processEnd(switchName), mtu),
+        vethScript(port(switchName), processEnd(switchName), mtu),
         Shell.in(ovs.namespace(), "sh -e -s"));
     plug(switchName);
   }
 
-  /** Makes the existing veth a port of the switch. */
+  /** Makes a veth pair that carries frames as they are, and on which the kernel sends nothing. */
+  static String vethScript(String one, String other, int mtuBytes) {
+    return """
+        ip link add %1$s mtu %3$d type veth peer name %2$s mtu %3$d
+        for each in %1$s %2$s; do
+          echo 1 >/proc/sys/net/ipv6/conf/$each/disable_ipv6 2>/dev/null || true
+          ethtool -K $each tx off rxvlan off txvlan off gro off gso off tso off >/dev/null
+          ip link set $each arp off up
+        done
+        """
+        .formatted(one, other, mtuBytes);
+  }
+
+  /** Makes the existing veth a port of the switch, which forwards at once under a spanning tree. */
   void plug(String switchName) {
     String port = port(switchName);
     String wanted = Integer.toString(FlowPlan.PAXOS_PORT);
@@ -67,6 +71,8 @@ final class AttachedPorts {
         "add-port",
         switchName,
         port,
+        "other_config:stp-enable=false",
+        "other_config:rstp-enable=false",
         "--",
         "set",
         "interface",

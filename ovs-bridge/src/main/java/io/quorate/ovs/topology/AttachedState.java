@@ -22,7 +22,9 @@ record AttachedState(
     List<RunningProcess> processes,
     boolean ready,
     List<String> interfacesDown,
-    Map<String, List<String>> cached) {
+    Map<String, List<String>> cached,
+    List<RoutedClient> routed,
+    List<Diversion> diversions) {
 
   static final String FILE = "attached.json";
 
@@ -32,8 +34,16 @@ record AttachedState(
       return new RunningProcess(name, pid, startTicks);
     }
 
-    HostEnd offloaded() {
-      return new HostEnd(name, pid, startTicks, device, true);
+    static HostEnd of(Mininet.FoundHost host, Shell shell) {
+      String device = host.end().name();
+      String features = shell.run(Shell.in(host.namespace(), "ethtool -k " + device));
+      RunningProcess process = host.process();
+      boolean offload = features.lines().anyMatch(each -> each.startsWith("tx-checksumming: on"));
+      return new HostEnd(host.name(), process.pid(), process.startTicks(), device, offload);
+    }
+
+    void setOffload(Shell shell, String to) {
+      shell.run(Shell.in(namespace(), "ethtool -K " + device + " tx " + to));
     }
 
     Path namespace() {
@@ -44,20 +54,44 @@ record AttachedState(
   AttachedState {
     hosts = List.copyOf(hosts);
     processes = List.copyOf(processes);
+    // Older files lack these fields.
     cached = cached == null ? Map.of() : Map.copyOf(cached);
-    interfacesDown =
-        interfacesDown == null
-            ? List.of()
-            : List.copyOf(interfacesDown); // Older files lack the field.
+    interfacesDown = interfacesDown == null ? List.of() : List.copyOf(interfacesDown);
+    routed = routed == null ? List.of() : List.copyOf(routed);
+    diversions = diversions == null ? List.of() : List.copyOf(diversions);
+  }
+
+  /** Before anything is built or started. */
+  static AttachedState planned(
+      Discovery discovery, Path ovsDirectory, Map<String, List<String>> cached, Shell shell) {
+    return new AttachedState(
+        RunningProcess.of("attach", ProcessHandle.current().pid()),
+        ovsDirectory.toAbsolutePath().normalize(),
+        discovery.roles().participants().stream().map(each -> HostEnd.of(each, shell)).toList(),
+        List.of(),
+        false,
+        List.of(),
+        cached,
+        discovery.routed(),
+        List.of());
+  }
+
+  AttachedState with(Diversion diversion) {
+    List<Diversion> all = new ArrayList<>(diversions);
+    all.add(diversion);
+    return new AttachedState(
+        owner, ovsDirectory, hosts, processes, ready, interfacesDown, cached, routed, all);
   }
 
   AttachedState readyNow() {
-    return new AttachedState(owner, ovsDirectory, hosts, processes, true, interfacesDown, cached);
+    return new AttachedState(
+        owner, ovsDirectory, hosts, processes, true, interfacesDown, cached, routed, diversions);
   }
 
   /** Notes the interfaces that faults have taken down. */
   AttachedState withDown(List<String> interfaces) {
-    return new AttachedState(owner, ovsDirectory, hosts, processes, ready, interfaces, cached);
+    return new AttachedState(
+        owner, ovsDirectory, hosts, processes, ready, interfaces, cached, routed, diversions);
   }
 
   /** Adds a process or replaces the one of the same name. */
@@ -65,7 +99,8 @@ record AttachedState(
     List<RunningProcess> all = new ArrayList<>(processes);
     all.removeIf(each -> each.name().equals(process.name()));
     all.add(process);
-    return new AttachedState(owner, ovsDirectory, hosts, all, ready, interfacesDown, cached);
+    return new AttachedState(
+        owner, ovsDirectory, hosts, all, ready, interfacesDown, cached, routed, diversions);
   }
 
   void write(Path directory) {

@@ -1,5 +1,7 @@
 package io.quorate.ovs.topology;
 
+import java.util.regex.Pattern;
+
 /** Our share of an existing switch: two unused tables, marked cookies and marked group ids. */
 public final class AttachedTables {
 
@@ -15,13 +17,12 @@ public final class AttachedTables {
 
   public static final int GROUP_SHIFT = 16;
 
-  private final OvsCommands ovs;
-  private final int groups;
+  private static final Pattern GROUP = Pattern.compile("group_id=([0-9]+)");
 
-  /** Our groups are numbered from 1 to at most {@code groups}. */
-  AttachedTables(OvsCommands ovs, int groups) {
+  private final OvsCommands ovs;
+
+  AttachedTables(OvsCommands ovs) {
     this.ovs = ovs;
-    this.groups = groups;
   }
 
   void refuseTaken(String bridge) {
@@ -43,8 +44,10 @@ public final class AttachedTables {
   void clear(String bridge) {
     String cookie = "cookie=0x%x/0x%x".formatted(MARK << COOKIE_SHIFT, 0xffffL << COOKIE_SHIFT);
     ovs.ofctl("del-flows", bridge, cookie);
-    for (int index = 1; index <= groups; index++) {
-      ovs.ofctl("del-groups", bridge, "group_id=" + ((MARK << GROUP_SHIFT) + index));
-    }
+    GROUP
+        .matcher(ovs.ofctl("dump-groups", bridge))
+        .results()
+        .filter(each -> Long.parseLong(each.group(1)) >>> GROUP_SHIFT == MARK)
+        .forEach(each -> ovs.ofctl("del-groups", bridge, each.group()));
   }
 }

@@ -9,6 +9,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The switches of a fabric: a dedicated {@link LiveFabric} or a shared {@link AttachedFabric}. */
 public interface Deployment {
@@ -65,6 +66,11 @@ public interface Deployment {
 
   /** True if others use the switches too, so that their flows must be left alone. */
   boolean isShared();
+
+  /** The links that have carrier, but that the owner's spanning tree keeps from forwarding. */
+  default Set<String> blockedLinks() {
+    return Set.of();
+  }
 
   default Switch switchNamed(String name) {
     return fabric().switches().stream()

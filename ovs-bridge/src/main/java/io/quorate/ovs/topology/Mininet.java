@@ -1,150 +1,226 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.fabric.plan.FlowPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Discovers the bridges, ports and hosts of a running Mininet. A host is a process named {@code
- * mininet:NAME} whose namespace holds the peer of a bridge port.
+ * Discovers the bridges, ports and hosts of a running Mininet. Each of its nodes has a process
+ * named {@code mininet:NAME}: a switch's is named like its bridge, and a host's has a namespace of
+ * its own.
  */
 public final class Mininet {
 
+  /** By the letters, then by the number behind them: h2 before h10. */
+  static final Comparator<String> BY_NAME =
+      Comparator.<String, String>comparing(name -> name.replaceFirst("[0-9]+$", ""))
+          .thenComparingInt(String::length)
+          .thenComparing(Comparator.naturalOrder());
+
   private static final Path PROC = Path.of("/proc");
-  private static final Pattern DIGITS = Pattern.compile("[0-9]+");
-  private static final Pattern COMMA = Pattern.compile(",");
+  private static final Pattern INTERFACE = Pattern.compile("([^,]+),([0-9]+),(?:peer=(\\S+))?.*");
+  private static final Pattern VIA = Pattern.compile(" via (\\S+)");
   private static final String MARK = "mininet:";
 
-  record FoundHost(
-      String name, RunningProcess process, NetworkInterface end, String switchName, int port) {}
+  /** A port of a bridge; {@code name} is that of its interface. */
+  record Port(String switchName, int number, String name) {}
 
-  private final OvsCommands ovs;
+  /** A link between two bridges. */
+  record Trunk(Port a, Port b) {
+
+    List<String> switches() {
+      return List.of(a.switchName, b.switchName);
+    }
+  }
+
+  /**
+   * One interface of a node that has an IPv4 address.
+   *
+   * @param port null if the interface does not lead to a bridge
+   * @param routes true if the node forwards packets between its interfaces
+   */
+  record FoundHost(
+      String name,
+      RunningProcess process,
+      NetworkInterface end,
+      @Nullable Port port,
+      boolean routes) {
+
+    /** Empty if it is on none. */
+    String switchName() {
+      return port == null ? "" : port.switchName;
+    }
+
+    Path namespace() {
+      return PROC.resolve(process.pid() + "/ns/net");
+    }
+  }
+
   private final Shell shell;
   private final Path namespace;
   private final Map<String, NetworkInterface> interfaces = new LinkedHashMap<>();
-  private final Map<String, Map<String, Integer>> bridges = new LinkedHashMap<>();
-  private final Map<String, FoundHost> hosts = new TreeMap<>(Mininet::compare);
+  private final List<String> switches;
+  private final Map<String, Port> ports = new LinkedHashMap<>();
 
-  Mininet(OvsCommands ovs, Shell shell, List<String> switches) {
-    this.ovs = ovs;
+  /** By a port's name, the name of the other end of its veth pair or patch. */
+  private final Map<String, String> peers = new LinkedHashMap<>();
+
+  private final List<FoundHost> hosts = new ArrayList<>();
+  private final Set<Port> hostPorts = new HashSet<>();
+
+  /** {@code named} are bridges that count even if Mininet did not make them. */
+  Mininet(OvsCommands ovs, Shell shell, Collection<String> named) {
     this.shell = shell;
     this.namespace = ovs.namespace();
     NetworkInterface.all(shell, namespace).forEach(each -> interfaces.put(each.name(), each));
-    List<String> there = ovs.vsctl("list-br").lines().toList();
-    for (String each : switches) {
+    List<String> there = ovs.vsctl("list-br").lines().sorted(BY_NAME).toList();
+    for (String each : named) {
       if (!there.contains(each)) {
         throw new TopologyException(
             "Open vSwitch has no bridge %s, only [%s]".formatted(each, String.join(", ", there)));
       }
     }
-    Map<String, Integer> numbers = portNumbers();
-    for (String each : switches) {
-      Map<String, Integer> ports = new LinkedHashMap<>();
-      ovs.vsctl("list-ports", each)
+    Map<Long, String> nodes = hostProcesses();
+    this.switches =
+        there.stream().filter(each -> named.contains(each) || nodes.containsValue(each)).toList();
+    if (switches.isEmpty()) {
+      throw new TopologyException(
+          "Open vSwitch has no bridge of a running Mininet; start one with --switch ovs");
+    }
+    readPorts(ovs);
+    nodes.forEach(this::readHost);
+    hosts.sort(Comparator.comparing(FoundHost::name, BY_NAME));
+  }
+
+  private void readPorts(OvsCommands ovs) {
+    Map<String, Integer> numbers = new LinkedHashMap<>();
+    for (String row : ovs.rows("interface", "name,ofport,options")) {
+      Matcher columns = INTERFACE.matcher(row);
+      if (columns.matches()) {
+        String name = columns.group(1);
+        NetworkInterface end = interfaces.get(name);
+        numbers.put(name, Integer.parseInt(columns.group(2)));
+        peers.put(name, end == null ? String.valueOf(columns.group(3)) : end.peerName());
+      }
+    }
+    for (String bridge : switches) {
+      ovs.vsctl("list-ports", bridge)
           .lines()
           .filter(numbers::containsKey)
-          .forEach(port -> ports.put(port, numbers.get(port)));
-      bridges.put(each, ports);
+          .map(name -> new Port(bridge, numbers.getOrDefault(name, 0), name))
+          .sorted(Comparator.comparingInt(Port::number))
+          .forEach(port -> ports.put(port.name, port));
     }
-    hostProcesses().forEach(this::consider);
   }
 
-  private Map<String, Integer> portNumbers() {
-    Map<String, Integer> numbers = new LinkedHashMap<>();
-    ovs.vsctl("--format=csv", "--no-headings", "--columns=name,ofport", "list", "interface")
-        .lines()
-        .map(each -> COMMA.split(each, -1))
-        .filter(each -> each.length == 2 && DIGITS.matcher(each[1]).matches())
-        .forEach(each -> numbers.put(each[0].replace("\"", ""), Integer.parseInt(each[1])));
-    return numbers;
+  /** The network namespace of the bridges' ports. */
+  Path namespace() {
+    return namespace;
   }
 
-  /** Interfaces of a bridge that are ports, and their OpenFlow numbers. */
-  Map<String, Integer> ports(String switchName) {
-    return bridges.getOrDefault(switchName, Map.of());
+  List<String> switches() {
+    return switches;
   }
 
-  /** The interface behind a bridge's OpenFlow port. */
-  NetworkInterface port(String switchName, int number) {
-    return ports(switchName).entrySet().stream()
-        .filter(each -> each.getValue() == number)
-        .map(each -> Objects.requireNonNull(interfaces.get(each.getKey())))
-        .findFirst()
-        .orElseThrow();
+  List<Port> ports(String switchName) {
+    return ports.values().stream().filter(each -> each.switchName.equals(switchName)).toList();
+  }
+
+  /** Empty for a patch port, which exists only inside Open vSwitch. */
+  Optional<NetworkInterface> end(Port port) {
+    return Optional.ofNullable(interfaces.get(port.name));
   }
 
   boolean hasInterface(String name) {
     return interfaces.containsKey(name);
   }
 
-  /** Hosts behind the bridges, by name; h2 before h10. */
+  /** In the order of their names. */
   List<FoundHost> hosts() {
-    return List.copyOf(hosts.values());
+    return hosts;
   }
 
-  /** A port that leads from one bridge to another. */
-  record Trunk(String from, int port, String to, int mtuBytes) {}
+  /** The node or interface that has an address, also in the switches' namespace, as a NAT is. */
+  Optional<String> ownerOf(String address) {
+    return hosts.stream()
+        .filter(each -> each.end.ipv4().equals(address))
+        .map(FoundHost::name)
+        .findFirst()
+        .or(
+            () ->
+                interfaces.values().stream()
+                    .filter(each -> each.ipv4().equals(address))
+                    .map(NetworkInterface::name)
+                    .findFirst());
+  }
 
-  /** Every direct way between two of the bridges, in both directions. */
+  /** The router by which a host reaches an address, or that address itself; empty for no route. */
+  Optional<String> nextHop(FoundHost from, String address) {
+    Shell.Outcome route = shell.attemptIn(from.namespace(), "", "ip route get " + address);
+    Matcher via = VIA.matcher(route.output());
+    return route.exit() != 0 ? Optional.empty() : Optional.of(via.find() ? via.group(1) : address);
+  }
+
+  /** The veth pairs and patches that join two bridges. */
   List<Trunk> trunks() {
     List<Trunk> trunks = new ArrayList<>();
-    for (Map.Entry<String, Map<String, Integer>> from : bridges.entrySet()) {
-      from.getValue()
-          .forEach(
-              (name, number) -> {
-                NetworkInterface end = interfaces.get(name);
-                String to = end == null ? "" : bridgeOf(end.peerName());
-                if (end != null && !to.isEmpty() && !to.equals(from.getKey())) {
-                  trunks.add(new Trunk(from.getKey(), number, to, end.mtuBytes()));
-                }
-              });
+    for (Port port : ports.values()) {
+      Port peer = ports.get(peers.get(port.name));
+      if (peer != null && BY_NAME.compare(port.switchName, peer.switchName) < 0) {
+        trunks.add(new Trunk(port, peer));
+      }
     }
     return trunks;
   }
 
-  private String bridgeOf(String port) {
-    return bridges.entrySet().stream()
-        .filter(each -> each.getValue().containsKey(port))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse("");
+  /** The veth ports that lead to no host and no bridge; a relay may join two of them. */
+  List<Port> looseEnds() {
+    return ports.values().stream()
+        .filter(each -> !hostPorts.contains(each) && !ports.containsKey(peers.get(each.name)))
+        .filter(each -> each.number != FlowPlan.PAXOS_PORT)
+        .filter(each -> end(each).filter(NetworkInterface::hasPeer).isPresent())
+        .toList();
   }
 
   // ---------------------------------------------------------------- hosts
 
   /** Skips the hosts of other Mininets, whose parents run in another namespace. */
-  private void consider(long pid, String name) {
+  private void readHost(long pid, String name) {
     Path own = PROC.resolve(pid + "/ns/net");
-    if (isSame(own, namespace) || !isSame(parentNamespace(pid), namespace)) {
+    RunningProcess process = RunningProcess.of(name, pid);
+    if (isSame(own, namespace) || !isSame(parentNamespace(pid), namespace) || !process.isAlive()) {
       return;
     }
-    for (NetworkInterface end : NetworkInterface.all(shell, own)) {
-      interfaces.values().stream()
-          .filter(
-              port ->
-                  end.peerIndex() > 0
-                      && end.peerIndex() == port.index()
-                      && port.peerIndex() == end.index())
-          .filter(port -> !bridgeOf(port.name()).isEmpty())
-          .findFirst()
-          .ifPresent(port -> add(name, pid, end, port));
-    }
+    List<NetworkInterface> all = NetworkInterface.all(shell, own);
+    all.forEach(end -> portOf(end).ifPresent(hostPorts::add));
+    List<NetworkInterface> ends =
+        all.stream().filter(end -> end.hasPeer() && !end.ipv4().isEmpty()).toList();
+    boolean routes =
+        ends.size() > 1
+            && shell.attemptIn(own, "", "cat /proc/sys/net/ipv4/ip_forward").output().contains("1");
+    ends.forEach(
+        end -> hosts.add(new FoundHost(name, process, end, portOf(end).orElse(null), routes)));
   }
 
-  private void add(String name, long pid, NetworkInterface end, NetworkInterface port) {
-    String bridge = bridgeOf(port.name());
-    int number = ports(bridge).getOrDefault(port.name(), 0);
-    RunningProcess process = RunningProcess.of(name, pid);
-    if (process.isAlive()) {
-      hosts.putIfAbsent(name, new FoundHost(name, process, end, bridge, number));
-    }
+  private Optional<Port> portOf(NetworkInterface end) {
+    return interfaces.values().stream()
+        .filter(each -> end.peerIndex() == each.index() && each.peerIndex() == end.index())
+        .flatMap(each -> Optional.ofNullable(ports.get(each.name())).stream())
+        .findFirst();
   }
 
   /** The processes that call themselves a host or a switch of Mininet's, with their names. */
@@ -172,15 +248,5 @@ public final class Mininet {
     } catch (IOException e) {
       return false; // It has ended meanwhile.
     }
-  }
-
-  /** By the letters, then by the number behind them. */
-  private static int compare(String one, String other) {
-    String letters = one.replaceFirst("[0-9]+$", "");
-    String otherLetters = other.replaceFirst("[0-9]+$", "");
-    if (!letters.equals(otherLetters) || one.length() == other.length()) {
-      return one.compareTo(other);
-    }
-    return Integer.compare(one.length(), other.length());
   }
 }

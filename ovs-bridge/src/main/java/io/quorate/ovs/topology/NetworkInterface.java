@@ -17,6 +17,7 @@ import java.util.List;
  * @param ipv4 its first address; empty if it has none
  * @param prefixBits of that address, by which it tells who is in its network
  * @param shaped true if it has a queueing discipline, such as that of a TCLink
+ * @param running true if it is up and has carrier
  */
 public record NetworkInterface(
     String name,
@@ -27,7 +28,8 @@ public record NetworkInterface(
     int mtuBytes,
     String ipv4,
     int prefixBits,
-    boolean shaped) {
+    boolean shaped,
+    boolean running) {
 
   /** All that are in a namespace; none if it cannot be entered. */
   public static List<NetworkInterface> all(Shell shell, Path namespace) {
@@ -59,7 +61,8 @@ public record NetworkInterface(
         Math.toIntExact(fields.number("mtu")),
         ipv4,
         prefixBits,
-        fields.has("qdisc") && !fields.text("qdisc").equals("noqueue"));
+        fields.has("qdisc") && !fields.text("qdisc").equals("noqueue"),
+        fields.has("flags") && fields.texts("flags").contains("LOWER_UP"));
   }
 
   /** True if the address is in this interface's subnet. */

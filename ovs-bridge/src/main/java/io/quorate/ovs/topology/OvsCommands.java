@@ -10,6 +10,8 @@ import java.util.List;
 final class OvsCommands {
 
   private static final String VERSION = "OpenFlow13";
+  private static final String VERSIONS =
+      "OpenFlow10,OpenFlow11,OpenFlow12,OpenFlow13,OpenFlow14,OpenFlow15";
 
   private final Shell shell;
   private final Path directory;
@@ -60,6 +62,22 @@ final class OvsCommands {
     command.addAll(List.of("ovs-vsctl", "--db=unix:" + database(), "--timeout=20"));
     command.addAll(List.of(arguments));
     return shell.run(command.toArray(String[]::new));
+  }
+
+  /** The given columns of a table's rows, separated by commas. */
+  List<String> rows(String table, String columns) {
+    return vsctl(
+            "--format=csv", "--data=bare", "--no-headings", "--columns=" + columns, "list", table)
+        .lines()
+        .toList();
+  }
+
+  /** Changes a flow on each bridge, whichever version of OpenFlow it speaks. */
+  void flowMod(List<String> bridges, String change) {
+    for (String each : bridges) {
+      String socket = "unix:" + socket(each);
+      shell.feed(change, "ovs-ofctl", "-O", VERSIONS, "add-flows", socket, "-");
+    }
   }
 
   /** Waits two revalidator rounds, since the current one may predate the last frame. */

@@ -3,10 +3,12 @@ package io.quorate.ovs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.AttachListener;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.RunFile;
@@ -62,12 +64,14 @@ final class AttachTest {
         mininet.ovsDirectory(),
         switches,
         List.of(),
+        List.of(),
         "s1",
         List.of(),
         List.of(),
         "10.0.0.100",
         7000,
         durability,
+        0,
         "xdp".equals(System.getProperty("quorate.datapath")));
   }
 
@@ -79,14 +83,16 @@ final class AttachTest {
             Path.of(args[1]),
             SWITCHES,
             List.of(),
+            List.of(),
             "s2",
             List.of("h3"),
             List.of("h1", "h2"),
             "10.0.0.100",
             7000,
             Durability.DURABLE,
+            0,
             DatapathKind.XDP.obstacle().isEmpty());
-    try (Attachment attachment = Attachment.begin(options, processes())) {
+    try (Attachment attachment = begin(options)) {
       attachment.start(true);
       System.out.println(attachment.status());
       while (System.in.read() >= 0) {
@@ -95,8 +101,21 @@ final class AttachTest {
     }
   }
 
-  private static LaunchOptions processes() {
-    return new LaunchOptions(PortKind.FFM, 1, false);
+  private static Attachment begin(AttachOptions options) {
+    AttachListener patient =
+        new AttachListener() {
+          @Override
+          public void tell(String line) {
+            System.err.println(line);
+          }
+
+          @Override
+          public boolean isCancelled() {
+            return false;
+          }
+        };
+    return Attachment.begin(
+        options, new LaunchOptions(PortKind.FFM, 1, false), _ -> FaultSchedule.NONE, patient);
   }
 
   /** What an ordinary client does: it asks again when a datagram seems lost. */
@@ -129,8 +148,7 @@ final class AttachTest {
   void theNetworkGoesOnAsBeforeWhileRequestsAreOrdered() throws IOException {
     pingAll();
     String before = mininet.state(SWITCHES, HOSTS);
-    try (Attachment attachment =
-        Attachment.begin(options(SWITCHES, Durability.VOLATILE), processes())) {
+    try (Attachment attachment = begin(options(SWITCHES, Durability.VOLATILE))) {
       attachment.start(true);
       assertThat(attachment.hostsWithOffloadDisabled()).containsExactly("h1", "h2", "h3");
 
@@ -215,8 +233,7 @@ final class AttachTest {
     String before = mininet.state(SWITCHES, HOSTS);
 
     refused(options(List.of("s1", "s9"), Durability.VOLATILE), "no bridge s9, only [s1, s2, s3]");
-    refused(options(List.of("s1", "s3"), Durability.VOLATILE), "or write \"durability: durable\"");
-    refused(options(List.of("s1", "s3"), Durability.DURABLE), "s3");
+    refused(options(List.of("s2", "s3"), Durability.VOLATILE), "give --leader one of s2, s3");
     mininet.run("ovs-ofctl", "add-flow", "s2", "table=241,priority=3,actions=drop");
     refused(options(SWITCHES, Durability.VOLATILE), "s2 has flows in table 241");
     mininet.run("ovs-ofctl", "del-flows", "s2", "table=241");
@@ -229,6 +246,6 @@ final class AttachTest {
   }
 
   private static void refused(AttachOptions options, String why) {
-    assertThatThrownBy(() -> Attachment.begin(options, processes())).hasMessageContaining(why);
+    assertThatThrownBy(() -> begin(options)).hasMessageContaining(why);
   }
 }

@@ -201,7 +201,7 @@ final class LiveRunTest {
     Moment decided = new Moment.Decided(Moment.FIRST_GROUP, 40);
     FaultSchedule waiting =
         new FaultSchedule(List.of(new TimedFault(0, 1, new Fault.Pause("S1"), decided, null)));
-    assertThatThrownBy(() -> LiveRun.refuseMoments(waiting))
+    assertThatThrownBy(() -> PlayableFaults.LIVE.require(waiting))
         .isInstanceOf(BadFile.class)
         .hasMessageContaining("when slot 40 is decided pause S1 for 1ns")
         .hasMessageContaining("is not supported on live fabrics: it is triggered by an event");

@@ -32,7 +32,7 @@ final class AttachedFlowsTest {
       List<Flow> flows = new ArrayList<>(detours.compile(plain.flows()));
       flows.addAll(detours.returns());
 
-      FlowBook.Entries guest = new AttachedFlows(fabric, of).of(plain.groups(), flows);
+      FlowBook.Entries guest = new AttachedFlows(fabric, of, List.of()).of(plain.groups(), flows);
 
       assertThat(guest.flows()).isNotEmpty().allSatisfy(AttachedFlowsTest::isApart);
       assertThat(guest.groups()).hasSameSizeAs(plain.groups());

@@ -1,0 +1,93 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.PartitionReader;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.ovs.link.ReflectingRelay;
+import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.port.PortOptions;
+import io.quorate.ovs.port.RawPort;
+import io.quorate.ovs.port.RawPorts;
+import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.Diversion;
+import io.quorate.ovs.topology.TopologyException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Injects partitions and the faults of frames into an existing network. A link's frames pass
+ * through a relay for as long as a fault acts on it, and are left alone otherwise.
+ */
+final class AttachedLinkFaults implements AutoCloseable {
+
+  /** An Ethernet header and two VLAN tags. */
+  private static final int BEYOND_MTU_BYTES = 22;
+
+  private final AttachedFabric attached;
+  private final Map<Link, List<Diversion>> diversions = new LinkedHashMap<>();
+  private final Map<Link, Integer> active = new HashMap<>();
+  private final ReflectingRelay relay;
+
+  /** Prepares the links that the schedule harms. */
+  AttachedLinkFaults(AttachedFabric attached, FaultSchedule schedule, long seed) {
+    this.attached = attached;
+    Map<Link, ReflectingRelay.Lanes> lanes = new LinkedHashMap<>();
+    for (TimedFault timed : schedule.faults()) {
+      if (!(timed.fault() instanceof Fault.LinkDown)) {
+        struck(attached.fabric(), timed.fault())
+            .forEach(link -> lanes.computeIfAbsent(link, this::prepare));
+      }
+    }
+    this.relay = new ReflectingRelay(lanes, attached.fabric().mtuBytes(), seed);
+  }
+
+  /** The links on which a fault acts. */
+  static List<Link> struck(Fabric fabric, Fault fault) {
+    return fabric.links().stream()
+        .filter(
+            link ->
+                fault instanceof Fault.Partition partition
+                    ? PartitionReader.crosses(link, partition)
+                    : fault instanceof Fault.OfLink of && of.link().equals(link.name()))
+        .toList();
+  }
+
+  private ReflectingRelay.Lanes prepare(Link link) {
+    List<Diversion> both = attached.prepareDiversions(link.name());
+    diversions.put(link, both);
+    return new ReflectingRelay.Lanes(open(both.getFirst()), open(both.getLast()));
+  }
+
+  private RawPort open(Diversion diversion) {
+    Path namespace =
+        attached
+            .namespaceOf(diversion)
+            .orElseThrow(() -> new TopologyException("host " + diversion.host() + " has ended"));
+    PortOptions options =
+        PortOptions.defaults().withFrameBytesMax(diversion.mtuBytes() + BEYOND_MTU_BYTES);
+    return NetworkNamespace.callIn(
+        namespace, () -> RawPorts.open(PortKind.FFM, diversion.farEnd(), options));
+  }
+
+  void apply(Fault fault, boolean on) {
+    relay.apply(fault, on);
+    for (Link link : struck(attached.fabric(), fault)) {
+      if (active.merge(link, on ? 1 : -1, Integer::sum) == (on ? 1 : 0)) {
+        Objects.requireNonNull(diversions.get(link)).forEach(each -> attached.divert(each, on));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    relay.close();
+  }
+}

@@ -1,0 +1,104 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.topology.AttachedFabric;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Which of the simulator's faults can be injected into real switches. */
+public final class PlayableFaults {
+
+  /** On a fabric that Quorate has built. */
+  public static final PlayableFaults LIVE = new PlayableFaults(null);
+
+  private record Refusal(String problem, String remedy) {}
+
+  private final @Nullable AttachedFabric attached;
+
+  private PlayableFaults(@Nullable AttachedFabric attached) {
+    this.attached = attached;
+  }
+
+  public static PlayableFaults beside(AttachedFabric attached) {
+    return new PlayableFaults(attached);
+  }
+
+  /** Returns the schedule, or throws {@link BadFile} for its first fault that cannot be played. */
+  public FaultSchedule require(FaultSchedule schedule) {
+    for (TimedFault timed : schedule.faults()) {
+      Optional<Refusal> refusal = refusal(timed);
+      if (refusal.isPresent()) {
+        throw BadFile.whole(
+            "fault \"" + timed.describe() + "\"", refusal.get().problem, refusal.get().remedy);
+      }
+    }
+    return schedule;
+  }
+
+  /** What can be played of a drawn schedule; the logger gets a line about the rest. */
+  public FaultSchedule among(FaultSchedule drawn, Consumer<String> logger) {
+    List<TimedFault> kept =
+        drawn.faults().stream().filter(each -> refusal(each).isEmpty()).toList();
+    if (kept.size() < drawn.faults().size()) {
+      logger.accept(
+          "%d of the %d drawn faults can be played only in the simulator, and are left out: %s"
+              .formatted(
+                  drawn.faults().size() - kept.size(),
+                  drawn.faults().size(),
+                  drawn.faults().stream()
+                      .filter(each -> !kept.contains(each))
+                      .map(each -> each.fault().kind())
+                      .distinct()
+                      .collect(Collectors.joining(", "))));
+    }
+    return new FaultSchedule(kept);
+  }
+
+  private Optional<Refusal> refusal(TimedFault timed) {
+    Fault fault = timed.fault();
+    if (fault instanceof Fault.Reload) {
+      return refused(
+          "is not supported in a live run",
+          "use `live up` and `live reload`, or run the file in the simulator");
+    } else if (fault instanceof Fault.Messages
+        || fault instanceof Fault.DiskForeign
+        || fault instanceof Fault.OfHost) {
+      return refused(
+          "is not supported on live fabrics", "remove it, or run the file in the simulator");
+    } else if (!timed.isTimed() || timed.until() != null) {
+      // No single process observes a whole live fabric.
+      return refused(
+          "is not supported on live fabrics: it is triggered by an event",
+          "give it a time, or run the file in the simulator");
+    }
+    return attached == null ? Optional.empty() : refusal(attached, fault);
+  }
+
+  private static Optional<Refusal> refusal(AttachedFabric attached, Fault fault) {
+    for (Link link : AttachedLinkFaults.struck(attached.fabric(), fault)) {
+      if (attached.links().ends(link.name()).isEmpty()) {
+        return refused(
+            link.name() + " is a patch, or ends at a router, so no switch port can harm it",
+            "join the two by Mininet's default link, or remove the fault");
+      }
+      boolean cached =
+          attached.fabric().switchLinks().contains(link)
+              && !attached.cachedInterfaces(link.a()).isEmpty();
+      if (cached && !(fault instanceof Fault.LinkDown)) {
+        return refused("the cache would forward frames past it", "leave --cache out");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Refusal> refused(String problem, String remedy) {
+    return Optional.of(new Refusal(problem, remedy));
+  }
+}

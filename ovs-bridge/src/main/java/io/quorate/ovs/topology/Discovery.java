@@ -1,0 +1,122 @@
+package io.quorate.ovs.topology;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.ovs.topology.Mininet.Port;
+import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.paxos.Durability;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Finds out what to attach to: the network, its links' delays, the roles, and so the fabric. */
+record Discovery(
+    Mininet found,
+    AttachRoles roles,
+    List<Trunk> trunks,
+    TreeWatch tree,
+    List<RoutedClient> routed,
+    Fabric fabric) {
+
+  /** In a smaller group, a member that restarts has nobody to recover its state from. */
+  private static final int VOLATILE_VOTERS_MIN = 3;
+
+  /**
+   * Leaves the network as it was.
+   *
+   * @param faults throws {@link BadFile} for a fabric that they do not fit. The fabric then gets
+   *     disks, or the switches that no path needs, if that helps
+   */
+  static Discovery of(
+      String name,
+      AttachOptions options,
+      Shell shell,
+      Function<Fabric, FaultSchedule> faults,
+      AttachListener listener) {
+    OvsCommands ovs = new OvsCommands(shell, options.ovsDirectory());
+    Mininet found = new Mininet(ovs, shell, options.namedSwitches());
+    Map<Trunk, Long> delaysNs = usable(LinkProbe.measure(found, ovs), found, options);
+    SwitchGraph graph = new SwitchGraph(List.copyOf(delaysNs.keySet()));
+    AttachRoles roles = new AttachRoles(found, graph, options);
+    roles.needed().forEach(each -> refuseTakenPort(found, each));
+    List<Trunk> trunks =
+        graph.trunks().stream()
+            .filter(each -> roles.segment().containsAll(each.switches()))
+            .toList();
+    List<Port> ports =
+        roles.segment().stream().flatMap(each -> found.ports(each).stream()).toList();
+    TreeWatch tree = new TreeWatch(ovs, ports, trunks);
+    tree.awaitSettled(listener);
+    AttachedFabricFile file =
+        new AttachedFabricFile(found, shell, roles, options, delaysNs, tree::blocks);
+    Durability wanted =
+        roles.voters().size() < VOLATILE_VOTERS_MIN ? Durability.DURABLE : options.durability();
+    for (List<String> switches : List.of(graph.between(roles.needed()), roles.segment())) {
+      for (Durability durability : List.of(wanted, Durability.DURABLE)) {
+        Fabric fabric = file.fabric(name, switches, durability);
+        if (fits(fabric, faults)) {
+          return new Discovery(found, roles, trunks, tree, file.routed(), fabric);
+        }
+      }
+    }
+    Fabric largest = file.fabric(name, roles.segment(), Durability.DURABLE);
+    var _ = faults.apply(largest);
+    return new Discovery(found, roles, trunks, tree, file.routed(), largest);
+  }
+
+  private static boolean fits(Fabric fabric, Function<Fabric, FaultSchedule> faults) {
+    try {
+      var _ = faults.apply(fabric);
+      return true;
+    } catch (BadFile no) {
+      return false;
+    }
+  }
+
+  /**
+   * Leaves out the switches of another attachment, unless they are named. A fabric pairs the ports
+   * of parallel links in ascending order, so a link that crosses an earlier one is left out too.
+   */
+  private static Map<Trunk, Long> usable(
+      Map<Trunk, Long> delaysNs, Mininet found, AttachOptions options) {
+    List<String> taken = new ArrayList<>(found.switches());
+    taken.removeIf(each -> options.namedSwitches().contains(each) || !hasOurPort(found, each));
+    Map<Trunk, Long> usable = new LinkedHashMap<>();
+    delaysNs.forEach(
+        (trunk, delayNs) -> {
+          boolean crosses =
+              usable.keySet().stream()
+                  .filter(earlier -> earlier.switches().equals(trunk.switches()))
+                  .anyMatch(earlier -> earlier.b().number() > trunk.b().number());
+          if (!crosses && trunk.switches().stream().noneMatch(taken::contains)) {
+            usable.put(trunk, delayNs);
+          }
+        });
+    return usable;
+  }
+
+  private static boolean hasOurPort(Mininet found, String switchName) {
+    return found.ports(switchName).stream().anyMatch(port -> port.number() == FlowPlan.PAXOS_PORT);
+  }
+
+  private static void refuseTakenPort(Mininet found, String switchName) {
+    for (Port port : found.ports(switchName)) {
+      if (port.number() == FlowPlan.PAXOS_PORT) {
+        throw new TopologyException(
+            port.name().startsWith("q-")
+                ? switchName
+                    + " is already attached; stop that process, or run quorate attach --clean"
+                : "%s already has a port %d, which Quorate needs; run ovs-vsctl set interface %s ofport_request=%d"
+                    .formatted(
+                        switchName,
+                        port.number(),
+                        port.name(),
+                        found.ports(switchName).getLast().number() + 1));
+      }
+    }
+  }
+}
