@@ -51,6 +51,7 @@ final class HostFeed {
 
   private static final long BLOCKED_NS = 2 * Site.MS;
   private static final long PORT_RETRY_NS = Site.MS;
+  private static final int COPY_PATIENCES = 10;
   private static final int STEPS_MAX = 1 << 10;
   private static final int CAUTION_MIN = 1 << 8;
   private static final int CAUTION_MAX = 1 << 20;
@@ -82,7 +83,9 @@ final class HostFeed {
   private long sentNs;
   private long progressNs;
   private boolean isBlocked;
-  private boolean hasResent;
+
+  /** Until then, one datagram too many may be a request that was only late, and was sent again. */
+  private long copyFearedUntilNs = Long.MIN_VALUE;
 
   /** After a loss, so many requests are sent one at a time: then a further one leaves no gap. */
   private int cautious;
@@ -97,7 +100,7 @@ final class HostFeed {
     this.log = packets.log;
     this.registers = registers;
     this.votes = votes;
-    this.matcher = new ReplyMatcher(site);
+    this.matcher = new ReplyMatcher(site, registers);
     this.firstReplies = new FirstReplies(packets.retryReachBytes());
     this.sentNs = site.nowNs();
     this.progressNs = sentNs;
@@ -105,6 +108,12 @@ final class HostFeed {
 
   /** Goes on after a restart of the switch; false if the log lacks what was under way. */
   boolean resume() {
+    LogEntry next = log.peek(sent());
+    if (next != null
+        && next.kind() == LogEntry.Kind.REQUEST
+        && next.number() == registers.get(SENT_NUMBER)) {
+      registers.set(SENT, sent() + next.length()); // It may have left just before the process died.
+    }
     for (long at = registers.get(READ); at < sent(); ) {
       LogEntry entry = log.entryAt(at);
       if (entry == null) {
@@ -115,6 +124,9 @@ final class HostFeed {
       }
       at += entry.length();
     }
+    advance();
+    // Frames may have died with the process, and a later request must not overtake them.
+    cautious = unread.isEmpty() ? 0 : 1;
     return true;
   }
 
@@ -136,7 +148,7 @@ final class HostFeed {
     unread.clear();
     unreadBytes = 0;
     unsent.clear();
-    hasResent = false;
+    copyFearedUntilNs = Long.MIN_VALUE;
   }
 
   private void moveTo(long offset, long number) {
@@ -237,8 +249,10 @@ final class HostFeed {
       }
       unsent.addAll(site.fitted(frame(entry.packet()), entry.number()));
     }
+    registers.set(SENT_NUMBER, entry.number()); // First, so that a restart cannot send it twice.
     for (; !unsent.isEmpty(); unsent.remove()) {
       if (!site.output.toHost(host, unsent.element())) {
+        registers.set(SENT_NUMBER, entry.number() - 1);
         return nowNs + PORT_RETRY_NS;
       }
       sentNs = nowNs;
@@ -335,10 +349,11 @@ final class HostFeed {
   Finding looked(HostKeeper.Look look, long askedNs) {
     long count = look.received() - registers.get(SURPLUS);
     long surplus = count - registers.get(SENT_NUMBER);
-    if (surplus > 0 && hasResent) {
+    if (surplus > 0 && copyFearedUntilNs > Long.MIN_VALUE) {
       return Finding.GAP;
     }
-    if (surplus >= 0) {
+    if (surplus >= 0 && !look.hasQueue()) {
+      copyFearedUntilNs = askedNs < copyFearedUntilNs ? copyFearedUntilNs : Long.MIN_VALUE;
       // The host may have other UDP traffic, which must not hide a later loss.
       registers.set(SURPLUS, registers.get(SURPLUS) + surplus);
       for (Sent each : unread) {
@@ -374,7 +389,7 @@ final class HostFeed {
     unread.clear();
     unreadBytes = 0;
     unsent.clear();
-    hasResent = true;
+    copyFearedUntilNs = site.nowNs() + COPY_PATIENCES * site.patienceNs;
   }
 
   /** Names the first request that the server is not known to have read. */

@@ -11,7 +11,7 @@ final class HostRegisters {
     EPOCH,
     /** The server's socket, as a look names it. */
     SOCKET,
-    /** What a look's count of datagrams exceeds the number of the last request that was read by. */
+    /** The host's count of datagrams, less the requests that its server has read. */
     SURPLUS,
     /** The offset of the next entry to send, and the number of the last request before it. */
     SENT,
@@ -20,7 +20,11 @@ final class HostRegisters {
     READ,
     READ_NUMBER,
     /** Replies to the requests below this offset are withheld. */
-    COUNTS_FROM
+    COUNTS_FROM,
+    /** 1 if replies were seen not to begin like their requests. */
+    LACKS_IDS,
+    /** 1 if a reply was seen to have several datagrams. */
+    HAS_LONG_REPLIES
   }
 
   static final int COUNT = Field.values().length;

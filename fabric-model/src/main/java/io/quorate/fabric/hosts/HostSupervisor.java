@@ -39,8 +39,8 @@ final class HostSupervisor {
   /** A server that has ended gets this long to be restarted by its own service manager. */
   private static final long RESTART_NS = 1_000 * Site.MS;
 
-  /** The longest that a server may take to listen, and the longest pause between failed tries. */
-  private static final long LONG_NS = 30_000 * Site.MS;
+  /** The longest that a server may take to listen. */
+  private static final long LISTEN_NS = 30_000 * Site.MS;
 
   final HostFeed feed;
   private final Site site;
@@ -49,6 +49,7 @@ final class HostSupervisor {
   private final HostRegisters registers;
   private final PacketLog log;
   private final SavedStates states;
+  private final Backoff backoff;
 
   /** The keeper's answers, which wait for {@link #pump}. */
   private final ArrayDeque<Runnable> answers = new ArrayDeque<>();
@@ -67,12 +68,6 @@ final class HostSupervisor {
   private Look seen = new Look(-1, false, -1);
 
   private long seenNs = Long.MIN_VALUE / 2;
-
-  /** No restart, load or save is tried before this time; the pause doubles with each setback. */
-  private long notBeforeNs = Long.MIN_VALUE;
-
-  private long pauseNs;
-  private long setbackNs;
 
   /** Why the host does not count; empty if it does. */
   private String reason = "";
@@ -98,10 +93,11 @@ final class HostSupervisor {
     this.log = log;
     this.states = states;
     this.wake = wake;
+    this.backoff = new Backoff(site);
     this.phase = Phase.values()[(int) registers.get(PHASE)];
     this.phaseNs = site.nowNs();
     if (phase == Phase.WRONG || (phase == Phase.FED && !feed.resume())) {
-      enter(Phase.WRONG);
+      endEpoch(); // The former process may have died before it came to that.
       reason = "its state was wrong or unknown when its switch started";
     }
   }
@@ -186,10 +182,7 @@ final class HostSupervisor {
   }
 
   private boolean isSaveDue() {
-    return keeper.canSave()
-        && silentAt < 0
-        && site.nowNs() >= notBeforeNs
-        && states.isDue(feed.sent());
+    return keeper.canSave() && silentAt < 0 && backoff.isOver() && states.isDue(feed.sent());
   }
 
   private void fallSilent(String why) {
@@ -209,22 +202,21 @@ final class HostSupervisor {
       return;
     }
     site.note(kind, host.name(), host.name() + " " + why);
-    site.toAllEdges(new Note.Withdrawn(feed.voter()));
-    enter(Phase.WRONG);
-    registers.set(EPOCH, registers.get(EPOCH) + 1);
-    feed.forget();
+    Note withdrawn = new Note.Withdrawn(feed.voter());
+    endEpoch();
+    site.toAllEdges(withdrawn);
     reason = why;
     isSaving &= isBusy;
     if (kind == Kind.CONTRADICTED) {
-      pause(); // A server that differs by its nature would be restarted without end.
+      backoff.extend(); // A server that differs by its nature would be restarted without end.
+      states.discard();
     }
   }
 
-  private void pause() {
-    boolean isFirst = pauseNs == 0 || site.nowNs() - setbackNs > 4 * LONG_NS;
-    pauseNs = isFirst ? site.patienceNs : Math.min(LONG_NS, 2 * pauseNs);
-    setbackNs = site.nowNs();
-    notBeforeNs = setbackNs + pauseNs;
+  private void endEpoch() {
+    enter(Phase.WRONG);
+    registers.set(EPOCH, registers.get(EPOCH) + 1);
+    feed.forget();
   }
 
   // ---------------------------------------------------------------- looks
@@ -281,7 +273,7 @@ final class HostSupervisor {
   }
 
   private void restart() {
-    if (keeper.canRestart() && site.nowNs() >= Math.max(notBeforeNs, feed.quietNs())) {
+    if (keeper.canRestart() && backoff.isOver() && site.nowNs() >= feed.quietNs()) {
       keeper.restart(
           host, answer(failure -> after("restarted", failure, () -> enter(Phase.EMPTY))));
     }
@@ -289,7 +281,7 @@ final class HostSupervisor {
 
   private void start(Look look) {
     SavedStates.State origin = states.origin();
-    if (look.socket() == 0 && site.nowNs() - phaseNs >= LONG_NS) {
+    if (look.socket() == 0 && site.nowNs() - phaseNs >= LISTEN_NS) {
       restart();
     }
     if (look.socket() == 0 || origin == null) {
@@ -357,7 +349,7 @@ final class HostSupervisor {
       next.run();
       return;
     }
-    pause();
+    backoff.extend();
     if (!failure.equals(lastFailure)) {
       lastFailure = failure;
       site.note(Kind.NEEDS_HELP, host.name(), host.name() + " cannot be " + done + ": " + failure);
@@ -369,7 +361,7 @@ final class HostSupervisor {
    */
   void resync() {
     spoil(Kind.MISSED, "is fed anew on request");
-    notBeforeNs = Long.MIN_VALUE;
+    backoff.end();
     if (!keeper.canRestart() && !isLoading) {
       enter(Phase.EMPTY);
     }

@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.hosts.LogEntry.Kind;
 import io.quorate.fabric.hosts.LogEntry.Position;
+import java.util.ArrayDeque;
 
 /**
  * Makes a member's deliveries a log without gaps.
@@ -17,11 +18,18 @@ final class OrderedPackets {
   /** Entries that one call moves, so that a long backlog does not hold up the replica. */
   private static final int MERGED_MAX = 1 << 10;
 
+  private static final int UNWRITTEN_BYTES_MAX = 16 << 20;
+
   final PacketLog log;
   private final PacketLog ahead;
   private final HostSetup setup;
   private final HostOutput output;
   private RecentRequests recent;
+
+  /** Deliveries that wait for room. Members may share a full disk, and then no log has them. */
+  private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
+
+  private int unwrittenBytes;
 
   /** The offset of the first entry ahead that the log may lack. */
   private long merged;
@@ -50,10 +58,23 @@ final class OrderedPackets {
   void delivered(Position position, boolean isLast, byte[] value) {
     LogEntry entry = new LogEntry(position, isLast, Kind.PIECE, 0, 0, value);
     reached(entry.next());
+    if (!unwritten.isEmpty() || !write(entry)) {
+      output.count(Count.NOT_LOGGED);
+      if (unwrittenBytes < UNWRITTEN_BYTES_MAX) {
+        unwritten.add(entry);
+        unwrittenBytes += entry.length();
+      }
+    }
+  }
+
+  /** False if the disk has no room. */
+  private boolean write(LogEntry entry) {
+    Position position = entry.position();
     boolean isKnown = position.isBefore(log.next()) || position.isBefore(ahead.next());
     if (!isKnown && !follow(entry) && !ahead.append(entry)) {
-      output.count(Count.NOT_LOGGED);
+      return false;
     }
+    return true;
   }
 
   void reached(Position position) {
@@ -98,6 +119,12 @@ final class OrderedPackets {
     if (log.isDamaged()) {
       output.count(Count.LOG_DAMAGED);
       beginAt(0);
+    }
+    for (int moved = 1; !unwritten.isEmpty() && write(unwritten.element()); moved++) {
+      unwrittenBytes -= unwritten.remove().length();
+      if (moved == MERGED_MAX) {
+        return true;
+      }
     }
     if (ahead.end() == 0) {
       return false;

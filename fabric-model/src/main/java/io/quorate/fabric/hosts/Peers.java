@@ -8,10 +8,13 @@ final class Peers {
   /** The parts that a member sends for one request; links' queues hold as many. */
   static final int BURST = 32;
 
+  private static final int TRIES = 5;
+
   private final Site site;
   private final int members;
   private final long retryNs;
   private int peer;
+  private int triesLeft;
   private long dueNs = Long.MIN_VALUE;
 
   Peers(Site site) {
@@ -28,12 +31,22 @@ final class Peers {
       return Long.MAX_VALUE;
     }
     if (site.nowNs() >= dueNs) {
-      do {
-        peer = peer % members + 1;
-      } while (peer == site.node);
+      if (triesLeft > 0) {
+        triesLeft--;
+      } else {
+        do {
+          peer = peer % members + 1;
+        } while (peer == site.node);
+      }
       ask(peer, request);
     }
     return dueNs;
+  }
+
+  /** Gives this member a few more tries, because another would have to begin anew. */
+  void stayWith(int node) {
+    peer = node;
+    triesLeft = TRIES;
   }
 
   /** Asks a member that has just been of use for more. */

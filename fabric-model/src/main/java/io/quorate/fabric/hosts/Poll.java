@@ -130,6 +130,18 @@ final class Poll {
     bytes += OVERHEAD_BYTES + payload.length;
   }
 
+  /** True if one of the option's hosts has also sent all that the client has got so far. */
+  boolean continues(Option option) {
+    BitSet hosts = (BitSet) option.hosts.clone();
+    for (int index = 0; index < passed; index++) {
+      Round round = rounds.get(index);
+      if (round.passed != null && (round.options.size() > 1 || index == passed - 1)) {
+        hosts.and(round.passed.hosts);
+      }
+    }
+    return !hosts.isEmpty();
+  }
+
   /** True if the client has not got all that hosts have sent. */
   boolean isOpen() {
     return passed < rounds.size() || (rounds.isEmpty() && abstained.isEmpty());

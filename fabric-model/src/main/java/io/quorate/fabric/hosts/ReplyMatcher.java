@@ -1,5 +1,8 @@
 package io.quorate.fabric.hosts;
 
+import static io.quorate.fabric.hosts.HostRegisters.Field.HAS_LONG_REPLIES;
+import static io.quorate.fabric.hosts.HostRegisters.Field.LACKS_IDS;
+
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,7 @@ final class ReplyMatcher {
   }
 
   private final Site site;
+  private final HostRegisters registers;
   private final @Nullable RequestId requestId;
 
   /** Those after {@link #answered}, oldest first. */
@@ -58,8 +62,8 @@ final class ReplyMatcher {
 
   private @Nullable Sent answered;
 
-  /** Above 0 if most recent replies were like their requests, and then by {@link #echoBytes}. */
-  private int trust = 1;
+  /** Above 0 if most recent replies began like their requests, the last for {@link #echoBytes}. */
+  private int trust;
 
   private int echoBytes;
   private boolean hasLongReplies;
@@ -67,8 +71,11 @@ final class ReplyMatcher {
   /** How often a request was seen to get no reply, up to a few. */
   private int unanswered;
 
-  ReplyMatcher(Site site) {
+  ReplyMatcher(Site site, HostRegisters registers) {
     this.site = site;
+    this.registers = registers;
+    this.trust = registers.get(LACKS_IDS) == 0 ? 1 : 0;
+    this.hasLongReplies = registers.get(HAS_LONG_REPLIES) != 0;
     this.requestId = site.setup.requestId();
     this.echoBytes = requestId == null ? ECHO_BYTES_MIN : SAME_ID;
   }
@@ -121,6 +128,7 @@ final class ReplyMatcher {
     return sent.activeNs + (sent.datagrams > 0 || unanswered > 2 ? LINGER_NS : site.patienceNs);
   }
 
+  /** True if a reply would not show which of the two it answers. */
   private boolean areAlike(Request one, Request other) {
     return one.socket() == other.socket()
         && (trust <= 0 || likeness(one.payload(), other.payload()) >= echoBytes);
@@ -165,13 +173,16 @@ final class ReplyMatcher {
     return best;
   }
 
-  /** The first of the two, unless the datagram is more like the second. */
+  /**
+   * The first of the two, unless the datagram is more like the second. Between requests with the
+   * same id, that would be chance.
+   */
   private @Nullable Sent better(@Nullable Sent first, Sent second, long socket, byte[] payload) {
     if (second.request.socket() != socket) {
       return first;
     }
     return first == null
-            || (trust > 0
+            || (!areAlike(first.request, second.request)
                 && likeness(second.request.payload(), payload)
                     > likeness(first.request.payload(), payload))
         ? second
@@ -182,6 +193,8 @@ final class ReplyMatcher {
     trust = Math.clamp(trust + (likeness > 0 ? 1 : -1), -TRUST_MAX, TRUST_MAX);
     echoBytes = likeness > 0 ? likeness : echoBytes;
     hasLongReplies |= matched.datagrams > 0;
+    registers.set(LACKS_IDS, trust > 0 ? 0 : 1);
+    registers.set(HAS_LONG_REPLIES, hasLongReplies ? 1 : 0);
     if (matched.datagrams == 0 && !skipped.remove(matched)) {
       for (Sent first = open.remove(); first != matched; first = open.remove()) {
         skipped.addFirst(first);

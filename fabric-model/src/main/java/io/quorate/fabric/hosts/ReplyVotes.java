@@ -233,13 +233,10 @@ final class ReplyVotes {
     if (!poll.differs && service.agree() == Service.MAJORITY) {
       return null;
     }
-    // The datagrams of one reply must come from one host.
-    Option before = poll.passed == 0 ? null : poll.rounds.get(poll.passed - 1).passed;
     Option best = null;
     for (Option each : round.options) {
       int least = best == null ? service.agree() : best.hosts.cardinality() + 1;
-      if (each.hosts.cardinality() >= least
-          && (before == null || before.hosts.intersects(each.hosts))) {
+      if (each.hosts.cardinality() >= least && poll.continues(each)) {
         best = each;
       }
     }

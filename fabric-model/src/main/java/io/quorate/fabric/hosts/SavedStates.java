@@ -106,6 +106,15 @@ final class SavedStates {
     }
   }
 
+  /**
+   * A local host has contradicted a majority, and may have been wrong when it was saved. A host of
+   * that majority can supply another state.
+   */
+  void discard() {
+    newest = State.EMPTY;
+    hasOlder = true;
+  }
+
   /** Call while no host is being loaded. */
   void deleteOlder() {
     if (hasOlder) {
@@ -170,6 +179,7 @@ final class SavedStates {
     }
     copied += part.bytes().length;
     searchNs = Long.MAX_VALUE;
+    peers.stayWith(node);
     if (copied == part.length()) {
       adopt(COPYING, copying);
       copying = State.EMPTY;

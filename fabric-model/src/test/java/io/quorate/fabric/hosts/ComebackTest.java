@@ -7,7 +7,11 @@ import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.hosts.HostStatus.State;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** How a host gets back in step. */
 class ComebackTest {
@@ -240,5 +244,132 @@ class ComebackTest {
     assertThat(rack.status("h1").state()).isEqualTo(State.GIVEN_UP);
     assertThat(rack.server("h1").socket).isEqualTo(1);
     assertThat(rack.replies).hasSize(2_000);
+  }
+
+  static IntStream writes() {
+    return IntStream.rangeClosed(1, 12);
+  }
+
+  @ParameterizedTest
+  @MethodSource("writes")
+  void aSwitchThatIsKilledWhileItFeedsAHostGivesItEachRequestOnce(int write) {
+    rack.started();
+    add(3);
+    rack.node("S1").killedAtWrite = write;
+    add(1);
+    rack.run(500);
+
+    rack.server("h1").loses = (id(4) + "=5")::equals;
+    add(1);
+
+    assertAllInStep();
+    assertThat(rack.server("h1").socket).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("writes")
+  void aHostCountsAgainIfItsSwitchIsKilledWhileItTakesTheHostOut(int write) {
+    rack.started();
+    add(3);
+    rack.node("S1").killedAtWrite = write;
+    rack.node("S1").act(hosts -> hosts.resync("h1"));
+    assertAllInStep();
+
+    rack.node("S2").isOff = rack.node("S3").isOff = true;
+
+    assertThat(rack.ask("zzget")).containsExactly("zz=3");
+  }
+
+  @Test
+  void requestsThatDiedWithTheirSwitchAreSentAgainBeforeLaterOnes() {
+    rack.started();
+    rack.server("h1").loses = _ -> true;
+    add(2);
+    rack.server("h1").loses = _ -> false;
+
+    rack.node("S1").start();
+    add(2);
+
+    assertAllInStep();
+    assertThat(rack.server("h1").socket).isEqualTo(1);
+  }
+
+  @Test
+  void otherTrafficLongAfterARequestWasSentAgainIsNotTakenForItsCopy() {
+    rack.started();
+    rack.server("h1").loses = _ -> true;
+    add(1);
+    rack.server("h1").loses = _ -> false;
+    rack.run(10_000);
+
+    rack.server("h1").received++;
+
+    assertAllInStep();
+    assertThat(rack.server("h1").socket).isEqualTo(1);
+  }
+
+  @Test
+  void otherTrafficOfAHostDoesNotHideThatItsServerIsStalled() {
+    rack.started();
+    rack.server("h1").stall(true);
+    for (int i = 0; i < 400; i++) {
+      add(1);
+      rack.server("h1").received++;
+    }
+    assertThat(rack.status("h1").state()).isEqualTo(State.SILENT);
+
+    rack.server("h1").stall(false);
+
+    assertAllInStep();
+  }
+
+  @Test
+  void whatWasOrderedWhileAllDisksWereFullReachesTheHostsOnceThereIsRoom() {
+    rack.started();
+    add(5);
+    List.of("S1", "S2", "S3").forEach(name -> rack.node(name).isDiskFull = true);
+    add(5);
+
+    List.of("S1", "S2", "S3").forEach(name -> rack.node(name).isDiskFull = false);
+
+    assertAllInStep();
+  }
+
+  @Test
+  void aStateThatWasSavedFromAWrongHostIsNotLoadedAgain() {
+    rack.logBytes = SMALL_LOG_BYTES;
+    rack.canSave = true;
+    rack.started();
+    rack.server("h1").handle("zzquiet");
+    for (int i = 0; i < 1_000; i++) {
+      rack.send(id(i) + "long 1");
+      rack.run(1);
+    }
+
+    rack.ask("zzget");
+    rack.run(3_000);
+
+    assertThat(rack.status("h1").hasAll()).isTrue();
+    assertThat(rack.server("h1").handled).hasSize(1_001).doesNotContain("zzquiet");
+  }
+
+  @Test
+  void aLongStateIsCopiedOverALinkThatLosesSomeOfIt() {
+    rack.logBytes = SMALL_LOG_BYTES;
+    rack.canSave = true;
+    rack.started();
+    rack.node("S1").isOff = true;
+    for (int i = 0; i < 1_000; i++) {
+      rack.send(id(i) + "x".repeat(1_000));
+      rack.run(1);
+    }
+    Random random = new Random(1);
+    rack.noteCopies = () -> random.nextInt(50) == 0 ? 0 : 1;
+
+    rack.node("S1").start();
+    rack.run(10_000);
+
+    assertThat(rack.status("h1").hasAll()).isTrue();
+    assertThat(rack.server("h1").handled).isEqualTo(rack.server("h2").handled);
   }
 }

@@ -7,6 +7,8 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +21,8 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,11 @@ final class Rack {
   @Nullable RequestId requestId;
   boolean canRestart = true;
   boolean canSave;
+
+  /** How often each note arrives, and the time that each copy takes beside its hop. */
+  IntSupplier noteCopies = () -> 1;
+
+  LongSupplier noteDelayNs = () -> 0;
 
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Map<String, Server> servers = new LinkedHashMap<>();
@@ -160,14 +169,23 @@ final class Rack {
     after(HOP_NS, () -> node(host.attachedTo()).act(hosts -> hosts.fromHost(frame)));
   }
 
+  private static final class Killed extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
   /** One switch. */
   final class Node implements HostOutput, HostKeeper {
     final MemoryFiles files = new MemoryFiles();
     private final String name;
     private final long[] registers = new long[ServiceHosts.registers(3)];
+    private int busySteps;
     private long timerNs = Long.MAX_VALUE;
     ServiceHosts hosts;
     boolean isOff;
+    boolean isDiskFull;
+
+    /** The process is killed just before this write of a register, counted from 1; 0 for never. */
+    int killedAtWrite;
 
     Node(String name) {
       this.name = name;
@@ -175,13 +193,22 @@ final class Rack {
     }
 
     private ServiceHosts open() {
-      HostSetup setup = new HostSetup(logBytes, requestId, files, this);
+      InvocationHandler refusing =
+          (_, method, arguments) ->
+              isDiskFull && method.getName().equals("append")
+                  ? false
+                  : method.invoke(files, arguments);
+      Class<?>[] type = {HostFiles.class};
+      HostFiles disk = (HostFiles) Proxy.newProxyInstance(type[0].getClassLoader(), type, refusing);
+      HostSetup setup = new HostSetup(logBytes, requestId, disk, this);
       return new ServiceHosts(fabric, name, setup, VALUE_BYTES_MAX, this);
     }
 
     /** Starts a new process, whose replica goes on with the next slot. */
     void start() {
       isOff = false;
+      killedAtWrite = 0;
+      timerNs = Long.MAX_VALUE;
       hosts = open();
       act(each -> each.reached(slot));
     }
@@ -190,8 +217,18 @@ final class Rack {
       if (isOff) {
         return;
       }
-      action.accept(hosts);
-      hosts.pump();
+      try {
+        action.accept(hosts);
+        hosts.pump();
+      } catch (Killed _) {
+        isOff = true;
+        after(MS, this::start);
+        return;
+      }
+      busySteps = hosts.dueNs() <= nowNs ? busySteps + 1 : 0;
+      if (busySteps > 1_000) {
+        throw new AssertionError(name + " spins");
+      }
       if (hosts.dueNs() < timerNs) {
         long dueNs = Math.max(hosts.dueNs(), nowNs + 1);
         timerNs = dueNs;
@@ -216,7 +253,11 @@ final class Rack {
         throw new AssertionError("a note of " + note.length + " bytes fits no frame");
       }
       int from = fabric.group().node(name);
-      after(HOP_NS, () -> node(to).act(each -> each.fromSwitch(from, socket, number, note)));
+      for (int left = noteCopies.getAsInt(); left > 0; left--) {
+        after(
+            HOP_NS + noteDelayNs.getAsLong(),
+            () -> node(to).act(each -> each.fromSwitch(from, socket, number, note)));
+      }
     }
 
     @Override
@@ -260,6 +301,9 @@ final class Rack {
 
     @Override
     public void setRegister(int index, long value) {
+      if (killedAtWrite > 0 && --killedAtWrite == 0) {
+        throw new Killed();
+      }
       registers[index] = value;
     }
 

@@ -86,6 +86,46 @@ class RepliesTest {
   }
 
   @Test
+  void aReplyThatDiffersByHostStaysOneHostsAfterADatagramThatAllShare() {
+    Rack rack = new Rack("majority", host -> _ -> List.of(host, "same", "bye " + host)).started();
+    rack.server("h1").stall(true);
+    rack.server("h2").stepNs = rack.server("h3").stepNs = 2 * Rack.MS;
+    rack.server("h1").stepNs = Rack.MS / 2;
+    rack.send("who");
+    rack.run(3);
+    rack.server("h1").stall(false);
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactly("h2", "same", "bye h2");
+  }
+
+  @Test
+  void aReplyThatHappensToBeginLikeAnOldRequestWithTheSameIdIsNotTakenForItsReply() {
+    Rack rack =
+        new Rack("3", _ -> request -> request.contains("get") ? List.of("00sun") : List.of())
+            .started();
+    rack.ask("00set sun");
+    rack.ask("00get");
+    rack.node("S1").start();
+
+    assertThat(rack.ask("00get")).containsExactly("00sun");
+  }
+
+  @Test
+  void aSwitchThatRestartsStillKnowsThatRepliesHaveNoIdsAndSeveralDatagrams() {
+    Rack rack = new Rack("3", Programs::counter).started();
+    rack.ask("parts 2");
+    rack.node("S1").start();
+    rack.replies.clear();
+
+    List.of("quiet", "parts 2", "get").forEach(rack::send);
+    rack.run(1_000);
+
+    assertThat(rack.replies).containsExactly("=1.0", "=1.1", "=1");
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
   void twoHostsThatDifferAreReportedWithBothReplies() {
     Rack rack = counters();
     rack.server("h3").stall(true);
