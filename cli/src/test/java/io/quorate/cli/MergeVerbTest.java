@@ -55,7 +55,7 @@ final class MergeVerbTest {
     Path faults =
         Files.writeString(
             temp.resolve("deaf.yaml"),
-            "faults: [{at: 100ms, loss: {link: h1-S1, probability: 50%}, for: 100ms}]");
+            "faults: [{at: 100ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}]");
     Path low = saved("low", soak("wan-three", "3..4", "--json", "--faults", faults));
     Path high = saved("high", soak("wan-three", "5..6", "--json", "--faults", faults));
 

@@ -176,7 +176,8 @@ final class RunVerbTest {
   void aServiceHostThatMissesAPacketIsFoundOut() throws IOException {
     Path faults = temp.resolve("deaf.yaml");
     Files.writeString(
-        faults, "faults:\n  - {at: 100ms, loss: {link: h1-S1, probability: 50%}, for: 100ms}\n");
+        faults,
+        "faults:\n  - {at: 100ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}\n");
 
     Invocation run =
         Invocation.of(

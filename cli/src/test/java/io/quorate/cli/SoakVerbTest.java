@@ -32,7 +32,8 @@ final class SoakVerbTest {
   void aViolationEndsItAndItsCommandShowsItAgain() throws IOException {
     Path faults = temp.resolve("deaf.yaml");
     Files.writeString(
-        faults, "faults:\n  - {at: 100ms, loss: {link: h1-S1, probability: 50%}, for: 100ms}\n");
+        faults,
+        "faults:\n  - {at: 100ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}\n");
 
     Invocation soak =
         Invocation.of("soak", "--seeds", "3..100", "--faults", faults, "--duration", "300ms");

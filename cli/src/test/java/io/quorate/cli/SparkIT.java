@@ -71,7 +71,7 @@ final class SparkIT {
     Path faults =
         Files.writeString(
             temp.resolve("deaf.yaml"),
-            "faults: [{at: 100ms, loss: {link: h1-S1, probability: 50%}, for: 100ms}]");
+            "faults: [{at: 100ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}]");
     Files.writeString(
         temp.resolve("a.yaml"),
         Files.readString(Invocation.ROOT.resolve("fabrics/wan-three-kv.yaml"))

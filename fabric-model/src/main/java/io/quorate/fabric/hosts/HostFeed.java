@@ -125,9 +125,13 @@ final class HostFeed {
       at += entry.length();
     }
     advance();
-    // Frames may have died with the process, and a later request must not overtake them.
-    cautious = unread.isEmpty() ? 0 : 1;
+    doubt();
     return true;
+  }
+
+  /** The unread requests may have been lost in the switch, so the next must not overtake them. */
+  void doubt() {
+    cautious = Math.max(cautious, unread.isEmpty() ? 0 : 1);
   }
 
   /** Begins with a server that has this state, and whose host has read so many datagrams. */

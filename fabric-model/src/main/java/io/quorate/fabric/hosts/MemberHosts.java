@@ -148,6 +148,10 @@ final class MemberHosts {
         : Request.of(offset, entry.number(), entry.packet()).describe();
   }
 
+  void doubt() {
+    local.forEach(each -> each.feed.doubt());
+  }
+
   boolean isWaiting() {
     return isServing && local.stream().anyMatch(each -> each.feed.isPortFull());
   }

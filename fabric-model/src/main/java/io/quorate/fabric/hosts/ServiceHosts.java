@@ -176,6 +176,14 @@ public final class ServiceHosts {
 
   // ---------------------------------------------------------------- for drivers and operators
 
+  /** Packets that were sent to the local hosts may not have left the switch. */
+  public void doubt() {
+    if (member != null) {
+      member.doubt();
+      wake();
+    }
+  }
+
   /** True if a port has refused a packet for a host. */
   public boolean isWaiting() {
     return member != null && member.isWaiting();

@@ -126,6 +126,11 @@ final class LoggedHostSide extends HostSide implements HostOutput {
   }
 
   @Override
+  void doubt() {
+    hosts.doubt();
+  }
+
+  @Override
   boolean isWaiting() {
     return hosts.isWaiting();
   }

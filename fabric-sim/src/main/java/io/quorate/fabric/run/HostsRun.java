@@ -92,7 +92,10 @@ final class HostsRun {
         : equalAnswers.compared(host, application.service());
   }
 
-  /** True if nothing in the run can make the host's server miss a packet unnoticed for a while. */
+  /**
+   * True if nothing in the run can make the host's server miss a packet. A link that doubles or
+   * reorders packets is no excuse: switches cannot see that, so the run reports it.
+   */
   private boolean isSpared(String host) {
     List<Link> links =
         serviceFabric.links().stream()
@@ -104,6 +107,7 @@ final class HostsRun {
                 timed ->
                     switch (timed.fault()) {
                       case Fault.OfHost of -> of.host().equals(host);
+                      case Fault.Duplication _, Fault.Reordering _ -> false;
                       case Fault.OfLink on ->
                           links.stream().anyMatch(e -> e.name().equals(on.link()));
                       case Fault.Partition cut ->

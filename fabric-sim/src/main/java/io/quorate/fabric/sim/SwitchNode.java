@@ -397,6 +397,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     planeDown = on;
     if (on) {
       pipeline.clear();
+      instances.forEach(instance -> instance.programs().doubt());
       control.cut(this, true);
       control.wiped(this);
       cables.forEach(Cable::takeDown);

@@ -31,11 +31,12 @@ final class SoakTest {
   private static final long DURATION_NS = 200_000_000;
   private static final Budget BUDGET = Budget.of(Duration.ofMinutes(1));
 
-  /** A service host that misses packets is out of step for good, which is a violation. */
-  private static final FaultSchedule DEAF =
+  /** A service host whose own link doubles packets runs them twice, which is a violation. */
+  private static final FaultSchedule ECHOING =
       FaultFile.parse(
           new TextFile(
-              "deaf", "faults: [{at: 50ms, loss: {link: h1-S1, probability: 50%}, for: 100ms}]"),
+              "echoing",
+              "faults: [{at: 50ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}]"),
           WAN_THREE);
 
   private static Scenario drawn(long seed) {
@@ -43,7 +44,7 @@ final class SoakTest {
   }
 
   private static Scenario failing(long seed) {
-    return new Scenario(WAN_THREE, Workload.DEFAULT, DEAF, seed, DURATION_NS);
+    return new Scenario(WAN_THREE, Workload.DEFAULT, ECHOING, seed, DURATION_NS);
   }
 
   private static SoakReport soak(LongFunction<Scenario> scenarios, String seeds, int jobs) {

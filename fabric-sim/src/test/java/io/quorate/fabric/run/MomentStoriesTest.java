@@ -27,6 +27,7 @@ class MomentStoriesTest {
   void aFaultBeginsWhenASlotIsDecidedAndEndsWhenTheNextLeaderLeads() {
     RunResult run =
         scenario("wan-three")
+            .at("0ms", "clock-rate: {on: S2, rate: 0.5}")
             .at("when slot 40 is decided + 1ms", "crash: S1", "until: S3 first leads + 3ms")
             .at("when crash S1 ends", "pause: S2", "for: 2ms")
             .isFine();
@@ -36,7 +37,7 @@ class MomentStoriesTest {
     long backNs = timeNs(run, "S3 first leads") + 3 * MS;
     assertThat(timeNs(run, "crash S1 ends")).isEqualTo(backNs).isGreaterThan(crashNs);
     assertThat(timeNs(run, "pause S2 begins")).isEqualTo(backNs);
-    assertThat(run.count(Figure.FAULTS)).isEqualTo(2);
+    assertThat(run.count(Figure.FAULTS)).isEqualTo(3);
   }
 
   @Test

@@ -77,12 +77,13 @@ class ReconfigurationStoriesTest {
   }
 
   @Test
-  void thoseOfASwitchThatComesLateAreGivenUpAndThatIsSaid() {
+  void thoseOfASwitchThatComesLateGetAllFromThePacketLogs() {
     Fabric narrow = TestFabrics.changed(PACKETS, "  leader: S1", "  leader: S1\n  window: 64");
     RunResult run = scenario(narrow).at("500ms", "reconfigure: {add: S4}").isFine();
 
     assertThat(run.count(Figure.CHANGES_ACTIVE)).isEqualTo(1);
-    assertThat(run.count(Figure.HOSTS_GIVEN_UP)).isEqualTo(1);
+    assertThat(run.count(Figure.HOSTS_GIVEN_UP)).isZero();
+    assertThat(run.count(Figure.SNAPSHOTS)).isPositive();
     assertThat(run.count(Figure.HOSTS_NOT_SERVED)).as("S5 still stands by").isEqualTo(1);
   }
 

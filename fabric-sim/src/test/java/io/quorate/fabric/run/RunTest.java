@@ -42,17 +42,18 @@ final class RunTest {
 
   @Test
   void aViolationEndsTheTimelineAndNamesTheHost() {
-    Scenario deaf =
-        scenario("{at: 50ms, loss: {link: h1-S1, probability: 50%}, for: 100ms}", DURATION_NS);
-    RunResult result = run(deaf);
+    Scenario echoing =
+        scenario(
+            "{at: 50ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}", DURATION_NS);
+    RunResult result = run(echoing);
 
     assertThat(result.violations()).isNotEmpty();
     assertThat(timeline.stream().map(TraceEvent::text).filter(t -> t.startsWith("VIOLATION ")))
         .hasSameSizeAs(result.violations())
         .first()
         .asString()
-        .startsWith("VIOLATION same packets in the same order: h1 received");
-    assertThat(Summary.text(deaf, result)).contains("healing        not reached");
+        .startsWith("VIOLATION hosts follow the log: h1 received");
+    assertThat(Summary.text(echoing, result)).contains("healing        not reached");
   }
 
   @Test

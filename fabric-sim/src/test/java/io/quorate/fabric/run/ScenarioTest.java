@@ -25,8 +25,9 @@ class ScenarioTest {
   }
 
   @Test
-  void patienceIsTwentyElectionsAndTenRetries() {
-    assertThat(with().patienceNs()).isEqualTo(20 * 120_000_000L + 10 * 160_000_000L);
+  void patienceIsTwentyElectionsTenRetriesAndASecondForTheHosts() {
+    assertThat(with().patienceNs())
+        .isEqualTo(20 * 120_000_000L + 10 * 160_000_000L + 1_000_000_000);
   }
 
   @Test

@@ -176,12 +176,12 @@ class WholeRunsTest {
 
   /** A cable to a service host is not the fabric's to guarantee; a written fault may cut it. */
   @Test
-  void aHostThatMissesAPacketIsFoundOut() {
+  void aHostThatGetsAPacketTwiceIsFoundOut() {
     RunResult run =
-        scenario("wan-three").at("100ms", "loss: {link: h5-S2, probability: 50%}").run();
+        scenario("wan-three").at("100ms", "duplication: {link: h5-S2, probability: 50%}").run();
 
     assertThat(run.outcome()).isEqualTo(RunResult.Outcome.VIOLATION);
-    assertThat(run.violations().getFirst().invariant()).isEqualTo("same packets in the same order");
+    assertThat(run.violations().getFirst().invariant()).isEqualTo("hosts follow the log");
     assertThat(run.violations().getFirst().what()).startsWith("h5 ");
   }
 

@@ -55,15 +55,13 @@ class SwitchNodeTest {
   }
 
   @Test
-  void aRequestThatIsTooLongIsToldToTheClientsStack() {
+  void aRequestThatIsTooLongForOneMessageReachesTheHostsWhole() {
     RunningFabric fabric = RunningFabric.shipped("wan-three");
 
     fabric.ask("c1", "x".repeat(1450));
     fabric.runMs(10);
 
-    HostNode c1 = Objects.requireNonNull(fabric.fabric.hosts().get("c1"));
-    assertThat(c1.count(HostCount.UNREACHABLE_IN)).isEqualTo(1);
-    assertThat(fabric.handed.get("h1")).isEmpty();
+    assertThat(fabric.handed.get("h1")).singleElement().asString().endsWith("x".repeat(1450));
   }
 
   // ---------------------------------------------------------------- leaders
