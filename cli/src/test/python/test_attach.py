@@ -50,6 +50,28 @@ while True:
     server.sendto(f"{name} {number} {replies[request]}".encode(), client)
 """
 
+# Answers with the number of requests so far, padded to the length that the request names.
+COUNTING_SERVER = """
+import itertools, socket
+server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+server.bind(("", 7000))
+print("listening", flush=True)
+for count in itertools.count(1):
+    request, client = server.recvfrom(65535)
+    server.sendto(str(count).ljust(int(request)).encode(), client)
+"""
+
+# Prints the source and length of each datagram that comes to port 9000.
+LISTENING_CLIENT = """
+import socket
+client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+client.bind(("", 9000))
+print("listening", flush=True)
+while True:
+    reply, source = client.recvfrom(65535)
+    print(source[0], len(reply), flush=True)
+"""
+
 BUSY_CLIENT = """
 import itertools, socket
 client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -199,6 +221,47 @@ class InAScript(Case):
             pass
         self.assertEqual(run.verdict.outcome, "violation")
         self.assertIn("service hosts answered", run.verdict.violations[0])
+
+    def count_on(self, host):
+        server = self.start([sys.executable, "-c", COUNTING_SERVER], self.net[host].popen)
+        self.read_until(server, "listening")
+        return server
+
+    def test_restarted_server(self):
+        first, _ = self.count_on("h2"), self.count_on("h3")
+        with quorate.attach(self.net, own_servers=True) as run:
+            counts = [run.ask("h1", "0", timeout=60) for _ in range(3)]
+            first.kill()
+            first.wait()
+            self.count_on("h2")
+            counts += [run.ask("h1", "0", timeout=60) for _ in range(3)]
+            await_that(lambda: "h2 is in step again" in command("live", "status").stdout)
+        self.assertEqual(counts, ["1", "2", "3", "4", "5", "6"])
+        self.assertEqual(run.verdict.outcome, "violation")
+        self.assertRegex(" ".join(run.verdict.violations), "^hosts: .*h2")
+        self.assertRegex(run.verdict.summary, r"hosts +2 received 6 packets, all the same")
+
+    def test_long_datagrams(self):
+        for host in ("h2", "h3"):
+            self.count_on(host)
+        listener = self.start([sys.executable, "-c", LISTENING_CLIENT], self.net["h1"].popen)
+        self.read_until(listener, "listening\n")
+        sizes = [1374, 1375, 1472, 3000, 60000]
+        with quorate.attach(self.net, own_servers=True) as run:
+            replies = [run.ask("h1", str(size).ljust(size), timeout=60) for size in sizes]
+            send = "import socket; socket.socket(2, 2).sendto(bytes(4000), ('10.0.0.1', 9000))"
+            self.net["h2"].popen([sys.executable, "-c", send]).communicate()
+            self.assertEqual(listener.stdout.readline(), "10.0.0.2 4000\n")
+        self.assertEqual(replies, [str(count).ljust(size) for count, size in enumerate(sizes, start=1)])
+        self.assertEqual(run.verdict.violations, [])
+        self.assertRegex(run.verdict.summary, r"operations +5 sent, 5 received")
+
+    def test_faults_of_hosts(self):
+        Path("hosts.yaml").write_text("faults: [{at: 0.5s, reboot: h2}, {at: 1s, for: 0.5s, crash: h3}]")
+        with quorate.attach(self.net, duration=2, faults="hosts.yaml", workload="kv:think=20ms") as run:
+            pass
+        self.assertTrue(run.verdict.ok, run.verdict)
+        self.assertRegex(run.verdict.summary, r"h2 is in step again.*\n.*h3 is in step again")
 
     def test_wrong_reply_to_a_write(self):
         for host in self.net.get("h2", "h3"):

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
@@ -108,6 +109,12 @@ final class AttachRunOptions {
       ScenarioOptions.warnOfLate(console, schedule, faults, lengthNs);
       return new AttachPlan(ownServers, parsed, lengthNs, schedule, reader, seed, check.budget());
     };
+  }
+
+  /** The request id that the built-in clients' protocol implies, if any. */
+  @Nullable RequestId requestId(boolean ownServers) {
+    Workload parsed = workload(ownServers);
+    return parsed == null ? null : RequestId.of(parsed.protocol());
   }
 
   private @Nullable Workload workload(boolean ownServers) {

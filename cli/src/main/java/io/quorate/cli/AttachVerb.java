@@ -142,6 +142,8 @@ final class AttachVerb implements Callable<Integer> {
   @Option(names = "--clean", description = "Remove what a killed attachment has left, and exit.")
   private boolean clean;
 
+  @Mixin private ServiceHostOptions serviceHosts = new ServiceHostOptions();
+
   @Mixin private AttachRunOptions run = new AttachRunOptions();
 
   AttachVerb(Console console) {
@@ -230,11 +232,13 @@ final class AttachVerb implements Callable<Integer> {
       AttachOptions options,
       Function<Fabric, FaultSchedule> faults,
       Function<FaultSchedule, AttachPlan> plan) {
-    LaunchOptions processes = new LaunchOptions(PortKind.FFM, run.seed(), true);
+    LaunchOptions processes =
+        new LaunchOptions(PortKind.FFM, run.seed(), true)
+            .withHosts(serviceHosts.read(ownServers).orRequestId(run.requestId(ownServers)));
     try (AttachSession session = new AttachSession(console, run.json())) {
       try (Attachment attachment = Attachment.begin(options, processes, faults, session)) {
         FaultSchedule wanted = faults.apply(attachment.fabric());
-        PlayableFaults playable = PlayableFaults.beside(attachment.attached());
+        PlayableFaults playable = PlayableFaults.beside(attachment.attached(), ownServers);
         AttachPlan planned =
             plan.apply(
                 run.drawsFaults()

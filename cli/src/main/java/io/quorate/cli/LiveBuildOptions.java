@@ -17,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
@@ -93,6 +95,8 @@ final class LiveBuildOptions {
           "Write every frame on every link into a new pcapng file, until the fabric is removed; requires emulated links. Default: none.")
   private @Nullable Path capture;
 
+  @Mixin private ServiceHostOptions hosts = new ServiceHostOptions();
+
   UpOptions options() {
     LinkMode mode =
         switch (links) {
@@ -135,8 +139,7 @@ final class LiveBuildOptions {
     return place;
   }
 
-  /** For {@code service} see {@link LaunchOptions}. */
-  LaunchOptions launch(String service) {
+  LaunchOptions launch() {
     PortKind kind =
         switch (rawPort.toLowerCase(Locale.ROOT)) {
           case "ffm" -> PortKind.FFM;
@@ -144,7 +147,8 @@ final class LiveBuildOptions {
           default -> throw wrong("--raw-port " + rawPort, "write ffm or pcap4j");
         };
     return new LaunchOptions(kind, seed, !silent, key, LogOptions.DEFAULT)
-        .withServers(server, service);
+        .withServers(server, "")
+        .withHosts(hosts.read(false));
   }
 
   private static BadFile wrong(String what, String remedy) {
@@ -157,7 +161,8 @@ final class LiveBuildOptions {
 
   /** Rejects build options for a fabric that is already up. */
   static void requireNone(Console console, ParseResult parsed) {
-    for (String option : ONLY_BUILT_WITH) {
+    for (String option :
+        Stream.concat(ONLY_BUILT_WITH.stream(), ServiceHostOptions.NAMES.stream()).toList()) {
       if (parsed.hasMatchedOption(option)) {
         throw BadFile.whole(
             option,
@@ -168,8 +173,7 @@ final class LiveBuildOptions {
   }
 
   LiveFabric up(
-      Fabric fabric, Path file, FaultSchedule faults, String service, LiveFabricHold hold) {
-    LaunchOptions launch = launch(service);
+      Fabric fabric, Path file, FaultSchedule faults, LaunchOptions launch, LiveFabricHold hold) {
     LiveFabrics.requireSupported(fabric, launch);
     LiveFabric live = hold.take(() -> LiveFabric.up(fabric, file, options()));
     try {

@@ -11,7 +11,9 @@ import io.quorate.ovs.run.LiveRun;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.LiveScenario;
 import io.quorate.ovs.run.PlayableFaults;
+import io.quorate.ovs.run.RandomFaults;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Path;
@@ -74,15 +76,25 @@ final class LiveRunVerb implements Callable<Integer> {
     return LiveVerb.told(console, () -> run(live(scenario)));
   }
 
+  private FaultSchedule faults(Scenario scenario) {
+    Fabric fabric = scenario.fabric();
+    if (!faultsName.equals(ScenarioOptions.RANDOM)) {
+      return PlayableFaults.LIVE.require(scenario.faults());
+    }
+    if (!fabric.hasPaxos()) {
+      return PlayableFaults.LIVE.among(scenario.faults(), console::complain);
+    }
+    Path place = UpOptions.defaults().runDirectory(fabric.name());
+    LinkMode links =
+        LiveFabric.isOne(place) ? LiveFabric.open(place).links() : building.options().links();
+    return RandomFaults.draw(fabric, links, scenario.seed(), scenario.durationNs());
+  }
+
   private LiveScenario live(Scenario scenario) {
-    FaultSchedule faults =
-        faultsName.equals(ScenarioOptions.RANDOM)
-            ? PlayableFaults.LIVE.among(scenario.faults(), console::complain)
-            : PlayableFaults.LIVE.require(scenario.faults());
     return new LiveScenario(
         scenario.fabric(),
         scenario.workload(),
-        faults,
+        faults(scenario),
         scenario.seed(),
         scenario.durationNs(),
         scenario.application());
@@ -106,10 +118,7 @@ final class LiveRunVerb implements Callable<Integer> {
       LiveFabrics.requireSame(live, asReloaded(scenario.fabric(), live.fabric()), fabricName);
     }
     if (scenario.fabric().hasPaxos()) {
-      LaunchOptions launch =
-          running
-              ? LaunchOptions.of(LiveFabric.open(place))
-              : building.launch(scenario.ownService());
+      LaunchOptions launch = running ? LaunchOptions.of(LiveFabric.open(place)) : building.launch();
       scenario.requireServer(launch.server());
     }
     Path wanted = out == null ? Path.of("runs", "live-" + scenario.fabric().name()) : out;
@@ -121,7 +130,7 @@ final class LiveRunVerb implements Callable<Integer> {
                   scenario.fabric(),
                   Path.of(fabricName),
                   scenario.faults(),
-                  scenario.ownService(),
+                  scenario.launch(building.launch()),
                   hold);
       try (LiveFabric.RunLock _ = live.take();
           LiveRunDirectory directory = hold.begin(() -> LiveRunDirectory.create(wanted))) {

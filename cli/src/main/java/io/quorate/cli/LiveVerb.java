@@ -43,6 +43,7 @@ final class LiveVerb implements Runnable {
     line.addSubcommand(new LiveRunVerb(console));
     line.addSubcommand(new LiveReloadVerb(console));
     line.addSubcommand(new Status(console));
+    line.addSubcommand(new LiveResyncVerb(console));
     line.addSubcommand(new LiveRebuildVerb(console));
     line.addSubcommand(new Down(console));
     return line;
@@ -52,7 +53,7 @@ final class LiveVerb implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "no command given; the commands are up, run, reload, status, rebuild, down");
+        "no command given; the commands are up, run, reload, status, resync, rebuild, down");
   }
 
   /** Turns failures into one-line errors; the remedy follows a semicolon in the message. */
@@ -104,7 +105,9 @@ final class LiveVerb implements Runnable {
         live =
             told(
                 console,
-                () -> building.up(fabric, Path.of(fabricName), FaultSchedule.NONE, "", hold));
+                () ->
+                    building.up(
+                        fabric, Path.of(fabricName), FaultSchedule.NONE, building.launch(), hold));
       }
       console.complain(LiveFabrics.describeDatapath(live));
       console
@@ -155,7 +158,7 @@ final class LiveVerb implements Runnable {
       name = "status",
       header = "Lists the running fabrics and the state of their switches.",
       description = {
-        "Prints one line for each switch of each live fabric, and for each host of a plain network."
+        "Prints one line for each switch of each live or attached fabric, for each service host that is or was out of step, and for each host of a plain network."
       },
       footer = {"  sudo ./quorate live status"})
   static final class Status implements Callable<Integer> {
@@ -168,7 +171,8 @@ final class LiveVerb implements Runnable {
     @Override
     public Integer call() {
       List<String> names = LiveFabrics.running();
-      if (names.isEmpty()) {
+      List<String> attached = told(console, LiveFabrics::describeAttached);
+      if (names.isEmpty() && attached.isEmpty()) {
         console.out().print("live: no fabric is running%n".formatted());
       }
       for (String name : names) {
@@ -179,6 +183,7 @@ final class LiveVerb implements Runnable {
               .forEach(line -> console.out().print(line + "\n"));
         }
       }
+      attached.forEach(line -> console.out().print(line + "\n"));
       return ExitCode.FINE;
     }
   }

@@ -9,6 +9,7 @@ import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.ovs.launch.ProcessCommands;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -149,7 +150,16 @@ public enum EndHosts {
         Registers.inMemory(Registers.Places.count(new Directory(position.fabric())));
     InstanceMachine machine =
         new InstanceMachine(
-            position, 1, 1, null, registers, output(socket), InstanceMachine.Recorder.NONE);
+            position,
+            ProgramRevision.LOGGED,
+            0,
+            1,
+            1,
+            null,
+            null,
+            registers,
+            output(socket),
+            InstanceMachine.Recorder.NONE);
     SwitchInstance member = machine.instance();
     Replica replica = Objects.requireNonNull(member.replica());
     Consumer<byte[]> step = frame -> machine.arrived(program(frame), new Frame(frame));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -82,7 +83,7 @@ final class LiveContenders implements AutoCloseable {
   private final Path disk;
   private final Path folder;
   private final Map<Setup, Entrant> today = new EnumMap<>(Setup.class);
-  private final Map<Setup, Entrant> released = new EnumMap<>(Setup.class);
+  private final Map<String, Entrant> released = new HashMap<>();
   private final Map<EndHosts, Entrant> onHosts = new EnumMap<>(EndHosts.class);
   private final List<Entrant> all = new ArrayList<>();
 
@@ -103,12 +104,13 @@ final class LiveContenders implements AutoCloseable {
         });
   }
 
-  Entrant released(Setup setup) {
+  Entrant released(Setup setup, String commit) {
     return released.computeIfAbsent(
-        setup,
-        _ -> {
-          Testbed testbed = Testbed.of(new ReleasedCommand(checkout), write(text(setup)), disk);
-          String title = title(setup) + ", " + ReleasedCommand.COMMIT;
+        title(setup) + ", " + commit,
+        title -> {
+          Testbed testbed =
+              Testbed.of(new ReleasedCommand(checkout, commit), write(text(setup)), disk);
+
           return enter(title, testbed, ClientCodec.of(testbed.live.fabric()));
         });
   }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Measures live fabrics beside those of the release, and Paxos behind the switches beside the same
+ * Measures live fabrics beside those of releases, and Paxos behind the switches beside the same
  * core on end hosts. Each ratio is of two readings from the same round.
  */
 public final class LiveTable {
@@ -24,7 +24,7 @@ public final class LiveTable {
   private static final Path FOLDER = Path.of(System.getProperty("bench.folder", "/var/tmp"));
   private static final int CLIENTS = 64;
   private static final List<Integer> CURVE = List.of(1, 4, 16, CLIENTS, 256);
-  private static final String RELEASE = ReleasedCommand.COMMIT;
+  private static final String RELEASE = ReleasedCommand.UNCACHED;
 
   /** By service, and then by the number of clients. */
   private static final Comparator<String> ROW_ORDER =
@@ -44,8 +44,10 @@ public final class LiveTable {
 
   private LiveTable(LiveContenders contenders) {
     this.contenders = contenders;
-    rows.put("volatile", () -> latency(Setup.VOLATILE, "volatile", "0.15"));
-    rows.put("packets", () -> latency(Setup.PACKETS, "packets for nine hosts", "0.3"));
+    rows.put("volatile", () -> latency(Setup.VOLATILE, "volatile", RELEASE, "0.15"));
+    rows.put(
+        "packets",
+        () -> latency(Setup.PACKETS, "packets for nine hosts", ReleasedCommand.UNLOGGED, "1.25"));
     rows.put("durable", this::durable);
     rows.put("rate", this::rate);
     rows.put("hosts", this::hosts);
@@ -109,10 +111,11 @@ public final class LiveTable {
         });
   }
 
-  private void latency(Setup setup, String title, String aim) {
+  private void latency(Setup setup, String title, String release, String aim) {
     ratios.add(
-        "%s, one client, p50 ÷ %s (aim ≤ %s)".formatted(title, RELEASE, aim),
-        read(contenders.today(setup), 1).p50Us() / read(contenders.released(setup), 1).p50Us());
+        "%s, one client, p50 ÷ %s (aim ≤ %s)".formatted(title, release, aim),
+        read(contenders.today(setup), 1).p50Us()
+            / read(contenders.released(setup, release), 1).p50Us());
   }
 
   private void durable() {
@@ -131,7 +134,7 @@ public final class LiveTable {
           "%s, %d clients, commits/s ÷ %s (aim ≥ 3)"
               .formatted(setup == Setup.DURABLE ? "durable" : "volatile", CLIENTS, RELEASE),
           read(contenders.today(setup), CLIENTS).perSecond()
-              / read(contenders.released(setup), CLIENTS).perSecond());
+              / read(contenders.released(setup, RELEASE), CLIENTS).perSecond());
     }
   }
 

@@ -19,13 +19,19 @@ import javax.tools.ToolProvider;
 /** The {@code quorate} command of a release, compiled from the Git history with today's jars. */
 final class ReleasedCommand {
 
-  static final String COMMIT = "e45452b7";
+  /** The release before the XDP cache. */
+  static final String UNCACHED = "e45452b7";
+
+  /** The release that handed packets to service hosts without a log or a vote. */
+  static final String UNLOGGED = "32a25b8c";
+
+  private static final String GENERATED = "io/quorate/store/proto";
 
   private final String classPath;
 
   /** Compiles it, unless an earlier run has. */
-  ReleasedCommand(Path checkout) {
-    Path folder = checkout.toAbsolutePath().resolve("benchmarks/target/" + COMMIT);
+  ReleasedCommand(Path checkout, String commit) {
+    Path folder = checkout.toAbsolutePath().resolve("benchmarks/target/" + commit);
     String libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .filter(ReleasedCommand::isLibrary)
@@ -35,7 +41,7 @@ final class ReleasedCommand {
     try {
       if (Files.notExists(classes)) {
         Files.createDirectories(folder);
-        Command.run("git -C %s archive -o %s/sources.tar %s".formatted(checkout, folder, COMMIT));
+        Command.run("git -C %s archive -o %s/sources.tar %s".formatted(checkout, folder, commit));
         Command.run("tar -C %s -xf %s/sources.tar".formatted(folder, folder));
         Files.move(compile(folder, libraries), classes);
       }
@@ -53,6 +59,7 @@ final class ReleasedCommand {
     String[] arguments = {
       "-proc:none",
       "-nowarn",
+      "-Xprefer:source",
       "-d",
       out.toString(),
       "-cp",
@@ -62,18 +69,21 @@ final class ReleasedCommand {
       folder.resolve("cli/src/main/java/io/quorate/cli/Main.java").toString()
     };
     if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments) != 0) {
-      throw new IllegalStateException(COMMIT + " does not compile");
+      throw new IllegalStateException(folder.getFileName() + " does not compile");
     }
     return out;
   }
 
-  /** True for a jar that has none of today's classes. */
+  /**
+   * True for a jar that has none of today's classes, and for the store: a release needs its
+   * generated classes to compile, but a live fabric runs none of them.
+   */
   private static boolean isLibrary(String entry) {
     if (!entry.endsWith(".jar")) {
-      return false;
+      return Files.exists(Path.of(entry, GENERATED));
     }
     try (FileSystem jar = FileSystems.newFileSystem(Path.of(entry))) {
-      return Files.notExists(jar.getPath("io/quorate"));
+      return Files.notExists(jar.getPath("io/quorate")) || Files.exists(jar.getPath(GENERATED));
     } catch (IOException _) {
       return false;
     }

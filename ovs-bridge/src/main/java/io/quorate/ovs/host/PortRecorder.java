@@ -4,6 +4,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.traffic.Datagram;
@@ -12,20 +13,16 @@ import io.quorate.ovs.port.PortState;
 import io.quorate.ovs.port.UdpTap;
 import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.NetworkInterface;
-import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Records the service's datagrams at the switch ports of hosts, on a thread of its own. A record
+ * Records the service's datagrams at the switch ports of clients, on a thread of its own. A record
  * never has a gap: when a frame may have been missed, recording ends.
  */
 public final class PortRecorder implements AutoCloseable {
@@ -37,7 +34,7 @@ public final class PortRecorder implements AutoCloseable {
   private final UdpTap tap;
   private final PcapngWriter capture;
   private final int capturePort;
-  private final Map<Integer, DatagramLog> hostLogs = new HashMap<>();
+  private final Reassembly fragments = new Reassembly();
   private final List<Datagram> datagrams = new ArrayList<>();
   private final Thread thread;
   private final long begunNs = System.nanoTime();
@@ -52,11 +49,8 @@ public final class PortRecorder implements AutoCloseable {
    * Starts recording.
    *
    * @param captureFile gets the clients' datagrams as pcapng
-   * @param logHosts whether to write the service hosts' logs, which the built-in servers do
-   *     themselves
    */
-  public PortRecorder(AttachedFabric attached, Path captureFile, boolean logHosts)
-      throws IOException {
+  public PortRecorder(AttachedFabric attached, Path captureFile) throws IOException {
     service = attached.fabric().service();
     List<UdpTap.Rule> rules = new ArrayList<>();
     for (Host host : attached.fabric().hosts()) {
@@ -64,10 +58,6 @@ public final class PortRecorder implements AutoCloseable {
       if (host.role() == Host.Role.CLIENT) {
         rules.add(new UdpTap.Rule(port, false, service.ipv4()));
         rules.add(new UdpTap.Rule(port, true, host.ipv4()));
-      } else if (logHosts) {
-        rules.add(new UdpTap.Rule(port, true, host.ipv4()));
-        Path hosts = Files.createDirectories(RunFile.HOSTS.in(attached.runDirectory()));
-        hostLogs.put(host.ipv4(), new DatagramLog(hosts.resolve(host.name() + ".packets")));
       }
     }
     tap =
@@ -86,14 +76,22 @@ public final class PortRecorder implements AutoCloseable {
         lost = true;
         end("packets arrived faster than they could be recorded");
       } else {
-        frames.forEach(this::record);
+        frames.forEach(this::arrived);
       }
       more = !last || (!frames.isEmpty() && cut.isEmpty());
     }
   }
 
-  private void record(byte[] frame) {
+  private void arrived(byte[] frame) {
     int ip = Ipv4.at(frame);
+    byte[] whole =
+        ip >= 0 && Ipv4.isFragment(frame, ip) ? fragments.add(frame, ip, System.nanoTime()) : frame;
+    if (whole != null) {
+      record(whole, ip);
+    }
+  }
+
+  private void record(byte[] frame, int ip) {
     int udp = ip < 0 ? -1 : Udp.at(frame, ip);
     if (udp < 0 || !Udp.isIntact(frame, ip, udp)) {
       return; // Neither the switches nor the hosts accept it.
@@ -103,12 +101,7 @@ public final class PortRecorder implements AutoCloseable {
     int sourcePort = Udp.sourcePort(frame, udp);
     int destinationPort = Udp.destinationPort(frame, udp);
     byte[] payload = Udp.payload(frame, udp);
-    DatagramLog log = hostLogs.get(destination);
-    if (log != null) {
-      if (destinationPort == service.udpPort()) {
-        log.received(source, sourcePort, payload);
-      }
-    } else if (destination == service.ipv4() && destinationPort == service.udpPort()) {
+    if (destination == service.ipv4() && destinationPort == service.udpPort()) {
       add(true, Ipv4Address.format(source) + ":" + sourcePort, payload, frame);
     } else if (source == service.ipv4() && sourcePort == service.udpPort()) {
       add(false, Ipv4Address.format(destination) + ":" + destinationPort, payload, frame);
@@ -159,24 +152,21 @@ public final class PortRecorder implements AutoCloseable {
    * What was recorded of the clients.
    *
    * @param cut why later datagrams are missing; empty if none are
-   * @param lost true if the service hosts' logs end early too
    */
-  public record Recorded(List<Datagram> datagrams, String cut, boolean lost) {}
+  public record Recorded(List<Datagram> datagrams, String cut) {}
 
   /** Records what is still queued, and stops. */
   public Recorded stop() {
     stopping = true;
     Wait.until("the recorder did not stop", () -> !thread.isAlive());
-    return new Recorded(datagrams, cut, lost);
+    return new Recorded(datagrams, cut);
   }
 
   @Override
   public void close() throws IOException {
     var _ = stop();
     tap.close();
-    for (DatagramLog each : hostLogs.values()) {
-      each.close();
-    }
+
     capture.close();
   }
 }

@@ -1,10 +1,11 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.report.Line;
+import io.quorate.ovs.server.PortSockets;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
@@ -27,10 +28,12 @@ import java.util.function.Function;
 public final class Attachment implements AutoCloseable {
 
   private final AttachedFabric attached;
+  private final LaunchOptions options;
   private final FabricProcesses processes;
 
   private Attachment(AttachedFabric attached, LaunchOptions options, FaultSchedule faults) {
     this.attached = attached;
+    this.options = options;
     this.processes = FabricProcesses.separate(attached, options, faults);
   }
 
@@ -50,37 +53,43 @@ public final class Attachment implements AutoCloseable {
     return new Attachment(attached, processes, faults.apply(attached.fabric()));
   }
 
-  /** Starts the replicas and, if asked, key-value servers; waits for a leader and all flows. */
-  public void start(boolean servers) {
-    if (servers) {
-      serve();
+  /**
+   * Starts the servers, unless they are the user's, and the replicas; waits for a leader and all
+   * flows.
+   */
+  public void start() {
+    if (!options.hosts().ownServers()) {
+      requireFreePorts();
     }
+    processes.startServers();
     processes.startNewSwitches();
     Wait.until("no leader has been elected", this::isLed);
     transferLeadershipTo(attached.fabric().group().leader());
     Wait.until("no leader has been elected after the hand-over", this::isLed);
+    options.write(attached.runDirectory());
   }
 
-  /** Servers come first, because what is delivered before they listen is lost. */
-  private void serve() {
+  private void requireFreePorts() {
     List<String> taken = serviceHosts(true);
     if (!taken.isEmpty()) {
       throw new TopologyException(
           "%s has a server on UDP port %d already; add --own-servers, or stop it"
               .formatted(taken.getFirst(), fabric().service().udpPort()));
     }
-    processes.serve();
-    Wait.until("a server failed to start", () -> isRunning() && serviceHosts(false).isEmpty());
   }
 
   /** The service hosts on which a server listens, or those on which none does. */
   public List<String> serviceHosts(boolean listening) {
-    int port = fabric().service().udpPort();
-    return fabric().hosts().stream()
-        .filter(fabric()::serves)
-        .map(Host::name)
-        .filter(each -> Servers.listens(attached.hostNamespace(each), port) == listening)
+    return ServicePort.of(fabric()).stream()
+        .filter(each -> isBound(each) == listening)
+        .map(each -> each.host().name())
         .toList();
+  }
+
+  private boolean isBound(ServicePort port) {
+    try (PortSockets sockets = PortSockets.open(attached, port)) {
+      return sockets.isBound();
+    }
   }
 
   /** The member that started first may have won the election. */

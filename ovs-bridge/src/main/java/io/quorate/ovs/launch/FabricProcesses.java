@@ -5,7 +5,9 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.ovs.process.ControlSocket;
+import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
@@ -40,9 +42,6 @@ public final class FabricProcesses {
 
   private static final String SWITCH = Deployment.SWITCH_PROCESS_PREFIX;
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
-
-  /** A user's server runs under a JVM on each host, and all start at once, at normal priority. */
-  private static final Duration SERVERS_TIMEOUT = Duration.ofMinutes(2);
 
   private static final long RECORDED_BYTES_MAX = 64 << 20;
 
@@ -97,35 +96,19 @@ public final class FabricProcesses {
 
   /** Starts all processes and waits until servers listen and every group has a leader. */
   public void start() {
-    start(options);
-  }
-
-  private void start(LaunchOptions launch) {
     ControllerProcess controller = new ControllerProcess(live);
     controller.start();
     controller.awaitSynced();
+    startServers();
     startNewSwitches();
-    Servers servers = new Servers(live, launch.server(), launch.service());
-    servers.start();
-    Wait.until(SERVERS_TIMEOUT, "a server is not listening", servers::areReady);
     Wait.until("no leader has been elected", this::isLed);
-    launch.write(live.runDirectory());
+    options.write(live.runDirectory());
   }
 
   /** Writes the initial logs, then starts the switch processes. */
   void startNewSwitches() {
-    createHostsDirectory();
     Privileges.withTheirFiles(live, () -> NewLogs.write(live, options.log()));
     startAllSwitches();
-  }
-
-  private void createHostsDirectory() {
-    try {
-      Files.createDirectories(RunFile.HOSTS.in(live.runDirectory()));
-    } catch (IOException e) {
-      throw new TopologyException(
-          "cannot write into " + live.runDirectory() + ": " + e.getMessage(), e);
-    }
   }
 
   private void startAllSwitches() {
@@ -187,31 +170,35 @@ public final class FabricProcesses {
 
   /**
    * Kills all processes, deletes their state and starts them again on the same bridges and links.
-   *
-   * @param service what the built-in servers run from now on, see {@link LaunchOptions}
    */
-  public void startAnew(String service) {
-    LaunchOptions launch = LaunchOptions.of(live);
+  public void startAnew() {
     Path directory = live.runDirectory();
     try {
       Files.deleteIfExists(RunFile.LAUNCH_OPTIONS.in(directory));
       live.processes().stream()
-          .filter(each -> each.name().startsWith(SWITCH) || each.name().startsWith(Servers.SERVER))
+          .filter(each -> each.name().startsWith(SWITCH) || each.name().equals(Servers.PROCESS))
           .forEach(RunningProcess::killWithChildren);
       Files.deleteIfExists(RunFile.PARTICIPANTS.in(directory));
       for (RunFile kept :
-          List.of(RunFile.SWITCHES, RunFile.PROCESS_FAULTS, RunFile.INPUTS, RunFile.HOSTS)) {
-        FileTrees.deleteExcept(kept.in(directory), List.of(kept.in(directory)));
+          List.of(
+              RunFile.SWITCHES,
+              RunFile.PROCESS_FAULTS,
+              RunFile.INPUTS,
+              RunFile.HOSTS,
+              RunFile.SERVERS)) {
+        if (Files.exists(kept.in(directory))) {
+          FileTrees.deleteExcept(kept.in(directory), List.of(kept.in(directory)));
+        }
       }
     } catch (IOException e) {
       throw new TopologyException("cannot empty " + directory + ": " + e.getMessage(), e);
     }
-    start(options.withServers(launch.server(), service));
+    start();
   }
 
-  void serve() {
-    createHostsDirectory();
-    new Servers(live, null, "").start();
+  /** Servers come before switches, which would take a missing one for a failed one. */
+  void startServers() {
+    Servers.start(live, options);
   }
 
   public void startSwitch(String switchName) {
@@ -315,12 +302,31 @@ public final class FabricProcesses {
     return statuses;
   }
 
-  /** One line for each switch, with the role and progress of its members. */
+  /** What the switches whose processes answer have noted about a service's hosts. */
+  public HostNotes notes(int serviceIndex) {
+    return answering().keySet().stream()
+        .map(each -> send(each, new SwitchRequest.Notes(serviceIndex), HostNotes.class))
+        .reduce(HostNotes.NONE, HostNotes::plus);
+  }
+
+  /** The hosts of a service, as far as their switches answer. */
+  public static List<HostStatus> hosts(Collection<ProcessStatus> statuses, int serviceIndex) {
+    return statuses.stream().flatMap(each -> each.instance(serviceIndex).hosts().stream()).toList();
+  }
+
+  /** One line for each switch, then for each host that is or was out of step, and for losses. */
   public List<String> describe() {
     Map<String, ProcessStatus> statuses = answering();
-    return live.fabric().switches().stream()
-        .map(each -> each.name() + ": " + describe(statuses.get(each.name())))
-        .toList();
+    List<String> lines = new ArrayList<>();
+    live.fabric()
+        .switches()
+        .forEach(each -> lines.add(each.name() + ": " + describe(statuses.get(each.name()))));
+    for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
+      HostNotes notes = notes(serviceIndex);
+      lines.addAll(notes.describe(hosts(statuses.values(), serviceIndex)));
+      notes.describeLosses().forEach(each -> lines.add("dropped: " + each));
+    }
+    return lines;
   }
 
   private static String describe(@Nullable ProcessStatus status) {

@@ -1,6 +1,7 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
@@ -8,11 +9,13 @@ import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogOptions;
+import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.MappedRegisters;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.TopologyException;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.store.StoreRecord.Checkpoint;
 import java.io.IOException;
@@ -33,6 +36,9 @@ public final class LiveRebuild {
   private final Path runDirectory;
   private final Fabric fabric;
   private final List<GroupSurvivors> groups = new ArrayList<>();
+
+  /** The service hosts whose state does not fit the groups that were prepared. */
+  private final List<Host> diverged = new ArrayList<>();
 
   public LiveRebuild(Path runDirectory, Fabric fabric) {
     this.runDirectory = runDirectory;
@@ -90,10 +96,19 @@ public final class LiveRebuild {
       if (last.isNeeded()) {
         Fabric[] next = new Fabric[1];
         Privileges.withTheirFiles(live, () -> next[0] = last.prepare(launch.log()));
+        last.diverged.forEach(last::restart);
         now = live.describeAs(next[0]);
       }
       FabricProcesses.sharing(now, launch, FaultSchedule.NONE).startSwitchesAgain();
       return now;
+    }
+  }
+
+  /** A switch that has lost its registers would take the host's server for an empty one. */
+  private void restart(Host host) {
+    String failure = new ServerRequest.Restart(host.name()).send(runDirectory);
+    if (!failure.isEmpty()) {
+      throw new TopologyException(host.name() + " cannot be restarted: " + failure);
     }
   }
 
@@ -186,16 +201,22 @@ public final class LiveRebuild {
             new LogIdentity(serviceFabric.name(), serviceFabric.group().id(), node),
             options);
       }
-      Path file = new SwitchFiles(runDirectory, each.name(), next).registers(serviceIndex);
-      Registers registers = MappedRegisters.open(file, count);
+      SwitchFiles later = new SwitchFiles(runDirectory, each.name(), next);
+      Registers registers = MappedRegisters.open(later.registers(serviceIndex), count);
+      boolean isForeign = Registers.areOfAnotherCluster(registers, group.clusterId());
+      boolean hadMore = !isForeign && former.copyPackets(serviceIndex, later, first.nextSlot());
       Registers.forgetReplies(registers); // The hosts that are left may have sent fewer.
       // Hosts that are ahead of the new group hold writes that it lacks, and would skip its own.
       if (group.hasHostsAt(each.name())
           && (!hasRegisters
               || !group.hasSurvived(each.name())
-              || Registers.areOfAnotherCluster(registers, group.clusterId())
+              || isForeign
+              || hadMore
               || Registers.haveHostsReached(registers, first.nextSlot()))) {
         Registers.giveHostsUp(registers);
+        serviceFabric.hosts().stream()
+            .filter(host -> serviceFabric.serves(host) && host.attachedTo().equals(each.name()))
+            .forEach(diverged::add);
       }
       Registers.joinCluster(registers, first.group().clusterId());
     }

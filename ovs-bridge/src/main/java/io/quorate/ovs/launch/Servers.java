@@ -1,130 +1,70 @@
 package io.quorate.ovs.launch;
 
-import io.quorate.fabric.Host;
-import io.quorate.fabric.Service;
-import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.base.json.JsonText;
+import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunUser;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Starts the servers of service hosts: built-in ones in one process, a user's in one each. */
+/** Starts the process that looks after the service hosts' servers. */
 final class Servers {
 
-  static final String SERVER = "server-";
+  /** The name of that process. */
+  static final String PROCESS = "servers";
 
-  /** Tables of the sockets in a network namespace; the local address is second. */
-  private static final List<String> SOCKET_TABLES = List.of("udp", "udp6");
+  /** The process itself gives up on a server sooner. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private final Deployment live;
-  private final @Nullable String command;
-  private final String service;
+  private Servers() {}
 
-  private record Place(Host host, int port) {}
-
-  /** For {@code command} and {@code service} see {@link LaunchOptions}. */
-  Servers(Deployment live, @Nullable String command, String service) {
-    this.service = service;
-    this.live = live;
-    this.command = command;
-  }
-
-  void start() {
-    List<Place> places = places();
-    if (command == null) {
-      startOurs(places);
-    } else {
-      places.forEach(each -> startTheirs(each.host(), command));
-    }
-  }
-
-  private List<Place> places() {
-    return live.fabric().perService().stream()
-        .filter(serviceFabric -> serviceFabric.service().delivery() == Service.Delivery.PACKETS)
-        .flatMap(
-            serviceFabric ->
-                serviceFabric.hosts().stream()
-                    .filter(serviceFabric::serves)
-                    .map(host -> new Place(host, serviceFabric.service().udpPort())))
-        .toList();
-  }
-
-  private void startOurs(List<Place> places) {
-    if (places.isEmpty()) {
+  /** Returns when all servers that it starts listen; does nothing without service hosts. */
+  static void start(Deployment live, LaunchOptions options) {
+    int hosts = ServicePort.of(live.fabric()).size();
+    if (hosts == 0) {
       return;
     }
-    List<String> words = ProcessCommands.daemon(128 * places.size(), LiveMain.SERVERS, service);
-    for (Place each : places) {
-      Stream.of(live.hostNamespace(each.host().name()), each.port(), log(each.host()))
-          .forEach(word -> words.add(word.toString()));
-    }
-    Process process = live.startBesideSwitches(name(places.getFirst().host()), words);
-    places.forEach(each -> live.adopt(name(each.host()), process.toHandle()));
-  }
-
-  private void startTheirs(Host host, String shellCommand) {
-    live.startOn(
-        host.name(),
-        name(host),
-        ProcessCommands.daemon(
-            128, LiveMain.WATCHED, live.runDirectory(), host.name(), shellCommand, log(host)));
-  }
-
-  private Path log(Host host) {
-    return RunFile.HOSTS.in(live.runDirectory()).resolve(host.name() + ".packets");
-  }
-
-  private static String name(Host host) {
-    return SERVER + host.name();
-  }
-
-  boolean areReady() {
-    return places().stream().allMatch(this::isReady);
-  }
-
-  private boolean isReady(Place place) {
-    if (live.processes().stream().noneMatch(each -> each.name().equals(name(place.host())))) {
-      throw new TopologyException(
-          "the server on %s has ended: %s"
-              .formatted(place.host().name(), exitMessage(place.host())));
-    }
-    return listens(live.hostNamespace(place.host().name()), place.port());
-  }
-
-  /** True if a UDP socket is bound to the port, according to proc_pid_net(5). */
-  static boolean listens(Path namespace, int port) {
-    String address = String.format(Locale.ROOT, ":%04X ", port);
-    return NetworkNamespace.callIn(
-        namespace,
-        () ->
-            SOCKET_TABLES.stream()
-                .map(each -> Path.of("/proc/thread-self/net", each))
-                .anyMatch(table -> holds(table, address)));
-  }
-
-  private static boolean holds(Path table, String address) {
+    Path directory = live.runDirectory();
+    Path socket = ServerRequest.socket(directory);
     try {
-      return Files.readAllLines(table).stream().anyMatch(line -> line.contains(address));
-    } catch (IOException none) {
-      return false; // There is no IPv6.
+      Files.createDirectories(RunFile.HOSTS.in(directory));
+      Path own = Files.createDirectories(RunFile.SERVERS.in(directory));
+      Files.setPosixFilePermissions(own, PosixFilePermissions.fromString("rwxr-xr-x"));
+    } catch (IOException e) {
+      throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
+    }
+    Process process =
+        live.startBesideSwitches(
+            PROCESS,
+            ProcessCommands.daemon(
+                128 * hosts, LiveMain.SERVERS, directory, JsonText.write(options)));
+    Wait.until(
+        TIMEOUT, "a server is not listening", () -> Files.exists(socket) || !process.isAlive());
+    if (!Files.exists(socket)) {
+      throw new TopologyException(lastWords(directory));
+    }
+    if (!live.isShared()) {
+      RunUser.of(directory).ownSockets(List.of(socket));
     }
   }
 
-  /** The server's last output, which precedes the line with its exit code. */
-  private String exitMessage(Host host) {
-    Path log = RunFile.LOGS.in(live.runDirectory()).resolve(name(host) + ".log");
+  private static String lastWords(Path directory) {
+    Path log = RunFile.LOGS.in(directory).resolve(PROCESS + ".log");
     try {
-      List<String> lines = Files.readAllLines(log);
-      return lines.size() < 2 ? "it printed nothing" : lines.get(lines.size() - 2).strip();
+      return Files.readAllLines(log).stream()
+          .filter(each -> !each.startsWith("\t"))
+          .reduce("the process of the servers has ended", (_, last) -> last);
     } catch (IOException unreadable) {
-      return log + " tells why";
+      return "the process of the servers has ended; " + log + " tells why";
     }
   }
 }

@@ -13,6 +13,7 @@ final class SocketFilter {
   static final int LOAD_SHORT = 0x28;
   static final int LOAD_BYTE = 0x30;
   private static final int JUMP_IF_EQUAL = 0x15;
+  private static final int JUMP_IF_SET = 0x45;
   private static final int RETURN = 0x06;
   private static final int SO_ATTACH_FILTER = 26;
   private static final int INSTRUCTION_BYTES = 8;
@@ -28,6 +29,11 @@ final class SocketFilter {
   /** Compares what was loaded last, and skips so many instructions in either case. */
   SocketFilter compare(int value, int skipIfEqual, int skipOtherwise) {
     return add(new Instruction(JUMP_IF_EQUAL, skipIfEqual, skipOtherwise, value));
+  }
+
+  /** The same for whether any of these bits is set. */
+  SocketFilter testBits(int bits, int skipIfSet, int skipOtherwise) {
+    return add(new Instruction(JUMP_IF_SET, skipIfSet, skipOtherwise, bits));
   }
 
   SocketFilter accept() {

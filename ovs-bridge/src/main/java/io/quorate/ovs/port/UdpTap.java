@@ -13,6 +13,8 @@ import java.util.List;
 public final class UdpTap implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 20;
   private static final int FRAME_BYTES_MAX = 65_550;
+  private static final int FRAGMENT_AT = 20;
+  private static final int FRAGMENT_OFFSET = 0x1fff;
   private static final int PROTOCOL_AT = 23;
   private static final int DESTINATION_AT = 30;
 
@@ -58,6 +60,8 @@ public final class UdpTap implements AutoCloseable {
         .compare(Ethernet.TYPE_IPV4, 1, 0)
         .reject();
     filter.load(SocketFilter.LOAD_BYTE, PROTOCOL_AT).compare(Ipv4.PROTOCOL_UDP, 1, 0).reject();
+    // Later fragments have no ports, and skip their check.
+    filter.load(SocketFilter.LOAD_SHORT, FRAGMENT_AT).testBits(FRAGMENT_OFFSET, 6, 0);
     filter.load(LOAD_HEADER_LENGTH, Ethernet.HEADER_BYTES);
     filter.load(LOAD_SHORT_BEHIND_HEADER, Ethernet.HEADER_BYTES).compare(udpPort, 3, 0);
     filter

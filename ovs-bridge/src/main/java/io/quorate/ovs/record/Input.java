@@ -2,10 +2,7 @@ package io.quorate.ovs.record;
 
 import io.quorate.paxos.Event;
 
-/**
- * A recorded input of a service instance, or a marker. Times are monotonic nanoseconds; the
- * replayed machine does not depend on them.
- */
+/** A recorded input of a service instance, or a marker. Times are monotonic nanoseconds. */
 public sealed interface Input {
 
   long timeNs();
@@ -54,11 +51,15 @@ public sealed interface Input {
   /** The pending sync completed. */
   record Synced(long timeNs) implements Input {}
 
-  /** Ordered packets were handed to the service hosts as far as they could be sent. */
+  /** Ordered packets were handed to the service hosts as far as possible; until format 4. */
   record Pumped(long timeNs) implements Input {}
 
-  /** Packets that were on their way to the service hosts may have been lost: hosts are given up. */
+  /** Packets that were on their way to the service hosts may have been lost; until format 4. */
   record Doubted(long timeNs) implements Input {}
+
+  /** The host side, which is not replayed, has sent a frame with a reply; for timelines only. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Relayed(long timeNs, byte[] frame) implements Input {}
 
   /** The replica was stopped: what waited for the disk is lost ({@code Journal.crash}). */
   record Stopped(long timeNs) implements Input {}

@@ -115,6 +115,7 @@ final class InputDecoder {
     return switch (kind) {
       case InputEncoder.ARRIVED ->
           new Input.Arrived(timeNs, small(), bytes(InputEncoder.FRAME_BYTES_MAX));
+      case InputEncoder.RELAYED -> new Input.Relayed(timeNs, bytes(InputEncoder.FRAME_BYTES_MAX));
       case InputEncoder.SYNC_STARTED -> new Input.SyncStarted(timeNs);
       case InputEncoder.SYNCED -> new Input.Synced(timeNs);
       case InputEncoder.PUMPED -> new Input.Pumped(timeNs);

@@ -15,7 +15,7 @@ import java.util.Arrays;
  *   file     a block with the header, then blocks of records
  *   block    4 bytes  length of what follows the checksum, 1 to 256 KiB, big-endian
  *            4 bytes  CRC32C (RFC 3720, B.4) of those 4 bytes and of what follows
- *   header   "QINP", format 3, fabric, switch (texts), node, place (varints)
+ *   header   "QINP", format, fabric, switch (texts), node, place (varints)
  *   record   kind (1 byte), time (the first of a block as it is, others as the difference to the
  *            one before, as a signed varint), fields
  *   varint   7 bits a byte, lowest first, the top bit set in all but the last; at most 10 bytes;
@@ -29,13 +29,16 @@ import java.util.Arrays;
 final class InputEncoder {
 
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
-  static final int FORMAT = 4;
+  static final int FORMAT = 5;
 
   /** Has no {@code SYNC_STARTED}: each step started the sync that it needed. */
   static final int OLDEST_FORMAT = 2;
 
   /** Earlier formats were recorded with {@code ProgramRevision.FULL}. */
   static final int FIRST_LEAN_FORMAT = 4;
+
+  /** From this one on, {@code ProgramRevision.LOGGED}. */
+  static final int FIRST_LOGGED_FORMAT = 5;
 
   static final int BLOCK_HEADER_BYTES = 8;
   static final int BLOCK_BYTES = 1 << 16;
@@ -68,6 +71,7 @@ final class InputEncoder {
   static final int ENDED = 18;
   static final int DOUBTED = 19;
   static final int SYNC_STARTED = 20;
+  static final int RELAYED = 21;
 
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -124,6 +128,10 @@ final class InputEncoder {
         begin(ARRIVED, arrived.timeNs());
         varint(arrived.program());
         bytes(arrived.frame());
+      }
+      case Input.Relayed(long timeNs, byte[] frame) -> {
+        begin(RELAYED, timeNs);
+        bytes(frame);
       }
       case Input.Stepped(long timeNs, Event event) -> add(timeNs, event);
       case Input.SyncStarted(long timeNs) -> begin(SYNC_STARTED, timeNs);

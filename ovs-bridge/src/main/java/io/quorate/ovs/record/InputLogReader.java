@@ -116,6 +116,9 @@ public final class InputLogReader implements AutoCloseable {
 
   /** The revision of the programs that made the recording. */
   public ProgramRevision revision() {
+    if (parser.format() >= InputEncoder.FIRST_LOGGED_FORMAT) {
+      return ProgramRevision.LOGGED;
+    }
     return parser.format() >= InputEncoder.FIRST_LEAN_FORMAT
         ? ProgramRevision.LEAN
         : ProgramRevision.FULL;

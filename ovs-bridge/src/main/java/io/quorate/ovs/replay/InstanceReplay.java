@@ -97,6 +97,9 @@ final class InstanceReplay implements AutoCloseable {
   }
 
   private void execute(Input input) {
+    if (machine != null) {
+      machine.advanceTo(input.timeNs());
+    }
     switch (input) {
       case Input.Started started -> start(started);
       case Input.Digest digest -> compare(digest);
@@ -108,6 +111,7 @@ final class InstanceReplay implements AutoCloseable {
       }
       case Input.Refused refused -> throw new AssertionError("the reader keeps them: " + refused);
       case Input.Arrived arrived -> arrive(arrived);
+      case Input.Relayed relayed -> trace.emitted(relayed.frame());
       case Input.Stepped stepped -> running().instance().step(stepped.event());
       case Input.SyncStarted _ -> running().startSync();
       case Input.Synced synced -> disk.synced();
@@ -146,9 +150,11 @@ final class InstanceReplay implements AutoCloseable {
         new InstanceMachine(
             position,
             reader.revision(),
+            started.timeNs(),
             started.seed(),
             started.incarnation(),
             position.isDurable() ? disk : null,
+            null,
             MappedRegisters.copyOf(started.registers()),
             new ReplayOutput(),
             InstanceMachine.Recorder.NONE);

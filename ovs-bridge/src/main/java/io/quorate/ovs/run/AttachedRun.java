@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AttachedRun {
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(20);
+
+  /** The user may have stopped a server, and is waiting for the verdict. */
+  private static final Duration HOSTS_TIMEOUT = Duration.ofSeconds(3);
+
   private static final Duration OBSTRUCTED_TIMEOUT = Duration.ofSeconds(1);
   private static final long MS = 1_000_000;
 
@@ -113,8 +117,7 @@ public final class AttachedRun {
       Attachment attachment, AttachPlan plan, Observer observer, Path draft) {
     try {
       Path capture = Files.createDirectory(draft.resolve("clients")).resolve("traffic.pcapng");
-      try (PortRecorder ports =
-              new PortRecorder(attachment.attached(), capture, plan.ownServers());
+      try (PortRecorder ports = new PortRecorder(attachment.attached(), capture);
           AttachedLinkFaults links =
               new AttachedLinkFaults(attachment.attached(), plan.faults(), plan.seed())) {
         start(attachment, plan);
@@ -152,7 +155,7 @@ public final class AttachedRun {
                   attachment.fabric().service().udpPort(),
                   String.join(", ", attachment.serviceHosts(false))));
     }
-    attachment.start(!plan.ownServers());
+    attachment.start();
   }
 
   private Finished run() throws IOException {
@@ -229,6 +232,10 @@ public final class AttachedRun {
                   ? "some were still behind after " + CATCH_UP_TIMEOUT.toSeconds() + " s"
                   : obstacle));
     }
+    Duration patience = obstacle.isEmpty() ? HOSTS_TIMEOUT : OBSTRUCTED_TIMEOUT;
+    progress
+        .awaitHosts(patience)
+        .forEach(each -> unchecked.add("whether all hosts catch up: " + each));
   }
 
   private LiveResult check(@Nullable LiveLoad load) throws IOException {
@@ -236,16 +243,17 @@ public final class AttachedRun {
     Map<Integer, Long> slots = progress.nextSlots();
     boolean calm = problems.isEmpty() && outside.obstacle().isEmpty() && progress.haveCaughtUp();
     Recordings recordings = new Recordings(attached, progress, directory);
-    recordings.awaitFlushed(calm);
+    recordings.awaitFlushed();
     if (attached.isPresent()) {
       var _ = counters.writeFlows(directory);
     }
     outside.close();
     PortRecorder.Recorded recorded = ports.stop();
     recordings.copy();
-    boolean settled =
-        calm && slots.equals(progress.nextSlots()) && !(recorded.lost() && plan.ownServers());
-    HostLogs hosts = compareHosts(recordings, settled, recorded);
+    List<TimedFault> begun = new ArrayList<>(faults.player().begun());
+    begun.addAll(outside.faults());
+    HostVerdict said = progress.hostVerdict(0, begun, originNs);
+    HostLogs hosts = compareHosts(recordings, said, calm && slots.equals(progress.nextSlots()));
     Map<String, String> figures = load == null ? new LinkedHashMap<>() : load.figures();
     AttachedHistory observed = new AttachedHistory(plan, recorded, load);
     figures.putIfAbsent("operations", observed.operations());
@@ -255,12 +263,12 @@ public final class AttachedRun {
     marks.addAll(outside.marks());
     marks.sort(Comparator.comparingLong(MergedHistory.FaultMark::timeNs));
     History history = observed.merged(marks, originNs);
-    ReplayedRun replayed =
-        recordings.replay(counters, observed.recordedBy(), List.of(history), originNs);
-    figures.put("members", members(replayed));
     LiveResult.ServiceResult service =
         new LiveResult.ServiceResult(
-            attached.fabric().group().id(), observed.check(history), history, hosts);
+            attached.fabric().group().id(), observed.check(history), history, hosts, said);
+    ReplayedRun replayed =
+        recordings.replay(counters, observed.recordedBy(), List.of(service), originNs);
+    figures.put("members", members(replayed));
     observed.save(service.verdict(), directory);
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
@@ -268,17 +276,13 @@ public final class AttachedRun {
   }
 
   /** Unless the run has {@code settled}, a host's last packets may still be on their way. */
-  private HostLogs compareHosts(
-      Recordings recordings, boolean settled, PortRecorder.Recorded recorded) {
-    if (recorded.lost() && plan.ownServers()) {
-      unchecked.add("the hosts' later packets: " + recorded.cut());
-    }
-    HostLogs hosts = recordings.hosts(0, true);
+  private HostLogs compareHosts(Recordings recordings, HostVerdict said, boolean settled) {
+    HostLogs hosts = recordings.hosts(0, said, true);
     if (settled || hosts.differences().isEmpty()) {
       return hosts;
     }
     unchecked.add("whether every host gets the last packets: the run ended before all had them");
-    return recordings.hosts(0, false);
+    return recordings.hosts(0, said, false);
   }
 
   private String members(ReplayedRun replayed) {

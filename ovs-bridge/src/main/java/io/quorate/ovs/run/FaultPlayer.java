@@ -26,6 +26,7 @@ final class FaultPlayer {
   private final BiConsumer<Fault, Boolean> injector;
   private final Consumer<String> logger;
   private final List<MergedHistory.FaultMark> marks = new ArrayList<>();
+  private final List<TimedFault> begun = new ArrayList<>();
 
   FaultPlayer(BiConsumer<Fault, Boolean> injector, Consumer<String> logger) {
     this.injector = injector;
@@ -82,6 +83,9 @@ final class FaultPlayer {
     String what = fault.describe() + (begins ? " begins" : " ends");
     logger.accept(String.format(Locale.ROOT, "%.1f s: %s", (nowNs - originNs) / 1e9, what));
     marks.add(new MergedHistory.FaultMark(begins ? "start" : "stop", fault.describe(), nowNs));
+    if (begins) {
+      begun.add(new TimedFault(nowNs - originNs, 0, fault));
+    }
     injector.accept(fault, begins);
   }
 
@@ -89,7 +93,12 @@ final class FaultPlayer {
     return marks;
   }
 
+  /** The faults so far, at the times at which they really began. */
+  List<TimedFault> begun() {
+    return begun;
+  }
+
   long injected() {
-    return marks.stream().filter(each -> each.what().equals("start")).count();
+    return begun.size();
   }
 }

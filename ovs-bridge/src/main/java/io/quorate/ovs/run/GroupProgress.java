@@ -4,11 +4,17 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.report.Line;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.Wait;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -17,6 +23,8 @@ import java.util.stream.IntStream;
 
 /** Asks the switch processes of a running fabric how far its groups have got. */
 final class GroupProgress {
+  private static final long LOOK_MS = 50;
+
   private final Deployment live;
   private final FabricProcesses processes;
   private final LiveOperators operators;
@@ -105,6 +113,63 @@ final class GroupProgress {
     return processes.answering().values().stream()
         .flatMap(status -> status.instance(serviceIndex).hostsGivenUp().stream())
         .toList();
+  }
+
+  List<HostStatus> hosts(int serviceIndex) {
+    return FabricProcesses.hosts(processes.answering().values(), serviceIndex);
+  }
+
+  /** The served hosts of all services that do not count, or have not handled every packet. */
+  List<HostStatus> laggingHosts() {
+    Collection<ProcessStatus> all = processes.answering().values();
+    return IntStream.range(0, live.fabric().services().size())
+        .mapToObj(serviceIndex -> FabricProcesses.hosts(all, serviceIndex))
+        .flatMap(List::stream)
+        .filter(each -> !each.hasAll() && each.state() != HostStatus.State.NOT_SERVED)
+        .toList();
+  }
+
+  /** See {@link HostVerdict#of}. */
+  HostVerdict hostVerdict(int serviceIndex, List<TimedFault> faults, long originNs) {
+    return HostVerdict.of(
+        live.fabric().perService().get(serviceIndex),
+        hosts(serviceIndex),
+        processes.notes(serviceIndex),
+        faults,
+        originNs);
+  }
+
+  /**
+   * Waits for the lagging hosts as long as one of them gets further than before, and returns a line
+   * for each that is left.
+   */
+  List<String> awaitHosts(Duration patience) {
+    Map<String, Long> furthest = new HashMap<>();
+    long progressNs = System.nanoTime();
+    while (true) {
+      List<HostStatus> lagging = laggingHosts();
+      for (HostStatus each : lagging) {
+        if (each.packets() > furthest.getOrDefault(each.name(), -1L)) {
+          furthest.put(each.name(), each.packets());
+          progressNs = System.nanoTime();
+        }
+      }
+      boolean isFinal =
+          lagging.stream().allMatch(each -> each.state() == HostStatus.State.GIVEN_UP);
+      if (isFinal || System.nanoTime() - progressNs > patience.toNanos()) {
+        return lagging.stream().map(GroupProgress::describe).toList();
+      }
+      Wait.sleep(LOOK_MS);
+    }
+  }
+
+  private static String describe(HostStatus host) {
+    return "%s is %s, %s behind%s"
+        .formatted(
+            host.name(),
+            host.state().words(),
+            Line.counted(host.behind(), "packet"),
+            host.reason().isEmpty() ? "" : ": " + host.reason());
   }
 
   List<String> notServed(int serviceIndex) {

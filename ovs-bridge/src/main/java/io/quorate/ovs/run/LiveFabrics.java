@@ -2,6 +2,7 @@ package io.quorate.ovs.run;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -12,18 +13,28 @@ import io.quorate.ovs.host.DhcpClients;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.UserFlowCheck;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.DatapathKind;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.NamespaceGroup;
+import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds, starts and describes this machine's live fabrics, with or without Paxos. */
 public final class LiveFabrics {
@@ -64,6 +75,76 @@ public final class LiveFabrics {
         running.isEmpty() ? "start one with `live up`" : "running: " + String.join(", ", running));
   }
 
+  /** The run directories of the attached fabrics whose owners run. */
+  private static List<Path> attached() {
+    Path root = UpOptions.defaultRoot();
+    List<String> abandoned = AttachedFabric.abandoned(root);
+    return Stream.ofNullable(AttachedFabric.place(root, ".").normalize().toFile().listFiles())
+        .flatMap(Stream::of)
+        .filter(each -> !abandoned.contains(each.getName()))
+        .map(File::toPath)
+        .filter(each -> AttachedFabric.isAt(each) && Files.exists(RunFile.LAUNCH_OPTIONS.in(each)))
+        .sorted()
+        .toList();
+  }
+
+  /** A heading for each attached fabric, then its switches and hosts. */
+  public static List<String> describeAttached() {
+    List<String> lines = new ArrayList<>();
+    for (Path place : attached()) {
+      Deployment attached = Deployment.open(place);
+      lines.add(place.getFileName() + ", attached");
+      processes(attached).describe().forEach(each -> lines.add("  " + each));
+    }
+    return lines;
+  }
+
+  private static FabricProcesses processes(Deployment live) {
+    return new FabricProcesses(live, LaunchOptions.of(live));
+  }
+
+  /**
+   * Has a service host restarted and fed again, and returns the name of its fabric.
+   *
+   * @param fabricName null if only one running or attached fabric has that host
+   */
+  public static String resync(String host, @Nullable String fabricName) {
+    List<Deployment> found =
+        Stream.concat(
+                running().stream()
+                    .map(UpOptions.defaults()::runDirectory)
+                    .filter(each -> !NamespaceGroup.isOne(each)),
+                attached().stream())
+            .filter(
+                each -> fabricName == null || String.valueOf(each.getFileName()).equals(fabricName))
+            .map(Deployment::open)
+            .filter(each -> serviceHost(each, host).isPresent())
+            .toList();
+    List<String> names = found.stream().map(each -> each.fabric().name()).toList();
+    if (found.isEmpty()) {
+      throw BadFile.whole(
+          host,
+          "is not a service host of a running fabric"
+              + (fabricName == null ? "" : " called " + fabricName),
+          "`live status` lists the fabrics");
+    }
+    if (found.size() > 1) {
+      throw BadFile.whole(
+          host, "is a service host of " + String.join(" and ", names), "choose one with --fabric");
+    }
+    Deployment live = found.getFirst();
+    processes(live)
+        .tell(serviceHost(live, host).orElseThrow().attachedTo(), new SwitchRequest.Resync(host));
+    return names.getFirst();
+  }
+
+  private static Optional<Host> serviceHost(Deployment live, String name) {
+    return ServicePort.of(live.fabric()).stream()
+        .map(ServicePort::host)
+        .filter(each -> each.name().equals(name))
+        .findFirst();
+  }
+
   /** Checks up front what would otherwise fail only after the fabric has been built. */
   public static void requireSupported(Fabric fabric, LaunchOptions launch) {
     if (ProvidedStore.isIn(fabric)) {
@@ -96,6 +177,12 @@ public final class LiveFabrics {
           "--server " + launch.server(),
           fabric.name() + " has no service hosts: its service is inside the switches",
           "leave it out");
+    }
+    if (!served && !launch.hosts().equals(HostOptions.DEFAULT)) {
+      throw BadFile.whole(
+          fabric.name(),
+          "has no service hosts",
+          "leave out --request-id, --host-log, --save and --load");
     }
     UserFlowCheck.requireSayable(fabric);
   }
@@ -153,7 +240,7 @@ public final class LiveFabrics {
   public static List<String> describe(LiveFabric live) {
     List<String> lines = new ArrayList<>(new ControllerProcess(live).describe());
     if (live.fabric().hasPaxos()) {
-      lines.addAll(new FabricProcesses(live, LaunchOptions.of(live)).describe());
+      lines.addAll(processes(live).describe());
     }
     if (live.fabric().hasNetwork()) {
       lines.addAll(new LiveNetwork(live, _ -> {}).describeHosts());

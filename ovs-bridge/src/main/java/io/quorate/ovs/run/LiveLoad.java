@@ -9,6 +9,7 @@ import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs a scenario's clients in the simulator's two phases: load with faults, then healing, after
- * which every request must be answered and every replica must catch up.
+ * which every request must be answered and every replica and host must catch up.
  */
 final class LiveLoad {
   private static final long LOOK_MS = 20;
@@ -98,6 +99,7 @@ final class LiveLoad {
       answers = clients.all("finish");
     }
     awaitCaughtUp();
+    awaitHosts();
   }
 
   /** True if the clients have finished, or no service host is left. */
@@ -162,6 +164,17 @@ final class LiveLoad {
       Wait.sleep(LOOK_MS);
     }
     operators.goOn(); // Publishes the last step of a membership change.
+  }
+
+  private void awaitHosts() {
+    String why = obstacle.get();
+    List<String> lagging =
+        progress.awaitHosts(Duration.ofNanos(why.isEmpty() ? TIMEOUT_NS : OBSTRUCTED_NS));
+    if (why.isEmpty()) {
+      lagging.forEach(each -> problems.add("not in step after healing: " + each));
+    } else if (!lagging.isEmpty()) {
+      unchecked.add("whether all hosts catch up: " + why);
+    }
   }
 
   /** Under an obstacle, waits only briefly and then notes the question as unchecked. */

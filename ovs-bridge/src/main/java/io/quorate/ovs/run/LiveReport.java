@@ -5,6 +5,7 @@ import static io.quorate.fabric.report.Line.counted;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.Units;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -12,6 +13,7 @@ import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.switchprocess.HostNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +30,7 @@ public final class LiveReport {
   static Report of(LiveRunDirectory.Heading heading, LiveResult result) {
     ReplayedRun replayed = result.replayed();
     List<Line> hosts = new ArrayList<>();
-    result.services().forEach(each -> hosts.addAll(hosts(each.hosts())));
+    result.services().forEach(each -> hosts.addAll(hosts(each.hosts(), each.said())));
     return begin(heading.fabric(), heading.kind(), heading.durationNs(), result.outcome())
         .plus(Line.field("seed", heading.seed()).with("workload", heading.workload()))
         .plus(labelled(result.figures()))
@@ -106,7 +108,7 @@ public final class LiveReport {
     return texts.entrySet().stream().map(each -> Line.of(each.getKey(), each.getValue())).toList();
   }
 
-  private static List<Line> hosts(HostLogs logs) {
+  private static List<Line> hosts(HostLogs logs, HostVerdict said) {
     return List.of(
         Line.format(
                 "hosts",
@@ -117,6 +119,9 @@ public final class LiveReport {
                 logs.givenUp().isEmpty() ? "" : "; given up: " + logs.givenUp(),
                 logs.notServed().isEmpty() ? "" : "; not served: " + logs.notServed())
             .when(!logs.hosts().isEmpty()),
+        Line.each("host", said.notes().describe(said.hosts())),
+        Line.each("dropped", said.notes().describeLosses()),
+        RunLines.violations(said.violations().stream().map(each -> "hosts: " + each).toList()),
         RunLines.violations(logs.differences().stream().map(each -> "hosts: " + each).toList()));
   }
 
@@ -129,13 +134,50 @@ public final class LiveReport {
   private static Map<String, Object> json(LiveResult.ServiceResult service) {
     HostLogs logs = service.hosts();
     return Line.object(
-        "group", service.group(),
-        "history", history(service).texts().getFirst(),
-        "hosts", logs.hosts(),
-        "packets", logs.packets(),
-        "given-up", logs.givenUp(),
-        "not-served", logs.notServed(),
-        "differences", logs.differences());
+        "group",
+        service.group(),
+        "history",
+        history(service).texts().getFirst(),
+        "hosts",
+        logs.hosts(),
+        "packets",
+        logs.packets(),
+        "given-up",
+        logs.givenUp(),
+        "not-served",
+        logs.notServed(),
+        "differences",
+        logs.differences(),
+        "host-states",
+        service.said().hosts().stream().map(LiveReport::json).toList(),
+        "host-events",
+        service.said().notes().events().stream().map(LiveReport::json).toList(),
+        "host-violations",
+        service.said().violations(),
+        "differing-replies",
+        service.said().notes().differing(),
+        "dropped",
+        service.said().notes().losses());
+  }
+
+  private static Map<String, Object> json(HostStatus host) {
+    return Line.object(
+        "host",
+        host.name(),
+        "state",
+        host.state().words(),
+        "packets",
+        host.packets(),
+        "behind",
+        host.behind(),
+        "reason",
+        host.reason());
+  }
+
+  private static Map<String, Object> json(HostNotes.Event event) {
+    String kind = event.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return Line.object(
+        "time-ns", event.timeNs(), "kind", kind, "host", event.host(), "text", event.text());
   }
 
   private static Line replay(ReplayedRun replayed) {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,17 +30,24 @@ public record LiveResult(
    * hosts} is empty if it runs inside the switches.
    */
   public record ServiceResult(
-      int group, @Nullable Verdict verdict, History history, HostLogs hosts) {
+      int group, @Nullable Verdict verdict, History history, HostLogs hosts, HostVerdict said) {
 
     boolean isWrong() {
-      return verdict instanceof Verdict.Invalid || !hosts.differences().isEmpty();
+      return verdict instanceof Verdict.Invalid
+          || !hosts.differences().isEmpty()
+          || !said.violations().isEmpty();
     }
   }
 
   public LiveResult {
     services = List.copyOf(services);
     problems = List.copyOf(problems);
-    unchecked = List.copyOf(unchecked);
+    unchecked =
+        Stream.concat(
+                unchecked.stream(),
+                services.stream().flatMap(each -> each.hosts().unchecked().stream()))
+            .distinct()
+            .toList();
     figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
   }
 

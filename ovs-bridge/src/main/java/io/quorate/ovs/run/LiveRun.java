@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+
 import io.quorate.check.Checker;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
@@ -68,18 +69,19 @@ public final class LiveRun {
       return directory.finish(scenario.faults(), LiveReport.of(result));
     }
     LaunchOptions launch = LaunchOptions.of(live);
-    FabricProcesses processes = FabricProcesses.sharing(live, launch, scenario.faults());
+    LaunchOptions wanted = scenario.launch(launch);
+    FabricProcesses processes = FabricProcesses.sharing(live, wanted, scenario.faults());
     String restart = "";
     if (processes.sharesProcessHitBy(scenario.faults())) {
       restart = "a fault hits a process that serves several switches";
     } else if (processes.isUsed()) {
       restart = "they have state from before this run";
-    } else if (!launch.service().equals(scenario.ownService())) {
+    } else if (!launch.equals(wanted)) {
       restart = "the service has changed";
     }
     if (!restart.isEmpty()) {
       logger.accept("restarting all processes: " + restart);
-      processes.startAnew(scenario.ownService());
+      processes.startAnew();
     }
     LiveResult result = execute(live, processes, scenario, directory.draft(), budget, logger);
     return directory.finish(LiveRunDirectory.Heading.of(scenario), result);
@@ -126,7 +128,7 @@ public final class LiveRun {
     problems.addAll(load.problems());
     problems.addAll(faults.controller().takeProblems());
     Recordings recordings = new Recordings(live, faults.progress(), directory);
-    recordings.awaitFlushed(problems.isEmpty());
+    recordings.awaitFlushed();
     RunCounters tally = Objects.requireNonNull(counters);
     List<SwitchTally> counted = tally.writeFlows(directory);
     Map<String, String> sampled = sampling == null ? Map.of() : sampling.finish(counted);
@@ -147,12 +149,13 @@ public final class LiveRun {
       Verdict verdict = Checker.check(history, model, budget);
       String name = serviceIndex == 0 ? "history.edn" : "history-" + group + ".edn";
       VerdictFile.write(directory.resolve(name), verdict, model);
-      services.add(
-          new LiveResult.ServiceResult(
-              group, verdict, history, recordings.hosts(serviceIndex, true)));
+      HostVerdict said =
+          faults.progress().hostVerdict(serviceIndex, faults.player().begun(), originNs);
+      HostLogs logs = recordings.hosts(serviceIndex, said, true);
+      services.add(new LiveResult.ServiceResult(group, verdict, history, logs, said));
     }
-    List<History> histories = services.stream().map(LiveResult.ServiceResult::history).toList();
-    ReplayedRun replayed = recordings.replay(tally, scenario.workload(), histories, originNs);
+
+    ReplayedRun replayed = recordings.replay(tally, scenario.workload(), services, originNs);
     return new LiveResult(services, replayed, problems, List.of(), figures);
   }
 

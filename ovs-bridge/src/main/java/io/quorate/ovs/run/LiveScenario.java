@@ -8,7 +8,9 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.scenario.LivenessBound;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,13 @@ public record LiveScenario(
           "use a fabric with `delivery: packets`");
     }
     return own.source().fromAnywhere();
+  }
+
+  /** The options that this scenario needs of a fabric's processes. */
+  public LaunchOptions launch(LaunchOptions given) {
+    return given
+        .withServers(given.server(), ownService())
+        .withHosts(given.hosts().orRequestId(RequestId.of(application)));
   }
 
   /**

@@ -14,6 +14,7 @@ import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Detail;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import io.quorate.fabric.trace.TraceLog;
+import io.quorate.ovs.switchprocess.HostNotes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,6 +70,15 @@ final class LiveTimeline implements TraceLog, AutoCloseable {
     histories.getFirst().annotations().forEach(this::addFault);
     ofHistories.sort(Comparator.comparingLong(TraceEvent::timeNs));
     this.out = TimelineWriter.create(file);
+  }
+
+  /** Adds events with times from the start of the run; call it before the first {@link #log}. */
+  void addHostEvents(List<HostNotes.Event> events) {
+    for (HostNotes.Event each : events) {
+      ofHistories.add(
+          TraceEvent.at(Math.max(0, each.timeNs()), each.host(), Kind.NOTE, each.text()));
+    }
+    ofHistories.sort(Comparator.comparingLong(TraceEvent::timeNs));
   }
 
   private void addFault(Annotation mark) {

@@ -16,18 +16,20 @@ import org.jspecify.annotations.Nullable;
 public final class PlayableFaults {
 
   /** On a fabric that Quorate has built. */
-  public static final PlayableFaults LIVE = new PlayableFaults(null);
+  public static final PlayableFaults LIVE = new PlayableFaults(null, false);
 
   private record Refusal(String problem, String remedy) {}
 
   private final @Nullable AttachedFabric attached;
+  private final boolean ownServers;
 
-  private PlayableFaults(@Nullable AttachedFabric attached) {
+  private PlayableFaults(@Nullable AttachedFabric attached, boolean ownServers) {
+    this.ownServers = ownServers;
     this.attached = attached;
   }
 
-  public static PlayableFaults beside(AttachedFabric attached) {
-    return new PlayableFaults(attached);
+  public static PlayableFaults beside(AttachedFabric attached, boolean ownServers) {
+    return new PlayableFaults(attached, ownServers);
   }
 
   /** Returns the schedule, or throws {@link BadFile} for its first fault that cannot be played. */
@@ -48,7 +50,7 @@ public final class PlayableFaults {
         drawn.faults().stream().filter(each -> refusal(each).isEmpty()).toList();
     if (kept.size() < drawn.faults().size()) {
       logger.accept(
-          "%d of the %d drawn faults can be played only in the simulator, and are left out: %s"
+          "%d of the %d drawn faults cannot be played here, and are left out: %s"
               .formatted(
                   drawn.faults().size() - kept.size(),
                   drawn.faults().size(),
@@ -67,11 +69,11 @@ public final class PlayableFaults {
       return refused(
           "is not supported in a live run",
           "use `live up` and `live reload`, or run the file in the simulator");
-    } else if (fault instanceof Fault.Messages
-        || fault instanceof Fault.DiskForeign
-        || fault instanceof Fault.OfHost) {
+    } else if (fault instanceof Fault.Messages || fault instanceof Fault.DiskForeign) {
       return refused(
           "is not supported on live fabrics", "remove it, or run the file in the simulator");
+    } else if (fault instanceof Fault.OfHost && ownServers) {
+      return refused("is not supported with --own-servers", "stop or restart your server yourself");
     } else if (!timed.isTimed() || timed.until() != null) {
       // No single process observes a whole live fabric.
       return refused(

@@ -2,15 +2,16 @@ package io.quorate.ovs.run;
 
 import io.quorate.check.history.History;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +23,10 @@ final class Recordings {
   /** Time for the recorders to flush. */
   private static final long RECORDED_MS = 400;
 
-  private static final Duration HOSTS_TIMEOUT = Duration.ofSeconds(5);
+  private static final long QUIET_MS = 50;
+
+  /** The user's own clients may never stop. */
+  private static final int ROUNDS_MAX = 40;
 
   private final Deployment live;
   private final GroupProgress progress;
@@ -34,24 +38,19 @@ final class Recordings {
     this.directory = directory;
   }
 
-  /**
-   * Waits for the recorders, and with {@code settled} for servers that lag behind their switches.
-   */
-  void awaitFlushed(boolean settled) {
+  /** Waits for the recorders, and for the hosts' logs to stop growing. */
+  void awaitFlushed() {
     Wait.sleep(RECORDED_MS);
-    for (int serviceIndex = 0;
-        settled && serviceIndex < live.fabric().services().size();
-        serviceIndex++) {
-      Map<String, Path> logs = logs(serviceIndex, live.runDirectory());
-      logs.keySet().removeAll(progress.givenUp(serviceIndex));
-      logs.keySet().removeAll(progress.notServed(serviceIndex));
-      var _ =
-          Wait.atMost(
-              HOSTS_TIMEOUT,
-              () ->
-                  logs.values().stream().map(each -> each.toFile().length()).distinct().count()
-                      <= 1);
+    File logs = RunFile.HOSTS.in(live.runDirectory()).toFile();
+    long before = -1;
+    for (int round = 0; round < ROUNDS_MAX && before != bytes(logs); round++) {
+      before = bytes(logs);
+      Wait.sleep(QUIET_MS);
     }
+  }
+
+  private static long bytes(File folder) {
+    return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of).mapToLong(File::length).sum();
   }
 
   void copy() throws IOException {
@@ -74,22 +73,37 @@ final class Recordings {
     }
   }
 
-  /** Compares the copied logs of a service's hosts; see {@link HostLogs#compare}. */
-  HostLogs hosts(int serviceIndex, boolean complete) {
+  /**
+   * Compares the copied logs of a service's hosts, which are final if the run has {@code settled}.
+   */
+  HostLogs hosts(int serviceIndex, HostVerdict said, boolean settled) {
+    Map<String, HostLogs.Claim> claims = new TreeMap<>();
+    progress
+        .serviceHosts(serviceIndex)
+        .forEach(name -> claims.put(name, new HostLogs.Claim(-1, true)));
+    for (HostStatus host : said.hosts()) {
+      long packets = settled && host.hasAll() ? host.packets() : -1;
+      claims.put(host.name(), new HostLogs.Claim(packets, said.wasDisturbed(host.name())));
+    }
     return HostLogs.compare(
-        logs(serviceIndex, directory),
+        RunFile.HOSTS.in(directory),
+        claims,
         progress.givenUp(serviceIndex),
-        progress.notServed(serviceIndex),
-        complete);
+        progress.notServed(serviceIndex));
   }
 
   /** Replays the copied inputs, and writes the run's {@link LiveTimeline} on the way. */
   ReplayedRun replay(
-      RunCounters counters, @Nullable Workload workload, List<History> histories, long originNs)
+      RunCounters counters,
+      @Nullable Workload workload,
+      List<LiveResult.ServiceResult> services,
+      long originNs)
       throws IOException {
     Path file = directory.resolve(LiveTimeline.FILE);
+    List<History> histories = services.stream().map(LiveResult.ServiceResult::history).toList();
     try (LiveTimeline timeline =
         new LiveTimeline(file, live.fabric(), workload, histories, originNs)) {
+      services.forEach(each -> timeline.addHostEvents(each.said().notes().events()));
       return counters.replay(
           directory.resolve(LiveRunDirectory.FABRIC),
           RunFile.INPUTS.in(directory),
@@ -98,13 +112,5 @@ final class Recordings {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-  }
-
-  private Map<String, Path> logs(int serviceIndex, Path root) {
-    Map<String, Path> logs = new TreeMap<>();
-    progress
-        .serviceHosts(serviceIndex)
-        .forEach(name -> logs.put(name, RunFile.HOSTS.in(root).resolve(name + ".packets")));
-    return logs;
   }
 }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 /** Plays a run's fault schedule, and hands each fault to the part that can inject it. */
 final class RunFaults {
   private final SwitchFaultInjector switches;
+  private final HostFaultInjector hosts;
   private final ControllerProcess controller;
   private final BiConsumer<Fault, Boolean> links;
   private final LiveOperators operators;
@@ -24,6 +25,7 @@ final class RunFaults {
       BiConsumer<Fault, Boolean> links,
       Consumer<String> logger) {
     this.switches = new SwitchFaultInjector(live, processes, seed);
+    this.hosts = new HostFaultInjector(live.runDirectory(), logger);
     this.controller = new ControllerProcess(live);
     this.links = links;
     this.operators = new LiveOperators(live, switches, logger);
@@ -34,6 +36,8 @@ final class RunFaults {
   private void inject(Fault fault, boolean begins) {
     if (fault instanceof Fault.Reconfigure change) {
       operators.want(change);
+    } else if (fault instanceof Fault.OfHost struck) {
+      hosts.apply(struck, begins);
     } else if (SwitchFaultInjector.isOne(fault)) {
       controller.inject(fault, begins);
       switches.apply(fault, begins);

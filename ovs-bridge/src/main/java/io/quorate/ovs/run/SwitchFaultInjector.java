@@ -43,7 +43,11 @@ public final class SwitchFaultInjector {
   /** Rejects link faults unless the links are emulated. */
   static void check(FaultSchedule schedule, LinkMode links) {
     LinkFaultInjector.check(
-        links, schedule, fault -> !isOne(fault) && !(fault instanceof Fault.Reconfigure));
+        links,
+        schedule,
+        fault ->
+            !isOne(fault)
+                && !(fault instanceof Fault.Reconfigure || fault instanceof Fault.OfHost));
   }
 
   static boolean isOne(Fault fault) {

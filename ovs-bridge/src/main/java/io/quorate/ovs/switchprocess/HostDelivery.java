@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Delivers ordered packets to service hosts by packet-out, confirmed by a barrier. A frame sent
  * through the tables could be lost silently (wiped tables, a full buffer), and a host that misses
- * one diverges for good. If the connection breaks before the barrier, the hosts are given up.
+ * one may have to be restarted. If the connection breaks before the barrier, the programs are told.
  *
  * <p>A copy passes through the tables so that flows count it. Its in-port is the host's port, so it
  * is never output.

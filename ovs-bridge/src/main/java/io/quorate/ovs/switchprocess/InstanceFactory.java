@@ -3,10 +3,15 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.node.log.WriteAheadLog;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.PortSockets;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -19,6 +24,7 @@ record InstanceFactory(
     String switchName,
     SwitchFiles files,
     LaunchOptions options,
+    Map<String, PortSockets> sockets,
     Executor loop,
     Consumer<String> failed,
     Consumer<String> logger) {
@@ -39,9 +45,22 @@ record InstanceFactory(
             start,
             log(position),
             registers,
+            hosts(serviceIndex),
             options.record() ? files.inputs(serviceIndex, start) : null,
             logger),
         output);
+  }
+
+  private LiveInstance.Hosts hosts(int serviceIndex) {
+    HostOptions wanted = options.hosts();
+    String requestId = wanted.requestId();
+    DiskHostFiles disk = new DiskHostFiles(files.hosts(serviceIndex));
+    LiveKeeper keeper = new LiveKeeper(files.runDirectory(), wanted, sockets, disk, loop);
+    return new LiveInstance.Hosts(
+        new HostSetup(
+            wanted.logBytes(), requestId == null ? null : RequestId.parse(requestId), disk, keeper),
+        keeper,
+        new HostNotebook(files.hostNotes(serviceIndex), logger));
   }
 
   private LiveInstance.Log log(InstanceMachine.Position position) {

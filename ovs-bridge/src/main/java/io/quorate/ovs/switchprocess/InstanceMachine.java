@@ -1,10 +1,14 @@
 package io.quorate.ovs.switchprocess;
 
+
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
@@ -27,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The deterministic part of a {@link LiveInstance}: a {@link SwitchInstance} and the digest of its
- * effects. Replaying its recorded inputs must give the same digest. Not thread-safe.
+ * effects. Replaying its recorded inputs must give the same digest. The host side depends on files,
+ * time-outs and looks at the hosts, so it is in neither the digest nor a replay. Not thread-safe.
  */
 public final class InstanceMachine implements SwitchInstance.Driver {
 
@@ -72,15 +77,17 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     }
   }
 
-  /** Receives the inputs that arise inside the machine. */
+  /** Receives what arises inside the machine. */
   public interface Recorder {
     Recorder NONE = new Recorder() {};
 
     /** Called before the step. */
     default void stepped(Event event) {}
 
-    /** The output did not take a packet; they are numbered from 1. */
-    default void portRefused(long packet) {}
+    /** The host side has sent a frame. */
+    default void relayed(byte[] frame) {}
+
+    default void noted(HostEvent event) {}
   }
 
   private final int node;
@@ -88,7 +95,8 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   private final InstanceOutput output;
   private final Recorder recorder;
   private final TraceDigest digest = new TraceDigest();
-  private long handOvers;
+  private final ProgramRevision revision;
+  private long nowNs;
   private int trusted;
   private boolean memoryLost;
   private long answered;
@@ -98,29 +106,22 @@ public final class InstanceMachine implements SwitchInstance.Driver {
    * Restores the programs and, on a member, the replica, without booting it.
    *
    * @param disk null for a volatile member
+   * @param hosts null to leave the host side out, as a replay does
    */
   public InstanceMachine(
       Position position,
-      long seed,
-      int incarnation,
-      @Nullable LogDisk disk,
-      Registers registers,
-      InstanceOutput output,
-      Recorder recorder) {
-    this(position, ProgramRevision.LEAN, seed, incarnation, disk, registers, output, recorder);
-  }
-
-  /** As above, with the revision of a recording. */
-  public InstanceMachine(
-      Position position,
       ProgramRevision revision,
+      long startNs,
       long seed,
       int incarnation,
       @Nullable LogDisk disk,
+      @Nullable HostSetup hosts,
       Registers registers,
       InstanceOutput output,
       Recorder recorder) {
     this.output = output;
+    this.revision = revision;
+    this.nowNs = startNs;
     this.recorder = recorder;
     this.node = position.node();
     Fabric fabric = position.serviceFabric();
@@ -135,7 +136,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
             null,
             replicas.valueBytesMax(),
             disk,
-            null);
+            hosts);
     this.instance = new SwitchInstance(setup, registers, this);
     instance.recover(_ -> incarnation);
   }
@@ -180,10 +181,18 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     return refusal;
   }
 
+  /** Sets the time of the next input. */
+  public void advanceTo(long timeNs) {
+    nowNs = timeNs;
+  }
+
   /** Runs a program on a frame that came to the switch's Paxos port. */
   public Verdict arrived(int program, Frame frame) {
     Verdict verdict = programs().run(program, frame);
-    digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
+    boolean isOfHostSide = program == Programs.ON_REPLY || program == Programs.CONSOLIDATE;
+    if (!isOfHostSide || revision != ProgramRevision.LOGGED) {
+      digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
+    }
     return verdict;
   }
 
@@ -210,11 +219,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   }
 
   @Override
-  public long nowNs() {
-    return 0;
-  }
-
-  @Override
   public void emit(byte[] frame) {
     digest.add(EMITTED, node, 0, 0, frame);
     output.emit(frame);
@@ -223,13 +227,26 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   @Override
   public boolean handOver(Host to, byte[] frame) {
     boolean taken = output.handOver(to, frame);
-    handOvers++;
-    if (taken) {
+    if (taken && revision != ProgramRevision.LOGGED) {
       digest.add(HANDED_OVER, node, 0, to.ipv4(), frame);
-    } else {
-      recorder.portRefused(handOvers);
     }
     return taken;
+  }
+
+  @Override
+  public long nowNs() {
+    return nowNs;
+  }
+
+  @Override
+  public void relay(byte[] frame) {
+    recorder.relayed(frame);
+    output.relay(frame);
+  }
+
+  @Override
+  public void noted(HostEvent event) {
+    recorder.noted(event);
   }
 
   @Override

@@ -12,6 +12,8 @@ public interface InstanceOutput {
 
   boolean handOver(Host to, byte[] frame);
 
+  default void relay(byte[] frame) {}
+
   default void leaderChanged(int leader, Ballot ballot) {}
 
   default void reconfigured(Effect.Reconfigured reconfigured) {}

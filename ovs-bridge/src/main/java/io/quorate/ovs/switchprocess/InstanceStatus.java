@@ -1,7 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.json.JsonKey;
-import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.switchcontrol.TickClock;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Configuration;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param answered number of the operator's request that it answered last; 0 if none
  * @param refusal that answer's reason, if it was a refusal
  * @param waiting true while packets wait to be handed to service hosts
+ * @param hosts the service hosts of this switch
  * @param drops packets that the programs did not pass on, by reason
  */
 public record InstanceStatus(
@@ -51,7 +53,12 @@ public record InstanceStatus(
     boolean waiting,
     long stamped,
     @JsonKey("hosts-given-up") List<String> hostsGivenUp,
+    List<HostStatus> hosts,
     Map<String, Long> drops) {
+
+  public InstanceStatus {
+    hosts = Objects.requireNonNullElse(hosts, List.of()); // Older processes lack the field.
+  }
 
   static InstanceStatus of(LiveInstance instance, TickClock clock) {
     InstanceMachine machine = instance.machine();
@@ -83,12 +90,16 @@ public record InstanceStatus(
         refusal == null ? null : refusal.horizon(),
         programs.isWaiting(),
         programs.stamped(),
-        givenUp(instance.position().serviceFabric().hosts(), programs),
+        givenUp(programs.hosts()),
+        programs.hosts(),
         drops);
   }
 
-  private static List<String> givenUp(List<Host> hosts, SwitchPrograms programs) {
-    return List.of();
+  private static List<String> givenUp(List<HostStatus> hosts) {
+    return hosts.stream()
+        .filter(each -> each.state() == HostStatus.State.GIVEN_UP)
+        .map(HostStatus::name)
+        .toList();
   }
 
   /** The configuration that governs the next slot; only for a replica. */
@@ -120,6 +131,11 @@ public record InstanceStatus(
             newest().isMember(node) ? role : "stands by",
             nextSlot,
             recovering ? ", without memory" : "",
-            hostsGivenUp.isEmpty() ? "" : ", hosts given up " + hostsGivenUp);
+            hosts.isEmpty() ? "" : ", " + hostsInStep());
+  }
+
+  private String hostsInStep() {
+    long counting = hosts.stream().filter(each -> each.state() == HostStatus.State.IN_STEP).count();
+    return counting + " of " + Line.counted(hosts.size(), "host") + " in step";
   }
 }

@@ -4,6 +4,7 @@ import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -29,16 +30,28 @@ public record LaunchOptions(
     int segmentBytes,
     long capacityBytes,
     @Nullable String server,
-    String service) {
+    String service,
+    HostOptions hosts) {
 
   public LaunchOptions {
-    service = Objects.requireNonNullElse(service, ""); // Older files lack the field.
+    // Older files lack these fields.
+    service = Objects.requireNonNullElse(service, "");
+    hosts = Objects.requireNonNullElse(hosts, HostOptions.DEFAULT);
     key = key == null ? null : key.toAbsolutePath();
   }
 
   public LaunchOptions(
       PortKind port, long seed, boolean record, @Nullable Path key, LogOptions log) {
-    this(port, seed, record, key, log.segmentBytes(), log.capacityBytes(), null, "");
+    this(
+        port,
+        seed,
+        record,
+        key,
+        log.segmentBytes(),
+        log.capacityBytes(),
+        null,
+        "",
+        HostOptions.DEFAULT);
   }
 
   public LaunchOptions(PortKind port, long seed, boolean record) {
@@ -46,7 +59,13 @@ public record LaunchOptions(
   }
 
   public LaunchOptions withServers(@Nullable String command, String source) {
-    return new LaunchOptions(port, seed, record, key, segmentBytes, capacityBytes, command, source);
+    return new LaunchOptions(
+        port, seed, record, key, segmentBytes, capacityBytes, command, source, hosts);
+  }
+
+  public LaunchOptions withHosts(HostOptions other) {
+    return new LaunchOptions(
+        port, seed, record, key, segmentBytes, capacityBytes, server, service, other);
   }
 
   public LogOptions log() {

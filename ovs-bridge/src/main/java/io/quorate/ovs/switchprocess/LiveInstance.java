@@ -1,10 +1,15 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputHeader;
@@ -12,10 +17,15 @@ import io.quorate.ovs.record.InputLogWriter;
 import io.quorate.ovs.record.RecordedDisk;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
+import io.quorate.paxos.wire.EtherType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +42,12 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
       int incarnation,
       Log log,
       MappedRegisters registers,
+      Hosts hosts,
       @Nullable Path recording,
       Consumer<String> logger) {}
+
+  /** What the instance needs for its service hosts. */
+  record Hosts(HostSetup setup, LiveKeeper keeper, HostNotebook notebook) {}
 
   /** A member's open log, or the reason why it was rejected. */
   record Log(@Nullable WriteAheadLog open, String refusal) {
@@ -58,6 +72,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   private final Config config;
   private final InstanceMachine machine;
   private final @Nullable InputLogWriter recorder;
+  private final List<byte[]> replies = new ArrayList<>();
   private String refusal = "";
 
   private boolean closed;
@@ -79,14 +94,18 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
                 config.logger());
     long[] left = config.registers().toArray();
     WriteAheadLog log = config.log().open();
+    long startNs = System.nanoTime();
     this.machine =
         new InstanceMachine(
             config.position(),
+            ProgramRevision.LOGGED,
+            startNs,
             config.seed(),
             config.incarnation(),
             log == null
                 ? config.log().refusedDisk()
                 : recorder == null ? log : new RecordedDisk(log, recorder, System::nanoTime),
+            config.hosts().setup(),
             config.registers(),
             output,
             this);
@@ -98,7 +117,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
     }
     record(
         new Input.Started(
-            System.nanoTime(),
+            startNs,
             config.incarnation(),
             config.seed(),
             log == null ? 0 : log.salt(),
@@ -154,12 +173,22 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
 
   @Override
   public void stepped(Event event) {
-    record(new Input.Stepped(System.nanoTime(), event));
+    record(new Input.Stepped(now(), event));
   }
 
   @Override
-  public void portRefused(long packet) {
-    record(new Input.Refused(System.nanoTime(), Input.Asked.PORT, packet));
+  public void relayed(byte[] frame) {
+    // Recorded after the step, because a digest may be taken before any record.
+    if (recorder != null && Ethernet.type(frame) == EtherType.REPLY.code()) {
+      replies.add(frame.clone());
+    }
+  }
+
+  /** Reads the clock, and tells the machine. */
+  long now() {
+    long nowNs = System.nanoTime();
+    machine.advanceTo(nowNs);
+    return nowNs;
   }
 
   /** For events and ticks. Frames, syncs and deliveries must go through this class. */
@@ -191,15 +220,40 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   }
 
   Verdict arrived(int program, Frame frame) {
-    record(new Input.Arrived(System.nanoTime(), program, frame.bytes()));
+    long nowNs = now();
+    if (program != Programs.ON_REPLY) {
+      record(new Input.Arrived(nowNs, program, frame.bytes()));
+    }
     return machine.arrived(program, frame);
   }
 
   void pump() {
-    if (machine.programs().isWaiting()) {
-      record(new Input.Pumped(System.nanoTime()));
-      machine.programs().pump();
+    long nowNs = now();
+    machine.programs().pump();
+    replies.forEach(frame -> record(new Input.Relayed(nowNs, frame)));
+    replies.clear();
+  }
+
+  @Override
+  public void noted(HostEvent event) {
+    config.hosts().notebook().note(event);
+  }
+
+  HostNotes notes() {
+    return config.hosts().notebook().notes(counts());
+  }
+
+  /** Writes the notes if that is due. */
+  void keepNotes(long nowNs) {
+    if (config.hosts().notebook().isDue(nowNs)) {
+      config.hosts().notebook().write(counts());
     }
+  }
+
+  private Map<String, Long> counts() {
+    return machine.programs().counters().nonZero().entrySet().stream()
+        .filter(each -> HostNotes.isKept(each.getKey()))
+        .collect(Collectors.toMap(each -> each.getKey().meaning(), Map.Entry::getValue));
   }
 
   /** Starts one sync for all records so far, if anything waits for them. */
@@ -212,7 +266,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   }
 
   void doubt() {
-    record(new Input.Doubted(System.nanoTime()));
+
     machine.programs().doubt();
   }
 
@@ -239,6 +293,8 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
     closed = true;
     record(new Input.Stopped(System.nanoTime()));
     logic().stop();
+    config.hosts().keeper().close();
+    config.hosts().notebook().write(counts());
     if (recorder != null && refusal.isEmpty()) {
       recorder.close();
     }

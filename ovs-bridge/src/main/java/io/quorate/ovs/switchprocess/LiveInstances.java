@@ -52,10 +52,13 @@ final class LiveInstances {
     at(serviceIndex).logic().boot();
   }
 
-  /** Nanoseconds until the next tick that may have an effect, capped at {@code mostNs}. */
+  /**
+   * Nanoseconds until the next tick or time-out that may have an effect, capped at {@code mostNs}.
+   */
   long dueInNs(long nowNs, long mostNs) {
     long wait = mostNs;
     for (LiveInstance instance : instances) {
+      wait = Math.min(wait, Math.max(nowNs, instance.machine().programs().dueNs()) - nowNs);
       Replica replica = instance.logic().replica();
       if (replica != null) {
         TickClock clock = instance.logic().clock();
@@ -121,6 +124,19 @@ final class LiveInstances {
   @Nullable String objection(int serviceIndex, Configuration next) {
     Replica replica = instance(serviceIndex).machine().replica();
     return replica == null ? "the switch is not a member" : replica.objection(next);
+  }
+
+  HostNotes notes(int serviceIndex) {
+    return instance(serviceIndex).notes();
+  }
+
+  void resync(String host) {
+    for (LiveInstance instance : instances) {
+      if (instance.machine().programs().resync(host)) {
+        return;
+      }
+    }
+    throw new IllegalArgumentException(host + " is not served by this switch");
   }
 
   private LiveInstance instance(int serviceIndex) {

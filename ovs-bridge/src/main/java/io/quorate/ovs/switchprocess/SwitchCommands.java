@@ -16,6 +16,10 @@ record SwitchCommands(
         return new SwitchRequest.Objection.Answer(
             instances.objection(serviceIndex, ConfigurationText.read(next)));
       }
+      case SwitchRequest.Notes(int serviceIndex) -> {
+        return instances.notes(serviceIndex);
+      }
+      case SwitchRequest.Resync(String host) -> instances.resync(host);
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);
       case SwitchRequest.Notice() -> notice.run();
       case SwitchRequest.SaveCounts() -> cache.saveCounts();

@@ -5,6 +5,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  *   switches/S1/0/starts           how often its member of service 0 was started
  *   switches/S1/0/log/             the member's write-ahead log
  *   switches/S1/0/registers        what its programs must not lose
+ *   switches/S1/0/hosts/           the log of packets, and saved states of the service hosts
+ *   switches/S1/0/host-notes.json  see {@link HostNotes}
  *   switches/S1/0-2/               all of these, for group 2, which replaced another
  *   inputs/S1-0-1.inputs           the inputs of the instance since its first start
  *   strains/S1                     its active faults, if any
@@ -73,6 +76,10 @@ public final class SwitchFiles {
         fabric.switches().stream().map(Switch::name).toList());
   }
 
+  Path runDirectory() {
+    return directory;
+  }
+
   /** Everything of the switch but its recorded inputs. */
   Path own() {
     return RunFile.SWITCHES.in(directory).resolve(switchName);
@@ -102,6 +109,23 @@ public final class SwitchFiles {
     AtomicFile.replaceDurably(later.resolve(STARTS), starts + "\n");
     FileTrees.sync(own());
     return later.resolve(LOG);
+  }
+
+  /**
+   * Copies the packet log and the saved states to the files of a rebuilt group, as far as they hold
+   * slots below this one.
+   *
+   * @return true if they held later ones
+   */
+  public boolean copyPackets(int serviceIndex, SwitchFiles next, long slot) throws IOException {
+    try (DiskHostFiles former = new DiskHostFiles(hosts(serviceIndex));
+        DiskHostFiles copy = new DiskHostFiles(next.hosts(serviceIndex))) {
+      for (String name : former.names()) {
+        Files.copy(former.release(name), copy.release(name));
+      }
+      ServiceHosts.cutBack(copy, slot);
+      return former.names().stream().anyMatch(name -> copy.size(name) < former.size(name));
+    }
   }
 
   /** Ids of rebuilt groups that have a directory, complete or not. */
@@ -154,6 +178,14 @@ public final class SwitchFiles {
 
   public Path registers(int serviceIndex) {
     return instance(serviceIndex).resolve(REGISTERS);
+  }
+
+  Path hosts(int serviceIndex) {
+    return instance(serviceIndex).resolve("hosts");
+  }
+
+  Path hostNotes(int serviceIndex) {
+    return instance(serviceIndex).resolve("host-notes.json");
   }
 
   /** Creates the registers and the count of starts, so that a missing file is a lost one. */

@@ -105,7 +105,14 @@ final class SwitchProcess implements AutoCloseable {
     this.barrier = new StartBarrier(live, switchName);
     this.factory =
         new InstanceFactory(
-            fabric, switchName, files, options, this::post, this::logFailed, logger);
+            fabric,
+            switchName,
+            files,
+            options,
+            access.hosts(),
+            this::post,
+            this::logFailed,
+            logger);
     for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
       instances.add(factory.open(serviceIndex, new PortOutput(serviceIndex)));
     }
@@ -168,6 +175,7 @@ final class SwitchProcess implements AutoCloseable {
     }
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       wake();
+      instances.all().forEach(LiveInstance::now);
       task.run();
     }
     instances.tick(System.nanoTime());
@@ -176,6 +184,7 @@ final class SwitchProcess implements AutoCloseable {
     port.flush();
     instances.all().forEach(LiveInstance::sync);
     line.flush();
+    instances.all().forEach(each -> each.keepNotes(now));
     instances.all().forEach(LiveInstance::logTrouble);
   }
 
@@ -248,7 +257,7 @@ final class SwitchProcess implements AutoCloseable {
   }
 
   private void hostsInDoubt() {
-    logger.accept("giving up the service hosts: it is unknown which packets they received");
+    logger.accept("the switch has not confirmed some packets for service hosts");
     instances.all().forEach(LiveInstance::doubt);
   }
 
@@ -306,6 +315,11 @@ final class SwitchProcess implements AutoCloseable {
     @Override
     public void emit(byte[] frame) {
       port.send(sealing.sealed(frame), frame.length);
+    }
+
+    @Override
+    public void relay(byte[] frame) {
+      emit(frame);
     }
 
     @Override

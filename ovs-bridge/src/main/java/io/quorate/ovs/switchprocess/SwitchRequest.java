@@ -10,6 +10,12 @@ public sealed interface SwitchRequest {
   /** Answered with a {@link ProcessStatus}. */
   record Status() implements SwitchRequest {}
 
+  /** Answered with the {@link HostNotes} of a service. */
+  record Notes(@JsonKey("place") int serviceIndex) implements SwitchRequest {}
+
+  /** Restarts a service host of this switch and feeds it again. */
+  record Resync(String host) implements SwitchRequest {}
+
   /** Each leader in this process hands over to the member at that switch. */
   record HandOver(String to) implements SwitchRequest {}
 

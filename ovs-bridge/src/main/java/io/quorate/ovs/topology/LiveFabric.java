@@ -2,7 +2,6 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Ipfix;
@@ -301,11 +300,6 @@ public final class LiveFabric implements Deployment {
   @Override
   public Path openFlowSocket(String switchName) {
     return RunFile.OVS.in(directory).resolve(names.bridge(switchName) + ".mgmt");
-  }
-
-  /** MTU of a host's interface. */
-  public int mtuBytes(Host host) {
-    return wiring.mtuBytes(host);
   }
 
   @Override

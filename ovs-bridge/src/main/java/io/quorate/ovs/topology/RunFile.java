@@ -41,6 +41,8 @@ public enum RunFile {
   INPUTS("inputs"),
 
   HOSTS("hosts"),
+  /** The socket of the servers' process, and states while they are saved or loaded. */
+  SERVERS("servers"),
   /** The scripts of the DHCP clients. */
   DHCP("dhcp"),
 

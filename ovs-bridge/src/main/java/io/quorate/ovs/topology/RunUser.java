@@ -67,8 +67,8 @@ public record RunUser(int user, int group) {
     Files.setAttribute(path, GID, group, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Open vSwitch creates its sockets as root. */
-  void ownSockets(List<Path> sockets) {
+  /** For sockets that a process of root's has created. */
+  public void ownSockets(List<Path> sockets) {
     for (Path each : sockets) {
       try {
         if (Files.exists(each)) {

@@ -23,6 +23,7 @@ public record RunningProcess(String name, long pid, long startTicks) {
   /** Fields of /proc/PID/stat after the name, which is in brackets and may hold anything. */
   private static final int STATE = 0;
 
+  private static final int SESSION = 3;
   private static final int START_TIME = 19;
 
   public static RunningProcess of(String name, long pid) {
@@ -81,15 +82,31 @@ public record RunningProcess(String name, long pid, long startTicks) {
 
   /** When it started; -1 if there is none, or only a zombie. */
   static long startTicks(long pid) {
+    return field(pid, START_TIME);
+  }
+
+  /** A number in /proc/PID/stat; -1 if there is no such process, or only a zombie. */
+  private static long field(long pid, int index) {
     String stat = read(pid, "stat");
     int bracket = stat.lastIndexOf(')');
     if (bracket < 0) {
       return -1;
     }
     String[] fields = BLANK.split(stat.substring(bracket + 2), -1);
-    return fields.length > START_TIME && !fields[STATE].equals("Z")
-        ? Long.parseLong(fields[START_TIME])
-        : -1;
+    return fields.length > index && !fields[STATE].equals("Z") ? Long.parseLong(fields[index]) : -1;
+  }
+
+  /** The processes of a session in a network namespace, which guards against a reused id. */
+  public static List<RunningProcess> ofSession(long session, Path namespace) {
+    try {
+      Set<Long> number = Set.of((Long) Files.getAttribute(namespace, "unix:ino"));
+      return pids().stream()
+          .filter(pid -> field(pid, SESSION) == session && isIn(pid, number))
+          .map(pid -> of(read(pid, "comm").strip(), pid))
+          .toList();
+    } catch (IOException namespaceIsGone) {
+      return List.of();
+    }
   }
 
   /** Processes with the fabric's mark or in its namespaces, except this one and its ancestors. */

@@ -3,7 +3,6 @@ package io.quorate.ovs.topology;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.link.TopologyChange.Parts;
@@ -11,7 +10,6 @@ import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.link.LinkRelay;
-import io.quorate.paxos.Limits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +34,6 @@ final class VethPairs {
   private final LiveNames names;
   private final LinkMode mode;
   private final Shell shell;
-  private final int valueBytesMax;
 
   VethPairs(Fabric fabric, LiveNames names, LinkMode mode, Shell shell) {
     this.fabric = fabric;
@@ -44,19 +41,6 @@ final class VethPairs {
     this.names = names;
     this.mode = mode;
     this.shell = shell;
-    this.valueBytesMax =
-        !fabric.hasPaxos()
-            ? fabric.mtuBytes()
-            : Limits.DEFAULT.withMessageBytesMax(fabric.mtuBytes()).valueBytesMax();
-  }
-
-  /** Leaves room for a Paxos header, except for clients that send Paxos messages themselves. */
-  int mtuBytes(Host host) {
-    boolean speaks =
-        host.role() == Host.Role.CLIENT
-            && fabric.services().stream()
-                .anyMatch(each -> each.service().delivery() == Service.Delivery.STATE_MACHINE);
-    return speaks || isOrdinary(host) ? fabric.mtuBytes() : valueBytesMax;
   }
 
   private boolean isOrdinary(Host host) {
@@ -76,7 +60,7 @@ final class VethPairs {
   private List<VethPair> wires(Parts parts, int firstNumber) {
     List<VethPair> wires = new ArrayList<>();
     for (Link link : parts.links()) {
-      int mtu = mtuBytes(link);
+      int mtu = fabric.mtuBytes();
       if (mode == LinkMode.DIRECT) {
         wires.add(
             new VethPair(
@@ -116,10 +100,6 @@ final class VethPairs {
               fabric.mtuBytes() + VLAN_TAG_BYTES));
     }
     return wires;
-  }
-
-  private int mtuBytes(Link link) {
-    return host(link.a()).or(() -> host(link.b())).map(this::mtuBytes).orElse(fabric.mtuBytes());
   }
 
   private Optional<Host> host(String name) {
@@ -212,8 +192,7 @@ final class VethPairs {
     // The fabric answers ARP for every address that it knows, so that all are neighbours.
     String to = bits == Integer.SIZE ? "default" : Ipv4Address.format(host.ipv4() & mask(bits));
     String subnet = bits == Integer.SIZE ? to : to + "/" + bits;
-    script.add(
-        "route replace %s dev %s src %s mtu %d".formatted(subnet, device, ip, valueBytesMax));
+    script.add("route replace %s dev %s src %s".formatted(subnet, device, ip));
     return script;
   }
 

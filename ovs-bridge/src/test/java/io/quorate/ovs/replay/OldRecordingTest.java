@@ -17,18 +17,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OldRecordingTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"/recording-format-2", "/recording-format-3"})
+  @ValueSource(strings = {"/recording-format-2", "/recording-format-3", "/recording-format-4"})
   void replaysToItsRecordedDigests(String name) throws URISyntaxException {
     Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
 
     StringWriter timeline = new StringWriter();
-    ReplayReport report =
+    ReplayedRun run =
         ReplayedRun.of(
-                folder.resolve("fabric.yaml"), folder, SlotLog.NONE, new TimelineWriter(timeline))
-            .instances()
-            .getFirst();
+            folder.resolve("fabric.yaml"), folder, SlotLog.NONE, new TimelineWriter(timeline));
+    ReplayReport report = run.instances().getFirst();
 
-    assertThat(report.difference()).isNull();
+    assertThat(run.instances()).extracting(ReplayReport::difference).containsOnlyNulls();
     assertThat(report.digests()).isPositive();
     assertThat(report.nextSlot()).isEqualTo(5);
     assertThat(timeline.toString())

@@ -93,7 +93,7 @@ final class AttachTest {
             0,
             DatapathKind.XDP.obstacle().isEmpty());
     try (Attachment attachment = begin(options)) {
-      attachment.start(true);
+      attachment.start();
       System.out.println(attachment.status());
       while (System.in.read() >= 0) {
         System.out.println(attachment.status());
@@ -149,7 +149,7 @@ final class AttachTest {
     pingAll();
     String before = mininet.state(SWITCHES, HOSTS);
     try (Attachment attachment = begin(options(SWITCHES, Durability.VOLATILE))) {
-      attachment.start(true);
+      attachment.start();
       assertThat(attachment.hostsWithOffloadDisabled()).containsExactly("h1", "h2", "h3");
 
       assertThat(ask("me 1 put x 5")).contains("me 1 ok");

@@ -40,7 +40,7 @@ final class AttachedHistoryTest {
     List<Datagram> datagrams =
         List.of(new Datagram(true, "h1:9", 1, "take"), new Datagram(false, "h1:9", 2, "1"));
     AttachedHistory observed =
-        new AttachedHistory(plan, new PortRecorder.Recorded(datagrams, "", false), null);
+        new AttachedHistory(plan, new PortRecorder.Recorded(datagrams, ""), null);
 
     assertThat(observed.check(observed.merged(List.of(), 0))).isNull();
     assertThat(observed.unchecked())

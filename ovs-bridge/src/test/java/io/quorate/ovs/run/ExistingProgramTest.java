@@ -40,7 +40,10 @@ final class ExistingProgramTest {
   void memcachedIsReplicatedUnmodified() throws IOException {
     try (TestFabric standing = new TestFabric("wan-three.yaml", LinkMode.EMULATED, MEMCACHED)) {
       FaultSchedule killed =
-          FaultSchedule.inOrder(List.of(new TimedFault(1_000_000_000L, 0, new Fault.Reboot("S1"))));
+          FaultSchedule.inOrder(
+              List.of(
+                  new TimedFault(500_000_000L, 0, new Fault.HostReboot("h4")),
+                  new TimedFault(1_000_000_000L, 0, new Fault.Reboot("S1"))));
       LiveResult result =
           standing.run(
               Asked.MOST,
@@ -51,7 +54,7 @@ final class ExistingProgramTest {
       assertThat(LiveRunTest.hosts(result).differences()).isEmpty();
       assertThat(LiveRunTest.hosts(result).packets()).isGreaterThan(10);
       assertThat(result.outcome()).isEqualTo(RunOutcome.FINE);
-      assertThat(contents(standing.live, LiveRunTest.hosts(result).givenUp()))
+      assertThat(contents(standing.live))
           .as("every memcached has the same values under the same versions")
           .hasSize(1)
           .allMatch(each -> each.contains("VALUE k"));
@@ -59,10 +62,10 @@ final class ExistingProgramTest {
   }
 
   /** What the caches hold: one text where they are all the same. */
-  private static Set<String> contents(LiveFabric live, List<String> givenUp) {
+  private static Set<String> contents(LiveFabric live) {
     Set<String> contents = new TreeSet<>();
     for (Host host : live.fabric().hosts()) {
-      if (live.fabric().serves(host) && !givenUp.contains(host.name())) {
+      if (live.fabric().serves(host)) {
         contents.add(
             NetworkNamespace.callIn(
                 NetworkNamespace.named(live.names().hostNamespace(host.name())),

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.MemoryFiles;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.node.log.LogOptions;
@@ -21,17 +25,20 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.store.RecordCodec;
 import io.quorate.paxos.store.StoreRecord;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A switch starts with a log that holds a packet which its service hosts have not had. */
 @Timeout(120)
-final class ForeignLogTest implements InstanceOutput {
+final class ForeignLogTest implements InstanceOutput, HostKeeper {
 
   private static final LogOptions SMALL = new LogOptions(1 << 16, 1 << 20);
 
@@ -44,7 +51,10 @@ final class ForeignLogTest implements InstanceOutput {
   private final Registers registers =
       Registers.inMemory(Registers.Places.count(new Directory(fabric)));
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
+  private final Queue<Consumer<Look>> looks = new ArrayDeque<>();
   private int emitted;
+  private final HostSetup hosts =
+      new HostSetup(HostSetup.LOG_BYTES_MIN, null, new MemoryFiles(), this);
   private int handedOver;
 
   @TempDir private Path folder;
@@ -76,14 +86,59 @@ final class ForeignLogTest implements InstanceOutput {
     }
     try (WriteAheadLog log = open(path)) {
       InstanceMachine machine =
-          new InstanceMachine(position, 1, 2, log, registers, this, InstanceMachine.Recorder.NONE);
+          new InstanceMachine(
+              position,
+              ProgramRevision.LOGGED,
+              0,
+              1,
+              2,
+              log,
+              hosts,
+              registers,
+              this,
+              InstanceMachine.Recorder.NONE);
       emitted = 0;
       machine.instance().boot();
       while (emitted == 0) {
         loop.take().run();
       }
+      // An empty server is looked at first, and then fed.
+      machine.programs().pump();
+      while (!looks.isEmpty()) {
+        looks.remove().accept(new Look(1, false, 0));
+      }
       machine.programs().pump();
     }
+  }
+
+  @Override
+  public void look(Host host, Consumer<Look> seen) {
+    looks.add(seen);
+  }
+
+  @Override
+  public boolean canRestart() {
+    return false;
+  }
+
+  @Override
+  public void restart(Host host, Consumer<String> done) {
+    throw new AssertionError("it cannot restart");
+  }
+
+  @Override
+  public boolean canSave() {
+    return false;
+  }
+
+  @Override
+  public void save(Host host, String file, Consumer<String> done) {
+    throw new AssertionError("it cannot save");
+  }
+
+  @Override
+  public void load(Host host, String file, Consumer<String> done) {
+    throw new AssertionError("it cannot load");
   }
 
   private WriteAheadLog open(Path path) {

@@ -128,14 +128,13 @@ final class LiveFaultsTest {
 
   @Tag("long")
   @Test
-  void hostsThatAreNotGivenUpWhenTheDataPlaneWasKilledGoOnAsBefore() throws IOException {
+  void allHostsCatchUpWhenTheDataPlaneWasKilledUnderLoad() throws IOException {
     LiveResult result = afterTheDataPlaneWasKilled("wan-three.yaml");
 
     assertThat(LiveRunTest.hosts(result).differences()).isEmpty();
     assertThat(LiveRunTest.hosts(result).hosts()).hasSize(9);
-    if (LiveRunTest.hosts(result).givenUp().size() < 9) {
-      assertThat(result.problems()).as("one host is enough to answer").isEmpty();
-    }
+    assertThat(LiveRunTest.hosts(result).givenUp()).isEmpty();
+    assertThat(result.problems()).isEmpty();
   }
 
   /** What came of a run in which it was killed twice; flows are as before. */

@@ -158,7 +158,7 @@ final class LiveRebuildTest {
   }
 
   @Test
-  void hostsThatMayHaveHadOtherPacketsAreGivenUp() {
+  void hostsThatMayHaveHadOtherPacketsAreFedAnew() {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
 
@@ -177,7 +177,7 @@ final class LiveRebuildTest {
   /** After a restore from a backup, or when a switch has started again with an empty log. */
   @ParameterizedTest
   @CsvSource({"2, 0, 0", "2, 1, -1", "3, 0, -1"})
-  void hostsThatAreAheadOfTheNewGroupAreGivenUp(long nextSlot, long nextIndex, long givenUp) {
+  void hostsThatAreAheadOfTheNewGroupAreFedAnew(long nextSlot, long nextIndex, long givenUp) {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
     Registers before = registers(former, "S2");
@@ -190,7 +190,7 @@ final class LiveRebuildTest {
   }
 
   @Test
-  void aSwitchWithoutItsRegistersDoesNotStartAndARebuildGivesItsHostsUp() throws IOException {
+  void aSwitchWithoutItsRegistersDoesNotStartAndARebuildFeedsItsHostsAnew() throws IOException {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
     SwitchFiles files = new SwitchFiles(run, "S2", former);
@@ -210,11 +210,12 @@ final class LiveRebuildTest {
     SwitchFiles edge = new SwitchFiles(run, "WAN0", former);
     Registers before = registers(former, "WAN0");
     before.set(0, 105);
-    before.set(5, 105);
+    before.set(8, 105);
 
     Fabric next = new LiveRebuild(run, former).prepare(SMALL);
 
     assertThat(registers(next, "WAN0").toArray()).startsWith(105, 0, 0, 0, 0, 0);
+    assertThat(registers(next, "WAN0").get(8)).isZero();
     Files.delete(edge.registers(0).resolveSibling("starts"));
     assertThatThrownBy(() -> new LiveRebuild(run, former).prepare(SMALL))
         .isInstanceOf(BadFile.class)
@@ -222,7 +223,7 @@ final class LiveRebuildTest {
   }
 
   @Test
-  void hostsThatFollowedAnotherClusterAreGivenUp() {
+  void hostsThatFollowedAnotherClusterAreFedAnew() {
     Fabric former = fabric("wan-three.yaml");
     loseQuorum(former);
     Registers.joinCluster(registers(former, "S2"), 22);

@@ -8,6 +8,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.switchprogram.PaxosFrame;
@@ -19,6 +20,7 @@ import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.paxos.Ballot;
@@ -44,12 +46,22 @@ final class LiveRunTest {
   private static final long MS = 1_000_000;
 
   @Test
-  void allHostsGetTheSamePacketsAndTheHistoryIsLinearizable() throws IOException {
+  void allHostsGetTheSamePacketsDespiteTheirFaultsAndTheHistoryIsLinearizable() throws IOException {
     try (TestFabric standing = new TestFabric("wan-three.yaml", LinkMode.EMULATED)) {
       assertThat(standing.processes.isUsed()).isFalse();
-      LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
+      FaultSchedule ofHosts =
+          FaultSchedule.inOrder(
+              List.of(
+                  new TimedFault(0, 300 * MS, new Fault.HostPause("h1")),
+                  new TimedFault(100 * MS, 200 * MS, new Fault.HostCrash("h4")),
+                  new TimedFault(200 * MS, 0, new Fault.HostReboot("h7"))));
+      LiveResult result = standing.run(Asked.MOST, ofHosts, Asked.SOME);
 
       assertFine(result);
+      assertThat(result.services().getFirst().said().notes().events())
+          .filteredOn(each -> each.kind() == HostEvent.Kind.RESTARTED)
+          .map(HostNotes.Event::host)
+          .containsOnly("h4", "h7");
       assertThat(standing.processes.isUsed()).as("clients and values are known").isTrue();
       assertThat(hosts(result).hosts()).hasSize(9);
       assertThat(hosts(result).givenUp()).isEmpty();
@@ -57,6 +69,7 @@ final class LiveRunTest {
       assertThat(standing.lastRun().resolve(LiveTimeline.FILE))
           .content()
           .contains("\"text\":\"leads\"", "\"text\":\"ACCEPT\",\"sent\":", "\"kind\":\"reply\"")
+          .contains("\"text\":\"REPLY\",\"sent\":")
           .contains("\"text\":\"delivered: executed\",\"request\":\"c1.0 1\"");
     }
   }
@@ -68,7 +81,7 @@ final class LiveRunTest {
       assertFine(standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME));
       long slots = standing.nextSlot("S1");
 
-      standing.processes.startAnew("");
+      standing.processes.startAnew();
 
       assertThat(standing.nextSlot("S1")).isLessThan(slots);
       LiveResult again = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);

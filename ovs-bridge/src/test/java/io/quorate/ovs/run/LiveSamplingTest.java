@@ -43,7 +43,7 @@ final class LiveSamplingTest {
                       .replace("one-in: 1000", "one-in: 1")));
       try (TestFabric fabric = new TestFabric(file.toString(), LinkMode.DIRECT)) {
         assertThat(LiveReload.apply(fabric.live, changed)).contains("S3: samplers [lost]");
-        fabric.processes.startAnew(""); // As live run does after a reload.
+        fabric.processes.startAnew(); // As live run does after a reload.
         LiveScenario scenario =
             new LiveScenario(
                 changed,

@@ -60,7 +60,7 @@ public final class TestFabric implements AutoCloseable {
   /** Where something is done to the fabric before its processes start. */
   TestFabric(String file, LinkMode links, LaunchOptions options, Consumer<LiveFabric> before)
       throws IOException {
-    this(file, links, FaultSchedule.NONE, options, before, null);
+    this(file, links, FaultSchedule.NONE, options, before, options.server());
   }
 
   /** Faults that strike the processes of these switches. */

@@ -62,11 +62,11 @@ final class LiveFabricTest {
       assertThat(addresses).doesNotContain("inet6");
       assertThat(scratch.runIn(namespace, "ethtool", "-k", "eth0"))
           .contains("tx-checksumming: off", "scatter-gather: off", "rx-vlan-offload: off");
-      assertThat(scratch.runIn(namespace, "ip", "link", "show", "eth0")).contains("mtu 1402");
+      assertThat(scratch.runIn(namespace, "ip", "link", "show", "eth0")).contains("mtu 1500");
     }
     String inSwitches = live.names().switchNamespace();
     assertThat(scratch.runIn(inSwitches, "ip", "link", "show", "S1-px")).contains("mtu 1504");
-    assertThat(scratch.runIn(inSwitches, "ip", "link", "show", "WAN0-2")).contains("mtu 1402");
+    assertThat(scratch.runIn(inSwitches, "ip", "link", "show", "WAN0-2")).contains("mtu 1500");
     assertThat(scratch.runIn(inSwitches, "ip", "link", "show", "WAN0-1")).contains("mtu 1500");
   }
 

@@ -1,0 +1,85 @@
+package io.quorate.cli;
+
+import io.quorate.base.unit.SizeUnits;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.RequestId;
+import io.quorate.ovs.server.HostOptions;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say how switches treat service hosts, for live and attached fabrics. */
+final class ServiceHostOptions {
+
+  static final List<String> NAMES = List.of("--request-id", "--host-log", "--save", "--load");
+
+  private static final long LOG_BYTES_MAX = 1L << 40;
+
+  @Option(
+      names = "--request-id",
+      paramLabel = "memcached|dns|OFFSET:LENGTH",
+      description =
+          "Where a request has its id, so that a retry runs once and gets the first reply again. Default: none, unless the workload implies one.")
+  private @Nullable String requestId;
+
+  @Option(
+      names = "--host-log",
+      paramLabel = "SIZE",
+      description =
+          "Size of each member's log of packets, from which service hosts catch up. Default: 256MiB.")
+  private @Nullable String logSize;
+
+  @Option(
+      names = "--save",
+      paramLabel = "COMMAND",
+      description =
+          "Shell command that writes a server's state to $STATE_FILE, for histories longer than the log (docs/live.md). Default: none.")
+  private @Nullable String save;
+
+  @Option(
+      names = "--load",
+      paramLabel = "COMMAND",
+      description =
+          "Shell command that gives an empty server the state in $STATE_FILE. Default: none.")
+  private @Nullable String load;
+
+  HostOptions read(boolean ownServers) {
+    if ((save == null) != (load == null)) {
+      throw BadFile.whole(
+          save == null ? "--load" : "--save",
+          "needs " + (save == null ? "--save" : "--load"),
+          "give both commands, or none");
+    }
+    return new HostOptions(
+        requestId == null ? null : requestId(requestId),
+        logSize == null ? HostSetup.LOG_BYTES_DEFAULT : logBytes(logSize),
+        save,
+        load,
+        ownServers);
+  }
+
+  private static String requestId(String text) {
+    try {
+      return RequestId.parse(text).toString();
+    } catch (IllegalArgumentException e) {
+      throw BadFile.whole("--request-id " + text, "is not valid", String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static long logBytes(String text) {
+    String remedy =
+        "write a size from %s to %s"
+            .formatted(SizeUnits.format(HostSetup.LOG_BYTES_MIN), SizeUnits.format(LOG_BYTES_MAX));
+    long bytes;
+    try {
+      bytes = SizeUnits.bytes(text);
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw BadFile.whole("--host-log " + text, "is not a size", remedy);
+    }
+    if (bytes < HostSetup.LOG_BYTES_MIN || bytes > LOG_BYTES_MAX) {
+      throw BadFile.whole("--host-log " + text, "is out of range", remedy);
+    }
+    return bytes;
+  }
+}

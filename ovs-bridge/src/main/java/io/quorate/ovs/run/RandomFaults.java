@@ -1,0 +1,126 @@
+package io.quorate.ovs.run;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.paxos.Durability;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Draws faults for a live Paxos fabric. The simulator's last milliseconds and may cost the group
+ * its quorum for good; these last long enough for real processes to notice, and are survivable.
+ *
+ * <p>Switches, links and service hosts each suffer one fault at a time, so up to three overlap.
+ */
+public final class RandomFaults {
+
+  private static final long MS = 1_000_000;
+
+  /** A killed switch process needs seconds to start and catch up, before the next may fail. */
+  private static final int SWITCH_REST_MS = 6_000;
+
+  private static final int OTHER_REST_MS = 2_000;
+  private static final int LENGTH_MS_MIN = 200;
+  private static final int LENGTH_MS_MAX = 3_000;
+
+  private final Fabric fabric;
+  private final RandomGenerator random;
+  private final long durationNs;
+  private final List<TimedFault> drawn = new ArrayList<>();
+
+  private RandomFaults(Fabric fabric, long seed, long durationNs) {
+    this.fabric = fabric;
+    this.random = new Random(new SeededRandom(seed).nextLong());
+    this.durationNs = durationNs;
+  }
+
+  /** Direct links get no faults. */
+  public static FaultSchedule draw(Fabric fabric, LinkMode links, long seed, long durationNs) {
+    RandomFaults faults = new RandomFaults(fabric, seed, durationNs);
+    faults.fill(SWITCH_REST_MS, faults.ofSwitches());
+    faults.fill(OTHER_REST_MS, faults.ofHosts());
+    if (links == LinkMode.EMULATED) {
+      faults.fill(OTHER_REST_MS, faults.ofLinks());
+    }
+    return FaultSchedule.inOrder(faults.drawn);
+  }
+
+  private void fill(int restMs, List<Supplier<Fault>> kinds) {
+    long atNs = random.nextInt(restMs) * MS;
+    while (atNs < durationNs && !kinds.isEmpty()) {
+      Fault fault = pick(kinds).get();
+      long lengthNs = fault.isInstant() ? 0 : random.nextInt(LENGTH_MS_MIN, LENGTH_MS_MAX) * MS;
+      drawn.add(new TimedFault(atNs, lengthNs, fault));
+      atNs += lengthNs + random.nextInt(restMs, 2 * restMs) * MS;
+    }
+  }
+
+  private List<Supplier<Fault>> ofSwitches() {
+    List<String> all = fabric.switches().stream().map(Switch::name).toList();
+    List<String> members = fabric.group().acceptors();
+    List<Supplier<Fault>> kinds = new ArrayList<>();
+    kinds.add(() -> new Fault.Pause(pick(all)));
+    kinds.add(() -> new Fault.FlowWipe(pick(all)));
+    kinds.add(() -> new Fault.ControllerCut(pick(all)));
+    kinds.add(() -> new Fault.HandOver(pick(members)));
+    // Without disks, a member that is still recovering when the next one dies may be one too many.
+    if (fabric.services().stream()
+        .allMatch(each -> each.group().durability() == Durability.DURABLE)) {
+      kinds.add(() -> new Fault.Crash(pick(all)));
+      kinds.add(() -> new Fault.Crash(pick(members)));
+      kinds.add(() -> new Fault.Reboot(pick(members)));
+      kinds.add(() -> new Fault.LogTorn(pick(members)));
+      kinds.add(() -> new Fault.DiskFull(pick(members)));
+    }
+    return kinds;
+  }
+
+  private List<Supplier<Fault>> ofHosts() {
+    List<String> hosts = serviceHosts();
+    if (hosts.isEmpty()) {
+      return List.of();
+    }
+    List<Supplier<Fault>> kinds = new ArrayList<>();
+    kinds.add(() -> new Fault.HostCrash(pick(hosts)));
+    kinds.add(() -> new Fault.HostPause(pick(hosts)));
+    // Without a majority, an empty server's reply may reach a client before a switch has seen it.
+    if (fabric.services().stream().allMatch(each -> each.service().agree() == Service.MAJORITY)) {
+      kinds.add(() -> new Fault.HostReboot(pick(hosts)));
+    }
+    return kinds;
+  }
+
+  private List<String> serviceHosts() {
+    return ServicePort.of(fabric).stream().map(each -> each.host().name()).toList();
+  }
+
+  private List<Supplier<Fault>> ofLinks() {
+    List<String> links = fabric.links().stream().map(Link::name).toList();
+    return List.of(
+        () -> new Fault.LinkDown(pick(links)),
+        () -> new Fault.Loss(pick(links), probability()),
+        () -> new Fault.Duplication(pick(links), probability()),
+        () -> new Fault.Corruption(pick(links), probability()),
+        () -> new Fault.Reordering(pick(links), probability(), random.nextInt(1, 20) * MS),
+        () -> new Fault.Delay(pick(links), random.nextInt(1, 50) * MS));
+  }
+
+  private double probability() {
+    return random.nextInt(1, 31) / 100.0;
+  }
+
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

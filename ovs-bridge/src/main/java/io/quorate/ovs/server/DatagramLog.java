@@ -1,0 +1,87 @@
+package io.quorate.ovs.server;
+
+import io.quorate.ovs.process.LogLine;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Logs the datagrams that a service host receives: source address (4 bytes), port (2), length (2)
+ * and payload, big-endian. A full or failing log ends with a note, and never stops the server.
+ * Thread-safe.
+ */
+public final class DatagramLog {
+
+  /** Follows the host's name in the name of its log. */
+  public static final String PACKETS = ".packets";
+
+  /** An empty file beside a log that begins at a loaded state. */
+  public static final String LOADED = ".loaded";
+
+  /** A file beside a log that ends early, with the reason. */
+  public static final String CUT = ".cut";
+
+  public static final int HEADER_BYTES = 8;
+
+  private static final long BYTES_MAX = 1 << 30;
+
+  private final Path directory;
+  private final String host;
+  private final FileOutputStream out;
+  private long bytes;
+  private boolean over;
+
+  DatagramLog(Path directory, String host) throws IOException {
+    this.directory = directory;
+    this.host = host;
+    this.out = new FileOutputStream(directory.resolve(host + PACKETS).toFile(), true);
+  }
+
+  synchronized void received(int sourceIp, int sourcePort, byte[] payload) {
+    if (bytes > BYTES_MAX) {
+      end("it has reached its size limit");
+    }
+    if (over) {
+      return;
+    }
+    ByteBuffer entry = ByteBuffer.allocate(HEADER_BYTES + payload.length);
+    entry.putInt(sourceIp).putShort((short) sourcePort).putShort((short) payload.length);
+    try {
+      out.write(entry.put(payload).array());
+      bytes += entry.capacity();
+    } catch (IOException e) {
+      end("it cannot be written: " + e.getMessage());
+    }
+  }
+
+  /** Begins anew, for a server that is empty or has just been {@code loaded}. */
+  synchronized void clear(boolean loaded) {
+    try {
+      out.getChannel().truncate(0);
+      bytes = 0;
+      over = false;
+      Files.deleteIfExists(directory.resolve(host + CUT));
+      Files.deleteIfExists(directory.resolve(host + LOADED));
+      if (loaded) {
+        Files.createFile(directory.resolve(host + LOADED));
+      }
+    } catch (IOException e) {
+      end("it cannot be emptied: " + e.getMessage());
+    }
+  }
+
+  synchronized void end(String why) {
+    if (over) {
+      return;
+    }
+    over = true;
+    System.err.println(LogLine.of("the log of " + host + " ends: " + why));
+    try {
+      Files.writeString(directory.resolve(host + CUT), why);
+    } catch (IOException e) {
+      System.err.println(LogLine.of("that cannot be noted beside it: " + e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.quorate.ovs.server;
+
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A user's {@code sh} command that runs on a service host: its server, or what saves or loads it.
+ * It has a session of its own, so that signals reach all that it has started.
+ */
+final class HostCommand implements Server {
+
+  private static final int LAST_WORDS_BYTES = 300;
+
+  private final Deployment live;
+  private final Path namespace;
+  private final Path output;
+  private final long outputBefore;
+  private final Process process;
+
+  /** Starts it, and appends what it prints to the host's file in {@code logs/}. */
+  HostCommand(Deployment live, ServicePort on, String command, Map<String, String> variables) {
+    this.live = live;
+    this.namespace = live.hostNamespace(on.host().name());
+    this.output =
+        RunFile.LOGS.in(live.runDirectory()).resolve("server-" + on.host().name() + ".log");
+    this.outputBefore = output.toFile().length();
+    ProcessBuilder builder =
+        new ProcessBuilder("nsenter", "--net=" + namespace, "--", "setsid", "sh", "-c", command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+    builder.environment().putAll(on.environment());
+    builder.environment().putAll(variables);
+    try {
+      this.process = builder.start();
+    } catch (IOException e) {
+      throw new TopologyException("cannot start sh: " + e.getMessage(), e);
+    }
+  }
+
+  /** Waits for its end, and throws unless that was a success and in time. */
+  void await(String what, Duration timeout) {
+    try {
+      process.getOutputStream().close();
+      if (!process.waitFor(timeout)) {
+        kill();
+        throw new TopologyException(what + " did not finish within " + timeout.toSeconds() + " s");
+      }
+    } catch (IOException e) {
+      throw new TopologyException(what + ": " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TopologyException(what + " was interrupted", e);
+    }
+    if (process.exitValue() != 0) {
+      throw new TopologyException(
+          "%s exited with %d: %s".formatted(what, process.exitValue(), lastWords()));
+    }
+  }
+
+  @Override
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  @Override
+  public String lastWords() {
+    try (RandomAccessFile file = new RandomAccessFile(output.toFile(), "r")) {
+      byte[] end = new byte[Math.clamp(file.length() - outputBefore, 0, LAST_WORDS_BYTES)];
+      file.seek(file.length() - end.length);
+      file.readFully(end);
+      return new String(end, StandardCharsets.UTF_8)
+          .strip()
+          .lines()
+          .reduce("it printed nothing", (_, last) -> last.strip());
+    } catch (IOException unreadable) {
+      return output + " tells why";
+    }
+  }
+
+  @Override
+  public void pause(boolean paused) {
+    signal(paused ? "STOP" : "CONT", members());
+  }
+
+  /** A shell loop may start another server just before it dies itself. */
+  @Override
+  public void kill() {
+    members().forEach(each -> each.end(false));
+    process.toHandle().destroyForcibly(); // It may not have its session yet.
+    for (List<RunningProcess> left = members(); !left.isEmpty(); left = members()) {
+      left.forEach(each -> each.end(false));
+    }
+  }
+
+  private List<RunningProcess> members() {
+    return RunningProcess.ofSession(process.pid(), namespace);
+  }
+
+  private void signal(String name, List<RunningProcess> processes) {
+    Stream<String> ids = processes.stream().map(each -> Long.toString(each.pid()));
+    // It fails only for processes that have ended meanwhile.
+    var _ =
+        new Shell(live.runDirectory())
+            .attempt("", Stream.concat(Stream.of("kill", "-" + name), ids).toArray(String[]::new));
+  }
+}

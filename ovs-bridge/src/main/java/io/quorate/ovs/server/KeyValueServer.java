@@ -1,0 +1,119 @@
+package io.quorate.ovs.server;
+
+import io.quorate.fabric.app.UdpService;
+import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.process.LogLine;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.locks.LockSupport;
+
+/** An ordinary UDP server on a thread of its own, unaware of replication. */
+final class KeyValueServer implements Server {
+
+  private static final int DATAGRAM_BYTES_MAX = 65_507;
+  private static final int BUFFER_BYTES = 8 << 20;
+
+  private final DatagramChannel socket;
+  private final Thread thread;
+  private volatile boolean paused;
+  private volatile String failure = "it was stopped";
+
+  /** Serves on all addresses of a network namespace. */
+  KeyValueServer(Path namespace, ServicePort of, DatagramLog log, UdpService service) {
+    this.socket = NetworkNamespace.callIn(namespace, () -> listen(of.port()));
+    this.thread =
+        Thread.ofPlatform()
+            .name("server " + of.host().name())
+            .uncaughtExceptionHandler(this::failed)
+            .unstarted(() -> serve(log, service));
+    thread.start();
+  }
+
+  private static DatagramChannel listen(int port) {
+    try {
+      DatagramChannel socket = DatagramChannel.open(StandardProtocolFamily.INET);
+      try {
+        socket.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
+        return socket.bind(new InetSocketAddress(port));
+      } catch (IOException e) {
+        socket.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw new TopologyException("cannot listen on UDP port " + port + ": " + e.getMessage(), e);
+    }
+  }
+
+  private void serve(DatagramLog log, UdpService service) {
+    ByteBuffer buffer = ByteBuffer.allocate(DATAGRAM_BYTES_MAX);
+    try (socket) {
+      while (socket.receive(buffer.clear()) instanceof InetSocketAddress from) {
+        while (paused) {
+          LockSupport.park();
+        }
+        byte[] request = Arrays.copyOf(buffer.array(), buffer.position());
+        byte[] answer = service.answer(request);
+        if (answer != null) {
+          answer(from, answer);
+        }
+        int sender = ByteBuffer.wrap(from.getAddress().getAddress()).getInt();
+        log.received(sender, from.getPort(), request);
+      }
+    } catch (ClosedChannelException killed) {
+      // That is how it is told to end.
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void answer(InetSocketAddress to, byte[] answer) {
+    try {
+      socket.send(ByteBuffer.wrap(answer), to);
+    } catch (IOException unreachable) {
+      // Its client asks again.
+    }
+  }
+
+  private void failed(Thread server, Throwable thrown) {
+    failure = thrown.toString();
+    System.err.println(LogLine.of(server.getName() + " has failed"));
+    thrown.printStackTrace(System.err);
+  }
+
+  @Override
+  public boolean isAlive() {
+    return thread.isAlive();
+  }
+
+  @Override
+  public String lastWords() {
+    return failure;
+  }
+
+  @Override
+  public void pause(boolean on) {
+    paused = on;
+    LockSupport.unpark(thread);
+  }
+
+  @Override
+  public void kill() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new TopologyException("cannot close the server's socket: " + e.getMessage(), e);
+    }
+    pause(false);
+    Wait.until("the service is stuck in a request", () -> !thread.isAlive());
+  }
+}

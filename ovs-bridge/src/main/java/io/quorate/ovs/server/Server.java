@@ -1,0 +1,16 @@
+package io.quorate.ovs.server;
+
+/** One life of a host's server, from its start with an empty state. */
+interface Server {
+
+  boolean isAlive();
+
+  /** Why it has ended, in one line. */
+  String lastWords();
+
+  /** Stalls it, or lets it go on. */
+  void pause(boolean paused);
+
+  /** Ends it without warning, and returns when its socket is closed. */
+  void kill();
+}

@@ -1,0 +1,45 @@
+package io.quorate.ovs.server;
+
+import io.quorate.base.text.Printable;
+import io.quorate.ovs.process.ControlSocket;
+import io.quorate.ovs.topology.RunFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** A request on the control socket of {@link ServersMain}; it is answered when it is done. */
+public sealed interface ServerRequest {
+
+  String host();
+
+  /** Replaces the server by an empty one; refused while the host has crashed. */
+  record Restart(String host) implements ServerRequest {}
+
+  /** Runs the user's command, and puts what it wrote into a file of the switch process. */
+  record Save(String host, Path file) implements ServerRequest {}
+
+  /** Runs the user's command on a copy of such a file. */
+  record Load(String host, Path file) implements ServerRequest {}
+
+  /** Injects a reboot. */
+  record Reboot(String host) implements ServerRequest {}
+
+  /** Sets the lasting faults of a host. */
+  record Faults(String host, boolean crashed, boolean paused) implements ServerRequest {}
+
+  static Path socket(Path runDirectory) {
+    return RunFile.SERVERS.in(runDirectory).resolve("control.sock");
+  }
+
+  /** Returns an empty text for success, and otherwise the reason. */
+  default String send(Path runDirectory) {
+    try (ControlSocket.Client client = ControlSocket.Client.connect(socket(runDirectory))) {
+      var _ = client.send(this, ControlSocket.Done.class, Duration.ofMinutes(5));
+      return "";
+    } catch (ControlSocket.Refusal e) {
+      return Printable.line(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      return "the process of the servers does not answer: " + e.getMessage();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.quorate.ovs.server;
+
+import io.quorate.fabric.app.Application;
+import io.quorate.ovs.process.ControlSocket;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.RunFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The process that looks after the servers of all service hosts of a fabric. */
+public final class ServersMain {
+
+  /** {@code server} is null if the user starts it; {@code loaded} begins its log anew. */
+  private record Served(ServicePort port, @Nullable KeptServer server, Runnable loaded) {}
+
+  private final Deployment live;
+  private final HostOptions options;
+  private final StateCommands states;
+  private final Map<String, Served> hosts = new LinkedHashMap<>();
+
+  /** {@code asSwitch} runs work with the file permissions of the switch processes. */
+  public ServersMain(Deployment live, HostOptions options, Consumer<Runnable> asSwitch) {
+    this.live = live;
+    this.options = options;
+    this.states = new StateCommands(live, options, asSwitch);
+  }
+
+  /**
+   * Starts the servers, and opens the control socket once all listen.
+   *
+   * @param command the user's server; null for built-in ones, which run the application's service
+   */
+  public void start(@Nullable String command, Application application) throws IOException {
+    for (ServicePort port : ServicePort.of(live.fabric())) {
+      hosts.put(port.host().name(), serve(port, command, application));
+    }
+    hosts.values().stream()
+        .map(Served::server)
+        .filter(Objects::nonNull)
+        .forEach(KeptServer::awaitListening);
+    Path socket = ServerRequest.socket(live.runDirectory());
+    var _ = ControlSocket.listen(socket, ServerRequest.class, this::execute);
+  }
+
+  private Served serve(ServicePort port, @Nullable String command, Application application)
+      throws IOException {
+    String name = port.host().name();
+    Path namespace = live.hostNamespace(name);
+    DatagramLog log = new DatagramLog(RunFile.HOSTS.in(live.runDirectory()), name);
+    if (command == null && !options.ownServers()) {
+      Supplier<Server> builtIn =
+          () -> {
+            log.clear(false);
+            return new KeyValueServer(namespace, port, log, application.service());
+          };
+      return new Served(port, keep(port, builtIn), () -> log.clear(true));
+    }
+    HostTap tap = new HostTap(namespace, port, log);
+    Supplier<Server> external =
+        () -> {
+          tap.clear(false);
+          return new HostCommand(live, port, "exec " + command, Map.of());
+        };
+    return new Served(port, command == null ? null : keep(port, external), () -> tap.clear(true));
+  }
+
+  private KeptServer keep(ServicePort port, Supplier<Server> starter) {
+    return new KeptServer(port.host().name(), PortSockets.open(live, port), starter);
+  }
+
+  private Record execute(ServerRequest request) {
+    Served host = hosts.get(request.host());
+    if (host == null) {
+      throw new IllegalArgumentException(request.host() + " is not a service host");
+    }
+    switch (request) {
+      case ServerRequest.Restart _ -> kept(host).restart();
+      case ServerRequest.Reboot _ -> kept(host).reboot();
+      case ServerRequest.Faults(String _, boolean crashed, boolean paused) ->
+          kept(host).setFaults(crashed, paused);
+      case ServerRequest.Save(String _, Path file) -> states.save(host.port(), file);
+      case ServerRequest.Load(String _, Path file) -> {
+        states.load(host.port(), file);
+        host.loaded().run();
+      }
+    }
+    return new ControlSocket.Done();
+  }
+
+  private static KeptServer kept(Served host) {
+    KeptServer server = host.server();
+    if (server == null) {
+      throw new IllegalArgumentException("its server was not started by Quorate");
+    }
+    return server;
+  }
+}

@@ -1,0 +1,32 @@
+package io.quorate.ovs.server;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.packet.Ipv4Address;
+import java.util.List;
+import java.util.Map;
+
+/** A service host, and the UDP port on which its server listens. */
+public record ServicePort(Host host, int port) {
+
+  /** Those of all services with packet delivery. */
+  public static List<ServicePort> of(Fabric fabric) {
+    return fabric.perService().stream()
+        .filter(serviceFabric -> serviceFabric.service().delivery() == Service.Delivery.PACKETS)
+        .flatMap(
+            serviceFabric ->
+                serviceFabric.hosts().stream()
+                    .filter(serviceFabric::serves)
+                    .map(host -> new ServicePort(host, serviceFabric.service().udpPort())))
+        .toList();
+  }
+
+  /** What the user's commands find in their environment. */
+  Map<String, String> environment() {
+    return Map.of(
+        "HOST_NAME", host.name(),
+        "HOST_ADDRESS", Ipv4Address.format(host.ipv4()),
+        "SERVICE_PORT", Integer.toString(port));
+  }
+}

@@ -1,0 +1,159 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.HostFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * {@link HostFiles} in a directory. Nothing is synced, because a power failure takes the hosts down
+ * too. For the switch's thread only.
+ */
+final class DiskHostFiles implements HostFiles, AutoCloseable {
+
+  private static final class Open {
+    final FileChannel channel;
+    long size;
+
+    Open(FileChannel channel) throws IOException {
+      this.channel = channel;
+      this.size = channel.size();
+    }
+  }
+
+  private interface Work<T> {
+    T run() throws IOException;
+  }
+
+  private final Path directory;
+  private final Map<String, Open> open = new HashMap<>();
+
+  DiskHostFiles(Path directory) {
+    this.directory = directory;
+    attempt("", () -> Files.createDirectories(directory));
+  }
+
+  /** For another process that reads or replaces the file. */
+  Path release(String name) {
+    Open file = open.remove(name);
+    if (file != null) {
+      try {
+        file.channel.close();
+      } catch (IOException e) {
+        throw unusable(name, e);
+      }
+    }
+    return directory.resolve(name);
+  }
+
+  private Open open(String name) throws IOException {
+    Open file = open.get(name);
+    if (file == null) {
+      file =
+          new Open(
+              FileChannel.open(
+                  directory.resolve(name),
+                  StandardOpenOption.CREATE,
+                  StandardOpenOption.READ,
+                  StandardOpenOption.WRITE));
+      open.put(name, file);
+    }
+    return file;
+  }
+
+  @Override
+  public List<String> names() {
+    return attempt(
+        "",
+        () -> {
+          try (Stream<Path> files = Files.list(directory)) {
+            return files.map(each -> each.getFileName().toString()).toList();
+          }
+        });
+  }
+
+  @Override
+  public long size(String name) {
+    Open file = open.get(name);
+    return file == null ? directory.resolve(name).toFile().length() : file.size;
+  }
+
+  @Override
+  public boolean append(String name, byte[] bytes) {
+    long before = size(name);
+    try {
+      Open file = open(name);
+      ByteBuffer rest = ByteBuffer.wrap(bytes);
+      while (rest.hasRemaining()) {
+        file.size += file.channel.write(rest, file.size);
+      }
+      return true;
+    } catch (IOException noRoom) {
+      truncate(name, before);
+      return false;
+    }
+  }
+
+  @Override
+  public byte[] read(String name, long from, int bytesMax) {
+    ByteBuffer into = ByteBuffer.allocate(Math.clamp(size(name) - from, 0, bytesMax));
+    return attempt(
+        name,
+        () -> {
+          while (into.hasRemaining()) {
+            if (open(name).channel.read(into, from + into.position()) < 0) {
+              return Arrays.copyOf(into.array(), into.position());
+            }
+          }
+          return into.array();
+        });
+  }
+
+  @Override
+  public void truncate(String name, long size) {
+    if (size < size(name)) {
+      Open file = attempt(name, () -> open(name));
+      attempt(name, () -> file.channel.truncate(size));
+      file.size = size;
+    }
+  }
+
+  @Override
+  public void rename(String name, String newName) {
+    attempt(
+        name, () -> Files.move(release(name), release(newName), StandardCopyOption.ATOMIC_MOVE));
+  }
+
+  @Override
+  public void delete(String name) {
+    attempt(name, () -> Files.deleteIfExists(release(name)));
+  }
+
+  private <T> T attempt(String name, Work<T> work) {
+    try {
+      return work.run();
+    } catch (IOException e) {
+      throw unusable(name, e);
+    }
+  }
+
+  private BadFile unusable(String name, IOException e) {
+    return BadFile.whole(
+        directory.resolve(name).toString(), "cannot be used: " + e, "check the disk for errors");
+  }
+
+  @Override
+  public void close() {
+    List.copyOf(open.keySet()).forEach(this::release);
+  }
+}

@@ -1,0 +1,145 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.switchprogram.ProgramCounters;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What one switch has noted about a service's hosts and packets, in all lives of its process.
+ *
+ * @param events oldest first; of many, the first of each kind and host and the latest
+ * @param counts of lost packets and of differing replies, by the meaning of their reason
+ */
+public record HostNotes(List<Event> events, Map<String, Long> counts) {
+
+  public static final HostNotes NONE = new HostNotes(List.of(), Map.of());
+
+  /** The notes must fit one answer of the control socket. */
+  private static final int EVENTS_MAX = 100;
+
+  private static final int TEXT_CHARS_MAX = 240;
+
+  private static final String DIFFERING = ProgramCounters.Reason.DIFFERING_REPLIES.meaning();
+
+  /** A {@link HostEvent} at a time of the machine's monotonic clock. */
+  public record Event(long timeNs, HostEvent.Kind kind, String host, String text) {
+
+    /** True if it is a violation, unless a fault explains it. */
+    public boolean isFinding() {
+      return switch (kind) {
+        case CONTRADICTED, SPLIT, RESTARTED -> true;
+        case VARIED, SILENT, MISSED, NEEDS_HELP, SAVED, BACK -> false;
+      };
+    }
+
+    public boolean isTrouble() {
+      return kind != HostEvent.Kind.SAVED && kind != HostEvent.Kind.BACK;
+    }
+  }
+
+  public HostNotes {
+    events = List.copyOf(events);
+    counts = Collections.unmodifiableMap(new TreeMap<>(counts));
+  }
+
+  static boolean isKept(ProgramCounters.Reason reason) {
+    return reason.isLoss() || reason.meaning().equals(DIFFERING);
+  }
+
+  HostNotes with(long timeNs, HostEvent event) {
+    String text = event.text();
+    text = text.length() > TEXT_CHARS_MAX ? text.substring(0, TEXT_CHARS_MAX) + "..." : text;
+    List<Event> all = new ArrayList<>(events);
+    all.add(new Event(timeNs, event.kind(), event.host(), text));
+    if (all.size() > EVENTS_MAX) {
+      all.remove(leastNeeded(all));
+    }
+    return new HostNotes(all, counts);
+  }
+
+  /** The oldest repetition, or else the oldest event that no verdict depends on. */
+  private static Event leastNeeded(List<Event> all) {
+    Set<String> seen = new HashSet<>();
+    for (Event each : all) {
+      if (!seen.add(each.kind() + " " + each.host())) {
+        return each;
+      }
+    }
+    return all.stream().filter(each -> !each.isFinding()).findFirst().orElse(all.getLast());
+  }
+
+  /** Adds the counts of the other notes to these, and merges the events. */
+  public HostNotes plus(HostNotes other) {
+    Map<String, Long> sum = new TreeMap<>(counts);
+    other.counts.forEach((reason, count) -> sum.merge(reason, count, Long::sum));
+    return new HostNotes(
+        Stream.concat(events.stream(), other.events.stream())
+            .sorted(Comparator.comparingLong(Event::timeNs))
+            .toList(),
+        sum);
+  }
+
+  /**
+   * One line for each host that is or was out of step, with the gravest of its events; then the
+   * first of each kind of event that is about several hosts.
+   */
+  public List<String> describe(List<HostStatus> hosts) {
+    List<String> lines = new ArrayList<>();
+    for (HostStatus host : hosts) {
+      Optional<Event> gravest = troubles(host.name()).min(Comparator.comparing(Event::kind));
+      boolean counts = host.state() == HostStatus.State.IN_STEP;
+      if (gravest.isPresent() || !(counts || host.state() == HostStatus.State.NOT_SERVED)) {
+        String now = counts ? "in step again" : host.state().words();
+        String why = host.reason().isEmpty() ? "" : " (" + host.reason() + ")";
+        String before =
+            gravest
+                .map(Event::text)
+                .filter(text -> why.isEmpty() || !text.endsWith(host.reason()))
+                .map(text -> "; earlier: " + text)
+                .orElse("");
+        lines.add(host.name() + " is " + now + why + before);
+      }
+    }
+    if (differing() > 0) {
+      lines.add(differing() + " " + DIFFERING);
+    }
+    Set<HostEvent.Kind> told = EnumSet.noneOf(HostEvent.Kind.class);
+    for (Event each : troubles("").toList()) {
+      if (told.add(each.kind())) {
+        lines.add(each.text());
+      }
+    }
+    return lines;
+  }
+
+  private Stream<Event> troubles(String host) {
+    return events.stream().filter(each -> each.host().equals(host) && each.isTrouble());
+  }
+
+  /** The requests that no majority of the hosts answered alike. */
+  public long differing() {
+    return counts.getOrDefault(DIFFERING, 0L);
+  }
+
+  public Map<String, Long> losses() {
+    Map<String, Long> losses = new TreeMap<>(counts);
+    losses.remove(DIFFERING);
+    return losses;
+  }
+
+  /** One text for each reason, with its count. */
+  public List<String> describeLosses() {
+    return losses().entrySet().stream().map(each -> each.getValue() + " " + each.getKey()).toList();
+  }
+}

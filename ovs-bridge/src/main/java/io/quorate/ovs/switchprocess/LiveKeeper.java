@@ -1,0 +1,104 @@
+package io.quorate.ovs.switchprocess;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.PortSockets;
+import io.quorate.ovs.server.ServerRequest;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/**
+ * The {@link HostKeeper} of one instance. It looks at the hosts on another thread, and leaves what
+ * needs privileges to the servers' process. For the switch's thread only.
+ */
+final class LiveKeeper implements HostKeeper, AutoCloseable {
+
+  private final Path runDirectory;
+  private final HostOptions options;
+  private final Map<String, PortSockets> sockets;
+  private final DiskHostFiles files;
+  private final Executor loop;
+  private final ExecutorService looks =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("looks").factory());
+  private boolean closed;
+
+  /** {@code sockets} are by the name of their host. */
+  LiveKeeper(
+      Path runDirectory,
+      HostOptions options,
+      Map<String, PortSockets> sockets,
+      DiskHostFiles files,
+      Executor loop) {
+    this.runDirectory = runDirectory;
+    this.options = options;
+    this.sockets = sockets;
+    this.files = files;
+    this.loop = loop;
+  }
+
+  @Override
+  public void look(Host host, Consumer<Look> seen) {
+    PortSockets of = Objects.requireNonNull(sockets.get(host.name()), host.name());
+    looks.execute(() -> answer(seen, of.look()));
+  }
+
+  @Override
+  public boolean canRestart() {
+    return !options.ownServers();
+  }
+
+  @Override
+  public void restart(Host host, Consumer<String> done) {
+    send(new ServerRequest.Restart(host.name()), done);
+  }
+
+  @Override
+  public boolean canSave() {
+    return options.save() != null;
+  }
+
+  @Override
+  public void save(Host host, String file, Consumer<String> done) {
+    send(
+        new ServerRequest.Save(host.name(), files.release(file)),
+        failure -> {
+          var _ = files.release(file);
+          done.accept(failure);
+        });
+  }
+
+  @Override
+  public void load(Host host, String file, Consumer<String> done) {
+    send(new ServerRequest.Load(host.name(), files.release(file)), done);
+  }
+
+  private void send(ServerRequest request, Consumer<String> done) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("keeper " + request.host())
+        .start(() -> answer(done, request.send(runDirectory)));
+  }
+
+  private <T> void answer(Consumer<T> callback, T result) {
+    loop.execute(
+        () -> {
+          if (!closed) {
+            callback.accept(result);
+          }
+        });
+  }
+
+  /** No callback runs afterwards, and the sockets are free for the next keeper. */
+  @Override
+  public void close() {
+    closed = true;
+    looks.close();
+    files.close();
+  }
+}

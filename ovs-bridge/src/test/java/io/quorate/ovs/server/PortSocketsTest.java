@@ -1,0 +1,99 @@
+package io.quorate.ovs.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.ovs.run.TestFabric;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@EnabledOnOs(OS.LINUX)
+final class PortSocketsTest {
+
+  private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+
+  private static PortSockets sockets(int port) {
+    Host some = FabricFile.read(TestFabric.SHIPPED.resolve("wan-three.yaml")).hosts().getFirst();
+    return PortSockets.openHere(new ServicePort(some, port));
+  }
+
+  private static DatagramChannel shared(int port) throws IOException {
+    return DatagramChannel.open(StandardProtocolFamily.INET)
+        .setOption(StandardSocketOptions.SO_REUSEPORT, true)
+        .bind(new InetSocketAddress(port));
+  }
+
+  /** Java's default socket takes both IPv4 and IPv6, where the machine has both. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDatagramIsQueuedUntilItIsReadAndCountedThen(boolean dualStack) throws IOException {
+    try (DatagramChannel server = dualStack ? DatagramChannel.open().bind(null) : shared(0);
+        PortSockets sockets = sockets(server.socket().getLocalPort());
+        DatagramChannel client = DatagramChannel.open()) {
+      HostKeeper.Look idle = sockets.look();
+      assertThat(idle.socket()).isNotZero();
+      assertThat(idle.hasQueue()).isFalse();
+
+      client.send(
+          ByteBuffer.allocate(1), new InetSocketAddress(LOOPBACK, server.socket().getLocalPort()));
+      Wait.until("nothing is queued", () -> sockets.look().hasQueue());
+      server.receive(ByteBuffer.allocate(1));
+
+      HostKeeper.Look read = sockets.look();
+      assertThat(read.socket()).isEqualTo(idle.socket());
+      assertThat(read.hasQueue()).isFalse();
+      assertThat(read.received()).isGreaterThan(idle.received());
+    }
+  }
+
+  @Test
+  void furtherSocketsOnThePortAreTheSameServerButANewOneAloneIsNot() throws IOException {
+    DatagramChannel first = shared(0);
+    int port = first.socket().getLocalPort();
+    try (PortSockets sockets = sockets(port)) {
+      long before = sockets.look().socket();
+      try (first;
+          DatagramChannel _ = shared(port)) {
+        assertThat(sockets.look().socket()).isEqualTo(before);
+      }
+      assertThat(sockets.isBound()).isFalse();
+      try (DatagramChannel _ = shared(port)) {
+        assertThat(sockets.look().socket()).isNotIn(0L, before);
+      }
+    }
+  }
+
+  @Test
+  void aSocketIsFoundInATableOfManyPages() throws IOException {
+    List<DatagramChannel> all = new ArrayList<>();
+    try {
+      while (all.size() < 100) {
+        all.add(shared(0));
+      }
+      for (DatagramChannel each : all) {
+        try (PortSockets sockets = sockets(each.socket().getLocalPort())) {
+          assertThat(sockets.isBound()).isTrue();
+        }
+      }
+    } finally {
+      for (DatagramChannel each : all) {
+        each.close();
+      }
+    }
+  }
+}

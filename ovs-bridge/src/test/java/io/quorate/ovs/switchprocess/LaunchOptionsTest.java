@@ -1,0 +1,22 @@
+package io.quorate.ovs.switchprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.ovs.server.HostOptions;
+import org.junit.jupiter.api.Test;
+
+final class LaunchOptionsTest {
+
+  @Test
+  void aFileFromBeforeTheOptionsOfHostsGetsTheirDefaults() {
+    LaunchOptions options =
+        LaunchOptions.parse(
+            """
+            {"port":"FFM","seed":1,"record":true,"segmentBytes":4096,"capacityBytes":65536,
+             "server":"memcached","service":""}
+            """);
+
+    assertThat(options.hosts()).isEqualTo(HostOptions.DEFAULT);
+    assertThat(options.server()).isEqualTo("memcached");
+  }
+}
