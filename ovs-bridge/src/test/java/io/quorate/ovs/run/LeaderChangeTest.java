@@ -9,6 +9,7 @@ import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchSettings;
+import io.quorate.ovs.switchprocess.Claims;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -35,13 +36,12 @@ final class LeaderChangeTest {
           OpenFlowSwitch.connect(
               UnixDomainSocketAddress.of(standing.live.openFlowSocket(leader)), SETTINGS)) {
         its.awaitConnected();
-        List<SwitchFlow> led = its.readTables().flows();
+        List<SwitchFlow> led = withoutClaims(its);
 
         standing.processes.kill(leader);
 
         Wait.until(
-            "the flows of " + leader + " stay as they were",
-            () -> !its.readTables().flows().equals(led));
+            "the flows of " + leader + " stay as they were", () -> !withoutClaims(its).equals(led));
       }
       standing.processes.startSwitch(leader);
       Wait.until("nobody leads", standing.processes::isLed);
@@ -63,5 +63,9 @@ final class LeaderChangeTest {
           return !found[0].isEmpty();
         });
     return found[0];
+  }
+
+  private static List<SwitchFlow> withoutClaims(OpenFlowSwitch of) {
+    return of.readFlows().stream().filter(flow -> !Claims.isClaim(flow)).toList();
   }
 }

@@ -16,6 +16,7 @@ import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.switchprocess.Claims;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
@@ -204,7 +205,10 @@ final class LiveFaultsTest {
               UnixDomainSocketAddress.of(live.openFlowSocket(each.name())),
               List.of(OpenFlowVersion.V13),
               Duration.ofSeconds(20))) {
-        all.put(each.name(), new HashSet<>(asked.readFlows()));
+        all.put(
+            each.name(),
+            new HashSet<>(
+                asked.readFlows().stream().filter(flow -> !Claims.isClaim(flow)).toList()));
       }
     }
     return all;
