@@ -185,6 +185,11 @@ public final class Medium {
     return flipped;
   }
 
+  /** No frame that is sent from now on arrives before this time. */
+  public long lastArrivalNs() {
+    return lastArrivalNs;
+  }
+
   /** Empties the queue after carrier loss. */
   public void clear() {
     queue.clear();

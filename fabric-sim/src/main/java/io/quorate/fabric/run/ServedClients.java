@@ -4,16 +4,19 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientProcesses;
-import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.scenario.HealthyQuorum;
 import io.quorate.fabric.scenario.ServiceBound;
+import io.quorate.fabric.sim.Aftereffects;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Replica;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +46,7 @@ final class ServedClients {
   private final Fabric fabric;
   private final ViolationSink report;
   private final ServiceBound bound;
+  private final Aftereffects aftereffects;
   private final List<Host> clients;
 
   /** By member, its last term. */
@@ -59,6 +63,7 @@ final class ServedClients {
     this.fabric = service.serviceFabric;
     this.report = report;
     this.bound = ServiceBound.of(fabric, context.scenario.workload());
+    this.aftereffects = new Aftereffects(new RoundTrips(fabric).requestNs());
     this.clients = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).toList();
   }
 
@@ -134,11 +139,11 @@ final class ServedClients {
     service.members().stream()
         .filter(each -> !each.isWell())
         .forEach(each -> sick.add(each.name()));
+    List<Fault> faults = new ArrayList<>();
+    context.faults.active().forEach(each -> faults.add(each.fault()));
+    faults.addAll(aftereffects.among(context.fabric.cables(), context.simulator.nowNs()));
     return new HealthyQuorum.Conditions(
-        context.faults.active().stream().map(TimedFault::fault).toList(),
-        sick,
-        context.fabric.linksDown(),
-        service.watch.changes().newest());
+        faults, sick, context.fabric.linksDown(), service.watch.changes().newest());
   }
 
   private int hostsNeeded() {

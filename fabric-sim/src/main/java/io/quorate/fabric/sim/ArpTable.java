@@ -187,6 +187,11 @@ final class ArpTable implements EventTarget {
     }
   }
 
+  /** True while packets wait for an address. */
+  boolean isWaiting() {
+    return entries.values().stream().anyMatch(entry -> !entry.waiting.isEmpty());
+  }
+
   /** Forgets what was learned; packets that wait are asked for again by their timers. */
   void clear() {
     entries.values().removeIf(entry -> entry.known);

@@ -135,6 +135,10 @@ public final class HostNode implements FabricNode, ClientHost {
     return arp.resolve(neighbour);
   }
 
+  boolean awaitsArp() {
+    return arp.isWaiting();
+  }
+
   @Override
   public long mac() {
     return host.mac();

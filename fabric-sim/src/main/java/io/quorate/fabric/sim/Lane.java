@@ -231,6 +231,10 @@ public final class Lane implements EventTarget, Medium.Arrivals {
     return medium.impairments();
   }
 
+  long lastArrivalNs() {
+    return medium.lastArrivalNs();
+  }
+
   public long sent() {
     return sent;
   }

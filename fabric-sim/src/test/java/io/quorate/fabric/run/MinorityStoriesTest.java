@@ -91,6 +91,16 @@ class MinorityStoriesTest {
   }
 
   @Test
+  void aLinkIsNoWayWhileFramesQueueBehindOneThatWasDelayed() {
+    RunResult run =
+        slowly("wan-three-kv")
+            .at("300ms", "delay: {link: WAN0-S1, extra: 2s}", "for: 100ms")
+            .isFine();
+
+    assertThat(run.latency().maxNs()).isGreaterThan(1_900 * MS);
+  }
+
+  @Test
   void aPausedSwitchOnTheOnlyPathIsNoWayAndTheFailOverIsWhatClientsWaited() {
     RunResult run = slowly("wan-three-kv").at("300ms", "pause: S1", "for: 2s").isFine();
 
