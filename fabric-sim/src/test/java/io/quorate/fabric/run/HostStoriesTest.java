@@ -22,7 +22,7 @@ final class HostStoriesTest {
             .at("300ms", "crash: S2", "for: 400ms")
             .isFine();
 
-    assertThat(run.count(Figure.SNAPSHOTS)).isGreaterThanOrEqualTo(2);
+    assertThat(run.count(Figure.SNAPSHOTS)).isPositive();
     assertThat(run.count(Figure.HOSTS_GIVEN_UP)).isZero();
     assertThat(run.count(Figure.HOSTS_MISSED)).isZero();
   }

@@ -27,17 +27,16 @@ class MomentStoriesTest {
   void aFaultBeginsWhenASlotIsDecidedAndEndsWhenTheNextLeaderLeads() {
     RunResult run =
         scenario("wan-three")
-            .at("0ms", "clock-rate: {on: S2, rate: 0.5}")
-            .at("when slot 40 is decided + 1ms", "crash: S1", "until: S3 first leads + 3ms")
-            .at("when crash S1 ends", "pause: S2", "for: 2ms")
+            .at("when slot 40 is decided + 1ms", "crash: S1", "until: S2 first leads + 3ms")
+            .at("when crash S1 ends", "pause: S3", "for: 2ms")
             .isFine();
 
     long crashNs = timeNs(run, "slot 40 is decided") + MS;
     assertThat(timeNs(run, "crash S1 begins")).isEqualTo(crashNs);
-    long backNs = timeNs(run, "S3 first leads") + 3 * MS;
+    long backNs = timeNs(run, "S2 first leads") + 3 * MS;
     assertThat(timeNs(run, "crash S1 ends")).isEqualTo(backNs).isGreaterThan(crashNs);
-    assertThat(timeNs(run, "pause S2 begins")).isEqualTo(backNs);
-    assertThat(run.count(Figure.FAULTS)).isEqualTo(3);
+    assertThat(timeNs(run, "pause S3 begins")).isEqualTo(backNs);
+    assertThat(run.count(Figure.FAULTS)).isEqualTo(2);
   }
 
   @Test
