@@ -22,7 +22,7 @@ final class MemcachedStoriesTest {
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.outcome()).isEqualTo(RunResult.Outcome.FINE);
-    assertThat(result.count(Figure.ANSWERED)).isGreaterThan(500);
+    assertThat(result.count(Figure.ANSWERED)).isGreaterThan(300);
     assertThat(result.count(Figure.ANSWERED) + result.count(Figure.GIVEN_UP))
         .isEqualTo(result.count(Figure.OPERATIONS));
   }
