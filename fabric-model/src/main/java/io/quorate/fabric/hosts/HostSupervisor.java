@@ -227,11 +227,10 @@ final class HostSupervisor {
       spoil(
           Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
     }
-    boolean isCurrent = askedNs >= phaseNs;
     switch (phase) {
       case FED -> check(feed.looked(look, askedNs));
       case EMPTY -> {
-        if (isCurrent) {
+        if (askedNs >= phaseNs) {
           start(look);
         }
       }
@@ -266,8 +265,7 @@ final class HostSupervisor {
       }
       registers.set(SOCKET, look.socket());
     }
-    boolean isDown = look.socket() == 0;
-    if (isDown ? nowNs - phaseNs >= RESTART_NS : states.origin() != null) {
+    if (look.socket() == 0 ? nowNs - phaseNs >= RESTART_NS : states.origin() != null) {
       restart();
     }
   }

@@ -75,6 +75,9 @@ final class Poll {
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
 
+  /** When the latest vote came. */
+  long votedNs;
+
   long bytes = OVERHEAD_BYTES;
   private @Nullable Map<Source, Partial> partials;
 

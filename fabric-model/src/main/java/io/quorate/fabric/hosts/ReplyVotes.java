@@ -95,6 +95,7 @@ final class ReplyVotes {
     } else {
       bytes -= poll.bytes;
     }
+    poll.votedNs = site.nowNs();
     byte[] payload = poll.complete(vote);
     for (Voter voter : vote.voters()) {
       count(poll, voter, vote, payload);
@@ -161,11 +162,13 @@ final class ReplyVotes {
       if (poll.isOpen() && !(poll.differs && poll.passed > 0)) {
         site.output.count(Count.UNDECIDED_REPLY);
       }
-      if (contested.contains(poll)) {
-        judge(poll);
-      }
     }
-    return timed.isEmpty() ? Long.MAX_VALUE : timed.getFirst().openedNs + site.patienceNs;
+    List.copyOf(contested).forEach(this::judge);
+    long dueNs = timed.isEmpty() ? Long.MAX_VALUE : timed.getFirst().openedNs + site.patienceNs;
+    for (Poll poll : contested) {
+      dueNs = Math.min(dueNs, wholeNs(poll));
+    }
+    return dueNs;
   }
 
   // ---------------------------------------------------------------- one poll
@@ -270,7 +273,7 @@ final class ReplyVotes {
   private void judge(Poll poll) {
     Option first = poll.rounds.getFirst().leading();
     boolean isWhole = first != null && electorate.arePast(first.hosts, poll.request);
-    if (!poll.differs && !isWhole && !isOverdue(poll)) {
+    if (!poll.differs && !isWhole && site.nowNs() < wholeNs(poll)) {
       return;
     }
     contested.remove(poll);
@@ -284,6 +287,11 @@ final class ReplyVotes {
         }
       }
     }
+  }
+
+  /** When a reply is taken to be complete; a long one may take many patiences to arrive. */
+  private long wholeNs(Poll poll) {
+    return (poll.rounds.size() > 1 ? poll.votedNs : poll.openedNs) + site.patienceNs;
   }
 
   private static String replies(Option own, Option majority) {

@@ -336,6 +336,21 @@ class ComebackTest {
   }
 
   @Test
+  void aSwitchThatHasItsSavedStateButLostItsLogGoesOn() {
+    rack.logBytes = SMALL_LOG_BYTES;
+    rack.canSave = true;
+    rack.started();
+    add(1_000);
+    MemoryFiles files = rack.node("S1").files;
+    files.names().stream().filter(name -> name.startsWith("log")).forEach(files::delete);
+
+    rack.server("h1").restart();
+    rack.node("S1").start();
+
+    assertAllInStep();
+  }
+
+  @Test
   void aStateThatWasSavedFromAWrongHostIsNotLoadedAgain() {
     rack.logBytes = SMALL_LOG_BYTES;
     rack.canSave = true;
@@ -354,7 +369,7 @@ class ComebackTest {
   }
 
   @Test
-  void aLongStateIsCopiedOverALinkThatLosesSomeOfIt() {
+  void aLongStateIsCopiedDespiteLostNotesAndARestartHalfwayThrough() {
     rack.logBytes = SMALL_LOG_BYTES;
     rack.canSave = true;
     rack.started();
@@ -366,6 +381,11 @@ class ComebackTest {
     Random random = new Random(1);
     rack.noteCopies = () -> random.nextInt(50) == 0 ? 0 : 1;
 
+    rack.node("S1").start();
+    for (int ms = 0; ms < 10_000 && rack.node("S1").files.size("copying") < 300_000; ms++) {
+      rack.run(1);
+    }
+    assertThat(rack.node("S1").files.size("copying")).isPositive();
     rack.node("S1").start();
     rack.run(10_000);
 

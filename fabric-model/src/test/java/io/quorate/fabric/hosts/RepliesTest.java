@@ -203,6 +203,44 @@ class RepliesTest {
   }
 
   @Test
+  void aReplyOfAMegabyteArrivesInOrderAlthoughOneHostLosesPartOfIt() {
+    List<String> parts =
+        IntStream.range(0, 750).mapToObj(i -> "01" + i + "x".repeat(1_395)).toList();
+    Rack rack = new Rack("majority", _ -> _ -> parts).started();
+    rack.server("h1").loses = parts.get(9)::equals;
+    rack.server("h2").stepNs = rack.server("h3").stepNs = Rack.MS / 5;
+
+    assertThat(rack.ask("01get").equals(parts)).isTrue();
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
+  void repliesThatComeSecondsLateAndOutOfOrderFindTheirRequestsByTheirIds() {
+    Rack rack = new Rack("3", _ -> _ -> List.of()).started();
+    List.of("01a", "02b", "03c").forEach(rack::send);
+    rack.run(3_000);
+
+    List.of("03C", "01A", "02B").forEach(reply -> rack.server("h1").send(7_000, 4_000, reply));
+    List.of("02B", "03C", "01A").forEach(reply -> rack.server("h2").send(7_000, 4_000, reply));
+    List.of("01A", "02B", "03C").forEach(reply -> rack.server("h3").send(7_000, 4_000, reply));
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactlyInAnyOrder("01A", "02B", "03C");
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
+  void idsThatComeRoundAgainWithinABurstAreNotMixedUp() {
+    Rack rack = new Rack("3", Programs::counterWithIds).started();
+    rack.server("h2").stepNs = Rack.MS / 20;
+    IntStream.range(0, 2_000).forEach(i -> rack.send(id(i % 16) + "add"));
+    rack.run(1_000);
+
+    assertThat(rack.replies)
+        .isEqualTo(IntStream.range(0, 2_000).mapToObj(i -> id(i % 16) + "=" + (i + 1)).toList());
+  }
+
+  @Test
   void aHostThatLosesOneDatagramOfAReplyKeepsItsPlace() {
     Rack rack = counters();
     rack.server("h1").loses = "=0.0"::equals;
