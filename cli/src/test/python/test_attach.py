@@ -220,6 +220,7 @@ class InAScript(Case):
         with quorate.attach(self.net, own_servers=True, duration=1) as run:
             pass
         self.assertEqual(run.verdict.outcome, "violation")
+        self.assertNotRegex(run.verdict.summary, r"history +linearizable\n(?!  The run failed all the same)")
         self.assertIn("service hosts answered", run.verdict.violations[0])
 
     def count_on(self, host):

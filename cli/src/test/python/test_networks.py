@@ -235,6 +235,24 @@ class Roles(Network):
         self.assertIn("does not contain 10.0.0.7", self.refusal("--service 10.0.0.7:7000"))
         self.verdict("--clients h2,h3 " + self.faults("at: 100ms, loss: {link: h3-s1, probability: 20%}, for: 200ms"))
 
+    def test_an_untidy_network(self):
+        topo = Topo()
+        for number, name in enumerate(["a-long_name1", "s2", "s3"], start=1):
+            topo.addSwitch(name, dpid=str(number))
+        for host, switch in [("h1", "s2"), ("h1", "s3"), ("h2", "s3"), ("h3", "s3"), ("root", "s3")]:
+            topo.addLink(topo.addHost(host, inNamespace=host != "root"), switch)
+        topo.addLink("a-long_name1", "s2", intfName1="long1", port1=7, port2=9)
+        topo.addLink("s2", "s3")
+        topo.addLink("s2", "s3")
+        net = self.network(topo, {"stp": True}, autoSetMacs=True)
+        set_bridges("stp_enable=false", "rstp_enable=true")
+        self.assertRegex(self.verdict(), r"spanning tree blocks: s2-s3(.2)?\n")
+        self.assertIn("10.0.0.4 is the address of root-eth0", self.refusal("--service 10.0.0.4:7000"))
+        net["h3"].setIP("10.0.0.2")
+        self.assertRegex(self.refusal(""), r"live: [^:]*10.0.0.2[^:]*; change that in Mininet")
+        net.configLinkStatus("a-long_name1", "s2", "down")
+        self.assertIn("because a link is down", self.refusal(""))
+
 
 class Paths(Network):
     def test_a_blocked_port_is_avoided(self):
@@ -291,6 +309,8 @@ class Faults(Network):
         attach = self.attach(*self.faults(loss, delay).split())
         await_that(lambda: "mirred" in shell("tc filter show dev s1-eth1 egress"))
         await_that(lambda: "mirred" in shell("tc filter show dev s3-eth2 egress"))
+        # Open vSwitch resets the traffic control of a port that has changed, when it next reads its database.
+        shell("ip link set s1-eth1 down; ip link set s1-eth1 up; ovs-vsctl set bridge s1 external_ids:touched=yes")
         round_trips = re.findall(r"time=([\d.]+) ms", net["h1"].cmd("ping -c 1 -W 60 10.0.0.2"))
         self.assertGreaterEqual(float(round_trips[0]), 160)
         self.assertEqual(net.ping(net.get("h2", "h3"), timeout="0.2"), 100)
@@ -329,19 +349,19 @@ class Faults(Network):
         self.play("everything-live", "24s")
 
     def test_leader_dies(self):
-        self.play("leader-dies", "4s", "--durable")
+        self.play("leader-dies", "4s")
 
     def test_power_cut(self):
         self.play("power-cut", "5s")
 
     def test_replace_a_switch(self):
-        self.play("replace-a-switch", "3s", "--standby S4 --durable")
+        self.play("replace-a-switch", "3s", "--standby S4")
 
     def test_rolling_reboots(self):
-        self.play("rolling-reboots", "3s", "--durable")
+        self.play("rolling-reboots", "3s")
 
     def test_rough_weather(self):
-        self.play("rough-weather", "6s", "--durable")
+        self.play("rough-weather", "6s")
 
 
 if __name__ == "__main__":

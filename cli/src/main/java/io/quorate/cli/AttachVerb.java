@@ -12,7 +12,7 @@ import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachOptions;
-import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.AttachedRoot;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
@@ -168,7 +168,7 @@ final class AttachVerb implements Callable<Integer> {
       throw BadFile.whole(
           "--name " + name, "is not a valid name", "use letters, digits, _ . and -");
     }
-    return AttachedFabric.place(UpOptions.defaultRoot(), name);
+    return AttachedRoot.place(UpOptions.defaultRoot(), name);
   }
 
   private AttachOptions options() {

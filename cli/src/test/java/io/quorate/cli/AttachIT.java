@@ -98,7 +98,13 @@ final class AttachIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Roles.test_one_switch", "Faults.test_a_partition_cuts_a_member_off"})
+  @ValueSource(
+      strings = {
+        "Roles.test_all_switches_of_a_small_network",
+        "Roles.test_one_switch",
+        "Roles.test_leaves_of_a_tree",
+        "Faults.test_a_partition_cuts_a_member_off"
+      })
   void theFirstThingsThatUsersTry(String name) throws IOException, InterruptedException {
     onNetwork(name);
   }
@@ -126,16 +132,32 @@ final class AttachIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Roles.test_all_switches_of_a_small_network",
-        "Roles.test_leaves_of_a_tree",
         "Roles.test_replicas_without_hosts",
         "Roles.test_two_clients_behind_a_router",
+        "Roles.test_an_untidy_network",
         "Paths.test_a_blocked_port_is_avoided",
         "Paths.test_the_tree_changes",
         "Paths.test_timeouts_fit_slow_links",
-        "Faults.test_clean_undoes_the_faults_of_links"
+        "Faults.test_clean_undoes_the_faults_of_links",
+        "Faults.test_random_faults_go_on_in_the_simulator"
       })
   void rolesPathsAndFaults(String name) throws IOException, InterruptedException {
     onNetwork(name);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "clock_runs_away",
+        "everything_live",
+        "leader_dies",
+        "power_cut",
+        "replace_a_switch",
+        "rolling_reboots",
+        "rough_weather"
+      })
+  void aShippedFaultFilePlays(String name) throws IOException, InterruptedException {
+    onNetwork("Faults.test_" + name);
   }
 }

@@ -41,6 +41,25 @@ final class ExplainVerbTest {
   }
 
   @Test
+  void aHistoryThatWasNotCheckedIsNoFailure() throws IOException {
+    Files.writeString(
+        temp.resolve("live.json"),
+        """
+        {"outcome": "unknown", "services": [{"history": "not checked"}]}
+        """);
+    Files.writeString(
+        temp.resolve("history.edn"),
+        """
+        {:process 0, :type :invoke, :f :get, :key "x", :value nil, :time 1}
+        {:process 0, :type :ok, :f :get, :key "x", :value "left from before", :time 2}
+        """);
+
+    JsonObject explained = JsonText.object(Invocation.of("explain", temp, "--json").out());
+
+    assertThat(explained.text("outcome")).isEqualTo("unknown");
+  }
+
+  @Test
   void refusesADirectoryThatIsNotARun() {
     Invocation explain = Invocation.of("explain", temp);
 

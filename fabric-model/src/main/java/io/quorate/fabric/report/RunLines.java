@@ -85,7 +85,7 @@ public final class RunLines {
   /** Follows the histories, where it says how all can be linearizable in a run that failed. */
   public static Line despite(RunOutcome outcome, List<? extends @Nullable Verdict> verdicts) {
     String why =
-        "The run failed all the same: the history shows only what clients were answered, and the violation is not in those answers.";
+        "The run failed all the same: a history has only one result for each request, and these results do not show the violation.";
     return explanation(List.of(why))
         .when(
             outcome == RunOutcome.VIOLATION

@@ -1,6 +1,6 @@
 package io.quorate.ovs.doctor;
 
-import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.AttachedRoot;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningFabric;
 import io.quorate.ovs.topology.RunningProcess;
@@ -16,7 +16,7 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
         examine(each);
       }
     }
-    for (String name : AttachedFabric.abandoned(root)) {
+    for (String name : AttachedRoot.abandoned(root)) {
       checkup.warning(
           "leftover",
           name,

@@ -48,8 +48,6 @@ public final class Attachment implements AutoCloseable {
       Function<Fabric, FaultSchedule> faults,
       AttachListener listener) {
     AttachedFabric attached = AttachedFabric.up(options, faults, listener);
-    // A new port can renumber the others, which then start over in the spanning tree.
-    attached.tree().awaitSettled(listener);
     return new Attachment(attached, processes, faults.apply(attached.fabric()));
   }
 

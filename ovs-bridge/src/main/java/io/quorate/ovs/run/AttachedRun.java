@@ -115,6 +115,8 @@ public final class AttachedRun {
 
   private static Finished record(
       Attachment attachment, AttachPlan plan, Observer observer, Path draft) {
+    // A new port can renumber the others, which then start over in the spanning tree.
+    attachment.attached().tree().requireSettled(observer);
     try {
       Path capture = Files.createDirectory(draft.resolve("clients")).resolve("traffic.pcapng");
       try (PortRecorder ports = new PortRecorder(attachment.attached(), capture);

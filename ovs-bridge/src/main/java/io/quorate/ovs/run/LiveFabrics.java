@@ -18,6 +18,7 @@ import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.AttachedRoot;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
@@ -78,8 +79,8 @@ public final class LiveFabrics {
   /** The run directories of the attached fabrics whose owners run. */
   private static List<Path> attached() {
     Path root = UpOptions.defaultRoot();
-    List<String> abandoned = AttachedFabric.abandoned(root);
-    return Stream.ofNullable(AttachedFabric.place(root, ".").normalize().toFile().listFiles())
+    List<String> abandoned = AttachedRoot.abandoned(root);
+    return Stream.ofNullable(AttachedRoot.place(root, ".").normalize().toFile().listFiles())
         .flatMap(Stream::of)
         .filter(each -> !abandoned.contains(each.getName()))
         .map(File::toPath)

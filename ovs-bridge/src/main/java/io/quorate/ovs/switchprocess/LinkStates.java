@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -31,6 +32,9 @@ final class LinkStates implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+  /** A poll asks so many switches in turn, beside those that have reported a change. */
+  private static final int ASKED_IN_TURN = 6;
+
   private final Fabric fabric;
   private final Supplier<Set<String>> blockedLinks;
   private final LinkPorts plugs;
@@ -40,6 +44,11 @@ final class LinkStates implements AutoCloseable {
 
   /** By switch, the ports that are live. */
   private final Map<String, Map<Integer, Boolean>> live = new HashMap<>();
+
+  /** The switches that have reported a change since they were last asked. */
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+  private int turn;
 
   /** The neighbours of the own switch whose links were up at the last poll. */
   private final Set<String> neighboursUp = new HashSet<>();
@@ -62,6 +71,7 @@ final class LinkStates implements AutoCloseable {
           new SwitchListener() {
             @Override
             public void portChanged(PortChange change, SwitchPort port) {
+              reported.add(each.name());
               changed.run();
             }
 
@@ -74,6 +84,7 @@ final class LinkStates implements AutoCloseable {
 
             @Override
             public void connected(SwitchFeatures features) {
+              reported.add(each.name());
               changed.run();
             }
           });
@@ -90,17 +101,12 @@ final class LinkStates implements AutoCloseable {
   }
 
   /**
-   * Polls all switches and returns the names of the links that are down. The ports of an
+   * Polls the switches and returns the names of the links that are down. The ports of an
    * unreachable switch count as down, except those of the own switch, which keep their last known
    * state.
    */
   Set<String> poll() {
-    for (Switch each : fabric.switches()) {
-      OpenFlowSwitch connection = connection(each.name());
-      if (connection.isConnected() || !each.equals(own)) {
-        live.put(each.name(), ports(each, connection));
-      }
-    }
+    askSwitches();
     Set<String> blocked = blockedLinks.get();
     Set<String> down = new HashSet<>();
     Map<String, Boolean> neighbours = new LinkedHashMap<>();
@@ -118,6 +124,23 @@ final class LinkStates implements AutoCloseable {
     }
     neighbours.forEach(this::noteOwnLink);
     return down;
+  }
+
+  /** If each of many switches asked all others every time, Open vSwitch would do little else. */
+  private void askSwitches() {
+    List<Switch> all = fabric.switches();
+    for (int index = 0; index < all.size(); index++) {
+      Switch each = all.get(index);
+      OpenFlowSwitch connection = connection(each.name());
+      boolean due =
+          reported.remove(each.name())
+              || Math.floorMod(index - turn, all.size()) < ASKED_IN_TURN
+              || live.getOrDefault(each.name(), Map.of()).isEmpty();
+      if (connection.isConnected() ? due : !each.equals(own)) {
+        live.put(each.name(), ports(each, connection));
+      }
+    }
+    turn = (turn + ASKED_IN_TURN) % all.size();
   }
 
   private void noteOwnLink(String neighbour, boolean up) {

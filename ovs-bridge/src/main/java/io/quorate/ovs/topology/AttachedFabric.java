@@ -165,15 +165,7 @@ public final class AttachedFabric implements Deployment {
         .filter(each -> each.offload() && each.process().isAlive())
         .forEach(each -> each.setOffload(shell, "on"));
     Teardown.removeFiles(directory, directory.resolve(AttachedState.FILE));
-    removeRoot();
-  }
-
-  private void removeRoot() {
-    Path root = directory.getParent();
-    if (root != null && root.toString().endsWith("-attached")) {
-      // Others may be attached still.
-      var _ = root.toFile().delete();
-    }
+    AttachedRoot.removeIfEmpty(directory);
   }
 
   private void leaveSwitch(String name) {
@@ -203,30 +195,6 @@ public final class AttachedFabric implements Deployment {
   }
 
   // ---------------------------------------------------------------- what is there
-
-  /** Where attached fabrics have their state: beside the live ones. */
-  public static Path place(Path root, String name) {
-    Path live = root.toAbsolutePath().normalize();
-    return live.resolveSibling(live.getFileName() + "-attached").resolve(name);
-  }
-
-  /** Names of attached fabrics whose owner was killed. */
-  public static List<String> abandoned(Path root) {
-    Path attached = place(root, ".").normalize();
-    if (!Files.isDirectory(attached)) {
-      return List.of();
-    }
-    try (Stream<Path> directories = Files.list(attached)) {
-      return directories
-          .filter(AttachedState::exists)
-          .filter(each -> !AttachedState.read(each).owner().isAlive())
-          .map(each -> each.getFileName().toString())
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new TopologyException("cannot read " + attached + ": " + e.getMessage(), e);
-    }
-  }
 
   public static boolean isAt(Path runDirectory) {
     return AttachedState.exists(runDirectory);

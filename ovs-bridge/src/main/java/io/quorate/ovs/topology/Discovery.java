@@ -1,7 +1,9 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.topology.Mininet.Port;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds out what to attach to: the network, its links' delays, the roles, and so the fabric. */
 record Discovery(
@@ -50,30 +53,57 @@ record Discovery(
     List<Port> ports =
         roles.segment().stream().flatMap(each -> found.ports(each).stream()).toList();
     TreeWatch tree = new TreeWatch(ovs, ports, trunks);
-    tree.awaitSettled(listener);
+    refuseCut(found, trunks, roles);
+    tree.requireSettled(listener);
     AttachedFabricFile file =
         new AttachedFabricFile(found, shell, roles, options, delaysNs, tree::blocks);
     Durability wanted =
         roles.voters().size() < VOLATILE_VOTERS_MIN ? Durability.DURABLE : options.durability();
-    for (List<String> switches : List.of(graph.between(roles.needed()), roles.segment())) {
-      for (Durability durability : List.of(wanted, Durability.DURABLE)) {
-        Fabric fabric = file.fabric(name, switches, durability);
-        if (fits(fabric, faults)) {
-          return new Discovery(found, roles, trunks, tree, file.routed(), fabric);
-        }
-      }
-    }
-    Fabric largest = file.fabric(name, roles.segment(), Durability.DURABLE);
-    var _ = faults.apply(largest);
-    return new Discovery(found, roles, trunks, tree, file.routed(), largest);
+    Fabric fabric =
+        Stream.of(graph.between(roles.needed()), roles.segment())
+            .flatMap(
+                switches ->
+                    Stream.of(wanted, Durability.DURABLE)
+                        .map(each -> file.fabric(name, switches, each)))
+            .filter(each -> fits(each, faults))
+            .findFirst()
+            .orElseGet(() -> file.fabric(name, roles.segment(), Durability.DURABLE));
+    var _ = faults.apply(fabric);
+    return new Discovery(found, roles, trunks, tree, file.routed(), fabric);
   }
 
+  /**
+   * A real restart takes seconds, so members that restart in turn may all be without their state at
+   * once, which only disks survive.
+   */
   private static boolean fits(Fabric fabric, Function<Fabric, FaultSchedule> faults) {
     try {
-      var _ = faults.apply(fabric);
-      return true;
+      long restarted =
+          faults.apply(fabric).faults().stream()
+              .map(TimedFault::fault)
+              .filter(each -> each instanceof Fault.Crash || each instanceof Fault.Reboot)
+              .map(Fault::target)
+              .filter(fabric.group().members()::contains)
+              .distinct()
+              .count();
+      return restarted <= 1 || fabric.group().durability() == Durability.DURABLE;
     } catch (BadFile no) {
       return false;
+    }
+  }
+
+  private static void refuseCut(Mininet found, List<Trunk> trunks, AttachRoles roles) {
+    List<Trunk> up =
+        trunks.stream()
+            .filter(each -> found.end(each.a()).map(NetworkInterface::running).orElse(true))
+            .toList();
+    List<String> reached = new SwitchGraph(up).joinedTo(roles.leader());
+    for (String each : roles.needed()) {
+      if (!reached.contains(each)) {
+        throw new TopologyException(
+            "%s cannot reach %s, because a link is down; bring it up with Mininet's link command, or name other --switches"
+                .formatted(roles.leader(), each));
+      }
     }
   }
 

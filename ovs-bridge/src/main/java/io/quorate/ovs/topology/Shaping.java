@@ -2,6 +2,7 @@ package io.quorate.ovs.topology;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,18 +29,20 @@ record Shaping(long delayNs, long bitsPerSecond, String lossPercent) {
     return parse(shell.attemptIn(namespace, commands, "tc -batch -").output());
   }
 
-  /** Reads what {@code tc} shows of an interface's queueing disciplines and classes. */
+  /**
+   * Reads what {@code tc} shows of an interface's queueing disciplines and classes. The fastest
+   * class counts, because the others are queues within it.
+   */
   static Shaping parse(String shown) {
     Matcher delay = DELAY.matcher(shown);
-    Matcher rate = RATE.matcher(shown);
     Matcher loss = LOSS.matcher(shown);
     return new Shaping(
         delay.find() ? scaled(delay) : 0,
-        rate.find() ? scaled(rate) : 0,
+        RATE.matcher(shown).results().mapToLong(Shaping::scaled).max().orElse(0),
         loss.find() ? loss.group(1) : "");
   }
 
-  private static long scaled(Matcher numberAndUnit) {
+  private static long scaled(MatchResult numberAndUnit) {
     int digits =
         switch (numberAndUnit.group(2)) {
           case "us", "K" -> 3;

@@ -79,6 +79,18 @@ public final class TreeWatch implements AutoCloseable {
     }
   }
 
+  /** The same before anything runs, where there is no use in going on after a cancellation. */
+  public void requireSettled(AttachListener listener) {
+    awaitSettled(listener);
+    if (listener.isCancelled()) {
+      throw new TopologyException("interrupted before the replicas were started");
+    } else if (!isSettled()) {
+      throw new TopologyException(
+          "the spanning tree has not settled within %d s; ovs-appctl stp/show and rstp/show list its ports"
+              .formatted(SETTLE_TIMEOUT.toSeconds()));
+    }
+  }
+
   private boolean pauseAndRefresh() {
     Wait.sleep(LOOK_MS);
     return refresh();

@@ -1,0 +1,32 @@
+package io.quorate.ovs.topology;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** What {@code tc} shows of a link, also of netem, which not every kernel has. */
+final class ShapingTest {
+
+  @Test
+  void aLinkWithBandwidthDelayAndLoss() {
+    String shown =
+        """
+        qdisc htb 5: root refcnt 3 r2q 10 default 0x1 direct_packets_stat 0 direct_qlen 1000
+        qdisc netem 10: parent 5:1 limit 1000 delay 2.5ms  1ms loss 0.5%
+        class htb 5:1 root leaf 10: prio 0 rate 1500Kbit ceil 1500Kbit burst 15Kb cburst 1599b
+        """;
+
+    assertThat(Shaping.parse(shown)).isEqualTo(new Shaping(2_500_000, 1_500_000, "0.5"));
+  }
+
+  @Test
+  void aSlowQueueDoesNotLimitTheLink() {
+    String shown =
+        """
+        class htb 1:1 parent 1:fffe prio 0 rate 12Kbit ceil 1Gbit burst 1563b cburst 1375b
+        class htb 1:fffe root rate 1Gbit ceil 1Gbit burst 1375b cburst 1375b
+        """;
+
+    assertThat(Shaping.parse(shown)).isEqualTo(new Shaping(0, 1_000_000_000, ""));
+  }
+}
