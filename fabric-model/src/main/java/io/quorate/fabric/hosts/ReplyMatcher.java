@@ -124,8 +124,9 @@ final class ReplyMatcher {
     if (!sent.isRead) {
       return Long.MAX_VALUE;
     }
-    // A server that seldom leaves a request unanswered is more likely to be slow.
-    return sent.activeNs + (sent.datagrams > 0 || unanswered > 2 ? LINGER_NS : site.patienceNs);
+    // A server that seldom leaves a request unanswered is more likely to be slow. The wait must
+    // not be so long that the edge takes the host for silent.
+    return sent.activeNs + (sent.datagrams > 0 || unanswered > 2 ? LINGER_NS : site.patienceNs / 2);
   }
 
   /** True if a reply would not show which of the two it answers. */
