@@ -107,12 +107,19 @@ public final class RandomFaults {
 
   private List<Supplier<Fault>> ofLinks() {
     List<String> links = fabric.links().stream().map(Link::name).toList();
+    // No switch can see that a host's own link doubles or reorders a request.
+    List<String> hosts = serviceHosts();
+    List<String> others =
+        fabric.links().stream()
+            .filter(each -> !hosts.contains(each.a()) && !hosts.contains(each.b()))
+            .map(Link::name)
+            .toList();
     return List.of(
         () -> new Fault.LinkDown(pick(links)),
         () -> new Fault.Loss(pick(links), probability()),
-        () -> new Fault.Duplication(pick(links), probability()),
+        () -> new Fault.Duplication(pick(others), probability()),
         () -> new Fault.Corruption(pick(links), probability()),
-        () -> new Fault.Reordering(pick(links), probability(), random.nextInt(1, 20) * MS),
+        () -> new Fault.Reordering(pick(others), probability(), random.nextInt(1, 20) * MS),
         () -> new Fault.Delay(pick(links), random.nextInt(1, 50) * MS));
   }
 

@@ -147,10 +147,16 @@ final class AttachedFabricFile {
   }
 
   private int mtuBytes(List<Trunk> trunks) {
-    int least =
+    Stream<NetworkInterface> ofTrunks =
         trunks.stream()
             .flatMap(each -> Stream.of(each.a(), each.b()))
-            .flatMap(port -> found.end(port).stream())
+            .flatMap(port -> found.end(port).stream());
+    // Requests and replies reach the hosts in frames of this size.
+    Stream<NetworkInterface> ofHosts =
+        Stream.concat(roles.clients().stream(), roles.servers().stream())
+            .map(Mininet.FoundHost::end);
+    int least =
+        Stream.concat(ofTrunks, ofHosts)
             .mapToInt(NetworkInterface::mtuBytes)
             .min()
             .orElse(MTU_BYTES);

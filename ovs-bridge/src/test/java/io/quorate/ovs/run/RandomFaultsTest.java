@@ -29,7 +29,8 @@ final class RandomFaultsTest {
         .hasAtLeastOneElementOfType(Fault.HostCrash.class)
         .hasAtLeastOneElementOfType(Fault.HostPause.class)
         .hasAtLeastOneElementOfType(Fault.HostReboot.class)
-        .anyMatch(each -> each instanceof Fault.Loss loss && loss.link().startsWith("h"));
+        .anyMatch(each -> each instanceof Fault.Loss loss && loss.link().startsWith("h"))
+        .noneMatch(each -> each instanceof Fault.Duplication twice && twice.link().startsWith("h"));
     assertThat(FaultFile.parse(new TextFile("faults.yaml", FaultFile.write(drawn)), FABRIC))
         .isEqualTo(drawn)
         .isEqualTo(RandomFaults.draw(FABRIC, LinkMode.EMULATED, 1, DURATION_NS))
