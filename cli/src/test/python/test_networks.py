@@ -322,15 +322,12 @@ class Faults(Network):
 
     def test_random_faults_go_on_in_the_simulator(self):
         self.network(LinearTopo(3))
-        options = "--faults random --seed 3"
-        said = self.verdict(options, "3s")
+        said = self.verdict("--faults random --seed 3", "5s")
         self.assertRegex(said, r"faults +[1-9]")
         for label in ("simulate it", "other faults"):
             result = command(*shlex.split(re.search(label + " +(.*)", said)[1].replace("1..1000", "1..3"))[1:])
             self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        drawn = command("run", self.directory / "fabric.yaml", *options.split(), "--duration", "3s", "--out", "drawn")
-        self.assertEqual(drawn.returncode, 0, drawn.stdout + drawn.stderr)
-        self.assertEqual(Path("drawn/faults.yaml").read_text(), (self.directory / "faults.yaml").read_text())
+        self.assertIn("do not fail in the simulator", command("shrink", self.directory).stderr)
 
     def play(self, name, duration, options=""):
         """On the network of fabrics/wan-three.yaml, with the further switches that some files name."""

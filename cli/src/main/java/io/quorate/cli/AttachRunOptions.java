@@ -8,11 +8,12 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.hosts.RequestId;
-import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.LiveRunDirectory;
+import io.quorate.ovs.run.RandomFaults;
+import io.quorate.ovs.topology.LinkMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ final class AttachRunOptions {
     return json;
   }
 
-  /** Random faults may take all members down at once, which only a durable group survives. */
+  /** Random faults kill only replicas that have disks, so those of such a run get them. */
   boolean drawsFaults() {
     return faults.equals(ScenarioOptions.RANDOM);
   }
@@ -91,7 +92,7 @@ final class AttachRunOptions {
     if (drawsFaults()) {
       long lengthNs = Objects.requireNonNullElse(durationNs, ScenarioOptions.DURATION_NS);
       ScenarioOptions.requireLongEnough(lengthNs);
-      return fabric -> Scenario.drawn(fabric, Workload.parse("kv"), seed, lengthNs).faults();
+      return fabric -> RandomFaults.draw(fabric, LinkMode.EMULATED, seed, lengthNs);
     } else if (faults.equals(ScenarioOptions.NONE)) {
       return _ -> FaultSchedule.NONE;
     }
