@@ -137,12 +137,12 @@ public final class FabricProcesses {
   }
 
   /**
-   * True if a new run needs fresh processes: a value was ordered, a process does not answer, or the
-   * recordings would take long to replay.
+   * True if a new run needs fresh processes: a value was ordered, a host has failed, a process does
+   * not answer, or the recordings would take long to replay.
    */
   public boolean isUsed() {
     try {
-      if (recordedBytes() > RECORDED_BYTES_MAX || wasReloaded()) {
+      if (recordedBytes() > RECORDED_BYTES_MAX || wasReloaded() || haveHostsEvents()) {
         return true;
       }
       return live.fabric().switches().stream()
@@ -151,6 +151,11 @@ public final class FabricProcesses {
     } catch (TopologyException silent) {
       return true;
     }
+  }
+
+  private boolean haveHostsEvents() {
+    return IntStream.range(0, live.fabric().services().size())
+        .anyMatch(serviceIndex -> !notes(serviceIndex).events().isEmpty());
   }
 
   /** Recordings replay only against the description that their processes started with. */

@@ -234,10 +234,12 @@ public final class AttachedRun {
                   ? "some were still behind after " + CATCH_UP_TIMEOUT.toSeconds() + " s"
                   : obstacle));
     }
-    Duration patience = obstacle.isEmpty() ? HOSTS_TIMEOUT : OBSTRUCTED_TIMEOUT;
-    progress
-        .awaitHosts(patience)
-        .forEach(each -> unchecked.add("whether all hosts catch up: " + each));
+    if (attached.isPresent()) {
+      Duration patience = obstacle.isEmpty() ? HOSTS_TIMEOUT : OBSTRUCTED_TIMEOUT;
+      progress
+          .awaitHosts(patience)
+          .forEach(each -> unchecked.add("whether all hosts catch up: " + each));
+    }
   }
 
   private LiveResult check(@Nullable LiveLoad load) throws IOException {
@@ -252,9 +254,7 @@ public final class AttachedRun {
     outside.close();
     PortRecorder.Recorded recorded = ports.stop();
     recordings.copy();
-    List<TimedFault> begun = new ArrayList<>(faults.player().begun());
-    begun.addAll(outside.faults());
-    HostVerdict said = progress.hostVerdict(0, begun, originNs);
+    HostVerdict said = hostVerdict();
     HostLogs hosts = compareHosts(recordings, said, calm && slots.equals(progress.nextSlots()));
     Map<String, String> figures = load == null ? new LinkedHashMap<>() : load.figures();
     AttachedHistory observed = new AttachedHistory(plan, recorded, load);
@@ -275,6 +275,14 @@ public final class AttachedRun {
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
     return new LiveResult(List.of(service), replayed, problems, unchecked, figures);
+  }
+
+  /** The user's servers may end with the run, and do end with Mininet. */
+  private HostVerdict hostVerdict() {
+    List<TimedFault> begun = new ArrayList<>(faults.player().begun());
+    begun.addAll(outside.faults());
+    long endNs = originNs + elapsedNs - (attached.isPresent() ? 0 : OutsideFaults.SHUTDOWN_NS);
+    return faults.progress().hostVerdict(0, begun, originNs, endNs);
   }
 
   /** Unless the run has {@code settled}, a host's last packets may still be on their way. */

@@ -129,12 +129,12 @@ final class GroupProgress {
         .toList();
   }
 
-  /** See {@link HostVerdict#of}. */
-  HostVerdict hostVerdict(int serviceIndex, List<TimedFault> faults, long originNs) {
+  /** See {@link HostVerdict#of}; servers may end from {@code endNs} on. */
+  HostVerdict hostVerdict(int serviceIndex, List<TimedFault> faults, long originNs, long endNs) {
     return HostVerdict.of(
         live.fabric().perService().get(serviceIndex),
         hosts(serviceIndex),
-        processes.notes(serviceIndex),
+        processes.notes(serviceIndex).withoutRestartsFrom(endNs),
         faults,
         originNs);
   }

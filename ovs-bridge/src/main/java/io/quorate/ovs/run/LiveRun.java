@@ -1,6 +1,5 @@
 package io.quorate.ovs.run;
 
-
 import io.quorate.check.Checker;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
@@ -150,7 +149,9 @@ public final class LiveRun {
       String name = serviceIndex == 0 ? "history.edn" : "history-" + group + ".edn";
       VerdictFile.write(directory.resolve(name), verdict, model);
       HostVerdict said =
-          faults.progress().hostVerdict(serviceIndex, faults.player().begun(), originNs);
+          faults
+              .progress()
+              .hostVerdict(serviceIndex, faults.player().begun(), originNs, Long.MAX_VALUE);
       HostLogs logs = recordings.hosts(serviceIndex, said, true);
       services.add(new LiveResult.ServiceResult(group, verdict, history, logs, said));
     }

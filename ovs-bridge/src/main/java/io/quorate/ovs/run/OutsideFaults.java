@@ -35,7 +35,7 @@ final class OutsideFaults implements AutoCloseable {
   private static final long MS = 1_000_000;
 
   /** What disappears this shortly before the whole network is part of Mininet's shutdown. */
-  private static final long SHUTDOWN_NS = 5_000_000_000L;
+  static final long SHUTDOWN_NS = 5_000_000_000L;
 
   /** {@code endNs} is 0 while the fault lasts. */
   private record Seen(Fault fault, long beginNs, long endNs) {}
