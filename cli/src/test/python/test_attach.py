@@ -221,7 +221,7 @@ class InAScript(Case):
             pass
         self.assertEqual(run.verdict.outcome, "violation")
         self.assertNotRegex(run.verdict.summary, r"history +linearizable\n(?!  The run failed all the same)")
-        self.assertIn("service hosts answered", run.verdict.violations[0])
+        self.assertIn("no majority answered request", run.verdict.violations[0])
 
     def count_on(self, host):
         server = self.start([sys.executable, "-c", COUNTING_SERVER], self.net[host].popen)

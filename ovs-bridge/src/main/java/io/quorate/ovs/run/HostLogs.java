@@ -80,7 +80,7 @@ public record HostLogs(
         placed.stream()
             .max(
                 Comparator.comparing((Log each) -> !each.loaded())
-                    .thenComparing(each -> each.present().size()));
+                    .thenComparingInt(each -> each.present().size()));
     longest.ifPresent(
         other ->
             placed.stream()
