@@ -70,7 +70,7 @@ public final class RecoverySilence implements Observer {
   @Override
   public void sent(int node, int to, Message message) {
     Recovering state = recovering.get(node);
-    if (state == null || asks(message)) {
+    if (state == null || asks(message) || turnsAway(message)) {
       return;
     }
     long from = next.of(node);
@@ -106,6 +106,12 @@ public final class RecoverySilence implements Observer {
 
   private static boolean areEnough(Set<Integer> informants, Configuration there) {
     return informants.stream().filter(there::isAcceptor).count() >= there.quorums().recovery();
+  }
+
+  /** Flows may still lead a client to a member that has just restarted. This promises nothing. */
+  private static boolean turnsAway(Message message) {
+    return message instanceof Message.Refusal refusal
+        && refusal.reason() == Message.Refusal.Reason.NOT_LEADER;
   }
 
   private static boolean asks(Message message) {
