@@ -270,12 +270,12 @@ class TrialTest {
 
   @Test
   void anAnswerThatIsTooLongForAPacketIsToldAsSuch() {
-    assertThatThrownBy(quick(Trial.service(() -> request -> "x".repeat(2_000)))::check)
+    assertThatThrownBy(quick(Trial.service(() -> request -> "x".repeat(66_000)))::check)
         .hasMessageContaining("TrialTest.anAnswerThatIsTooLongForAPacketIsToldAsSuch on wan-three")
         .hasMessageContaining("answers fit a packet: ")
         .hasMessageContaining("are passed on");
     assertThat(
-            quick(Trial.service(() -> request -> "x".repeat(1_200))).named("long").check().runs())
+            quick(Trial.service(() -> request -> "x".repeat(2_000))).named("long").check().runs())
         .isEqualTo(RUNS);
   }
 

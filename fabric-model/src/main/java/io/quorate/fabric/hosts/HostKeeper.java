@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 /**
  * Looks at the servers of service hosts from outside, as an operator would, and restarts, saves and
  * loads them. Every call returns at once. Its callback runs exactly once, later, on the switch's
- * thread; it gets an empty text for success, and otherwise one line with the reason.
+ * thread; it gets an empty text for success, and otherwise one line with the reason. A host's
+ * restarts, saves and loads run one at a time and in order, also those that an earlier process of
+ * the switch has asked for.
  */
 public interface HostKeeper {
 
@@ -32,7 +34,7 @@ public interface HostKeeper {
   /** True if the user has named commands for {@link #save} and {@link #load}. */
   boolean canSave();
 
-  /** Writes the state of an idle server to one of the switch's {@link HostFiles}. */
+  /** Writes the state of an idle server to one of the switch's {@link HostFiles}, replacing it. */
   void save(Host host, String file, Consumer<String> done);
 
   /** Gives an empty server the state in that file, which may come from another host. */

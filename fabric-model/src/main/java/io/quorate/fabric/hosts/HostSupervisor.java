@@ -320,10 +320,10 @@ final class HostSupervisor {
 
   private void save() {
     SavedStates.State state = new SavedStates.State(feed.sent(), registers.get(SENT_NUMBER));
-    site.setup.files().delete(SavedStates.SAVING);
+    site.setup.files().delete(SavedStates.draft(host));
     keeper.save(
         host,
-        SavedStates.SAVING,
+        SavedStates.draft(host),
         answer(
             failure -> {
               isSaving = failure.isEmpty();
@@ -336,7 +336,7 @@ final class HostSupervisor {
     isSaving = false;
     if (phase == Phase.FED && look.socket() == registers.get(SOCKET)) {
       feed.ignoreTrafficSoFar(look);
-      states.saved(state);
+      states.saved(host, state);
       site.note(
           Kind.SAVED, host.name(), host.name() + " was saved after request " + state.requests());
     }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.Host;
 import java.util.Comparator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -11,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  * it has none that fits its log.
  */
 final class SavedStates {
-
-  /** The file that a save writes; it gets its proper name only when it is known to be good. */
-  static final String SAVING = "saving";
 
   private static final int SEARCH_PATIENCES = 5;
   private static final String COPYING = "copying";
@@ -91,9 +89,17 @@ final class SavedStates {
         || (newest.offset() < least && offset >= least);
   }
 
-  /** The file {@link #SAVING} holds this state. */
-  void saved(State state) {
-    adopt(SAVING, state);
+  /**
+   * The file that a save writes, until it is known to be good. Each host has its own, because a
+   * save may outlast the process that asked for it.
+   */
+  static String draft(Host of) {
+    return "saving-" + Integer.toUnsignedString(of.ipv4());
+  }
+
+  /** The host's {@link #draft} holds this state. */
+  void saved(Host host, State state) {
+    adopt(draft(host), state);
   }
 
   private void adopt(String file, State state) {

@@ -78,7 +78,13 @@ public final class SimulatedKeeper implements HostKeeper {
 
   @Override
   public void save(Host host, String file, Consumer<String> done) {
-    command(host, done, server -> files.append(file, server.save()));
+    command(
+        host,
+        done,
+        server -> {
+          files.delete(file);
+          files.append(file, server.save());
+        });
   }
 
   @Override

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,7 @@ public final class ServersMain {
   private final HostOptions options;
   private final StateCommands states;
   private final Map<String, Served> hosts = new LinkedHashMap<>();
+  private final Map<String, Lock> turns = new ConcurrentHashMap<>();
 
   /** {@code asSwitch} runs work with the file permissions of the switch processes. */
   public ServersMain(Deployment live, HostOptions options, Consumer<Runnable> asSwitch) {
@@ -80,17 +84,32 @@ public final class ServersMain {
       throw new IllegalArgumentException(request.host() + " is not a service host");
     }
     switch (request) {
-      case ServerRequest.Restart _ -> kept(host).restart();
+      case ServerRequest.Restart _ -> inTurn(request, () -> kept(host).restart());
       case ServerRequest.Reboot _ -> kept(host).reboot();
       case ServerRequest.Faults(String _, boolean crashed, boolean paused) ->
           kept(host).setFaults(crashed, paused);
-      case ServerRequest.Save(String _, Path file) -> states.save(host.port(), file);
-      case ServerRequest.Load(String _, Path file) -> {
-        states.load(host.port(), file);
-        host.loaded().run();
-      }
+      case ServerRequest.Save(String _, Path file) ->
+          inTurn(request, () -> states.save(host.port(), file));
+      case ServerRequest.Load(String _, Path file) ->
+          inTurn(
+              request,
+              () -> {
+                states.load(host.port(), file);
+                host.loaded().run();
+              });
     }
     return new ControlSocket.Done();
+  }
+
+  /** A switch process that has died may have left a command running, which must end first. */
+  private void inTurn(ServerRequest request, Runnable command) {
+    Lock turn = turns.computeIfAbsent(request.host(), _ -> new ReentrantLock(true));
+    turn.lock();
+    try {
+      command.run();
+    } finally {
+      turn.unlock();
+    }
   }
 
   private static KeptServer kept(Served host) {
