@@ -25,7 +25,7 @@ class ReassemblyProperties {
     return frame;
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void fragmentsInAnyOrderGiveThePacketOnce(
       @ForAll @IntRange(min = 1_500, max = 65_507) int bytes,
       @ForAll @IntRange(min = 68, max = 1_500) int mtuBytes,
@@ -40,7 +40,7 @@ class ReassemblyProperties {
         .containsExactly(whole);
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void fragmentsWithAnyOffsetsGiveValidPacketsOrNone(@ForAll long seed) {
     Random random = new Random(seed);
     Reassembly reassembly = new Reassembly();

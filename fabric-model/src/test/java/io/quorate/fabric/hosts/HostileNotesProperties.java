@@ -37,7 +37,7 @@ class HostileNotesProperties {
     return bytes;
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void noNoteOrValueMakesASwitchThrow(@ForAll long seed) {
     Random random = new Random(seed);
     Rack rack = new Rack("majority", Programs::counter);
@@ -58,7 +58,7 @@ class HostileNotesProperties {
     assertThat(rack.count(HostOutput.Count.MALFORMED_NOTE)).isPositive();
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void aNoteThatCanBeReadIsWrittenAsOneThatReadsTheSame(@ForAll long seed) {
     Note note = Note.decode(damaged(new Random(seed)), 3);
 

@@ -5,6 +5,7 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.node.Group;
 import io.quorate.node.GroupStatus;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class NodeOperator {
   private final List<Computer> computers;
   private final NodeAddresses addresses;
   private Set<Integer> voters;
-  private Set<Integer> learners = Set.of();
+  private Set<Integer> learners = new LinkedHashSet<>();
 
   /** A status does not tell a learner that stays one from a voter that is catching up. */
   private final Set<Integer> acceptedLearners = new TreeSet<>();

@@ -376,7 +376,7 @@ public final class SimulatedFabric {
 
   /** The names of the links that the flows of Paxos avoid because they are down. */
   public Set<String> linksDown() {
-    return plane == null ? Set.of() : plane.linksDown();
+    return plane == null ? new LinkedHashSet<>() : plane.linksDown();
   }
 
   /** In the order of the fabric's services. */
