@@ -1,6 +1,5 @@
 package io.quorate.ovs.run;
 
-
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.Protocol;

@@ -1,6 +1,5 @@
 package io.quorate.ovs.switchprocess;
 
-
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
