@@ -11,8 +11,6 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.SURPLUS;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.hosts.ReplyMatcher.Sent;
-import io.quorate.fabric.packet.Ethernet;
-import io.quorate.fabric.packet.Ipv4;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -251,7 +249,7 @@ final class HostFeed {
       if (untilNs > nowNs) {
         return untilNs;
       }
-      unsent.addAll(site.fitted(frame(entry.packet()), entry.number()));
+      unsent.addAll(site.fitted(site.frameTo(host, entry.packet()), entry.number()));
     }
     registers.set(SENT_NUMBER, entry.number()); // First, so that a restart cannot send it twice.
     for (; !unsent.isEmpty(); unsent.remove()) {
@@ -271,16 +269,6 @@ final class HostFeed {
     unread.add(sent);
     unreadBytes += request.payload().length;
     matcher.add(sent);
-  }
-
-  private byte[] frame(byte[] packet) {
-    Host client = site.client(Ipv4.source(packet, 0));
-    byte[] frame = new byte[Ethernet.HEADER_BYTES + packet.length];
-    long source = client == null ? site.fabric.service().mac() : client.mac();
-    Ethernet.putHeader(frame, host.mac(), source, Ethernet.TYPE_IPV4);
-    System.arraycopy(packet, 0, frame, Ethernet.HEADER_BYTES, packet.length);
-    Ipv4.setDestination(frame, Ethernet.HEADER_BYTES, host.ipv4());
-    return frame;
   }
 
   private long repeatReply(long offset, LogEntry retry, long nowNs) {
@@ -349,11 +337,13 @@ final class HostFeed {
         && log.requests() - read() <= 16 * WINDOW;
   }
 
-  /** Takes a look, asked for at this time, at the socket of the server that is being fed. */
-  Finding looked(HostKeeper.Look look, long askedNs) {
+  /** Takes a look at the server's socket, with the time and {@link #read} when it was asked for. */
+  Finding looked(HostKeeper.Look look, long askedNs, long readWhenAsked) {
     long count = look.received() - registers.get(SURPLUS);
     long surplus = count - registers.get(SENT_NUMBER);
-    if (surplus > 0 && copyFearedUntilNs > Long.MIN_VALUE) {
+    // A count below the replies means that one of them was taken for that of a lost request.
+    boolean isMisled = count < readWhenAsked && !look.hasQueue();
+    if (isMisled || (surplus > 0 && copyFearedUntilNs > Long.MIN_VALUE)) {
       return Finding.GAP;
     }
     if (surplus >= 0 && !look.hasQueue()) {

@@ -42,9 +42,9 @@ final class HostSupervisor {
   /** The longest that a server may take to listen. */
   private static final long LISTEN_NS = 30_000 * Site.MS;
 
+  final Host host;
   final HostFeed feed;
   private final Site site;
-  private final Host host;
   private final HostKeeper keeper;
   private final HostRegisters registers;
   private final PacketLog log;
@@ -102,10 +102,6 @@ final class HostSupervisor {
     }
   }
 
-  Host host() {
-    return host;
-  }
-
   boolean isFed() {
     return phase == Phase.FED;
   }
@@ -134,7 +130,8 @@ final class HostSupervisor {
     }
     if (!isBusy && site.nowNs() >= lookNs()) {
       long askedNs = site.nowNs();
-      keeper.look(host, answer(look -> looked(look, askedNs)));
+      long read = feed.read();
+      keeper.look(host, answer(look -> looked(look, askedNs, read)));
     }
     return isBusy ? dueNs : Math.min(dueNs, lookNs());
   }
@@ -221,14 +218,14 @@ final class HostSupervisor {
 
   // ---------------------------------------------------------------- looks
 
-  private void looked(Look look, long askedNs) {
+  private void looked(Look look, long askedNs, long readWhenAsked) {
     boolean isSame = look.socket() == registers.get(SOCKET);
     if (phase == Phase.FED && !isSame) {
       spoil(
           Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
     }
     switch (phase) {
-      case FED -> check(feed.looked(look, askedNs));
+      case FED -> check(feed.looked(look, askedNs, readWhenAsked));
       case EMPTY -> {
         if (askedNs >= phaseNs) {
           start(look);

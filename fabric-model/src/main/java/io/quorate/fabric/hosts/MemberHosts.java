@@ -97,7 +97,7 @@ final class MemberHosts {
 
   private @Nullable HostSupervisor at(int ipv4) {
     for (HostSupervisor each : local) {
-      if (each.host().ipv4() == ipv4) {
+      if (each.host.ipv4() == ipv4) {
         return each;
       }
     }
@@ -161,7 +161,7 @@ final class MemberHosts {
   }
 
   boolean resync(String name) {
-    List<HostSupervisor> named = local.stream().filter(e -> e.host().name().equals(name)).toList();
+    List<HostSupervisor> named = local.stream().filter(e -> e.host.name().equals(name)).toList();
     named.forEach(HostSupervisor::resync);
     return !named.isEmpty();
   }

@@ -15,6 +15,9 @@ final class Poll {
   /** Counted for each poll, round and option beside the payloads. */
   private static final int OVERHEAD_BYTES = 128;
 
+  /** A datagram is compared with so many before it. */
+  private static final int LOST_MAX = 256;
+
   /** A datagram, and the hosts that have sent it. */
   static final class Option {
     final byte[] payload;
@@ -143,6 +146,22 @@ final class Poll {
       }
     }
     return !hosts.isEmpty();
+  }
+
+  /**
+   * True if the client has got this datagram from other hosts, which had lost one before it and so
+   * sent it a round early.
+   */
+  boolean repeats(Option option) {
+    for (int index = Math.max(0, passed - LOST_MAX); index < passed; index++) {
+      Option earlier = rounds.get(index).passed;
+      if (earlier != null
+          && !earlier.hosts.intersects(option.hosts)
+          && Arrays.equals(earlier.payload, option.payload)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** True if the client has not got all that hosts have sent. */

@@ -5,6 +5,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.LACKS_IDS;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ final class ReplyMatcher {
   /** The time that a server gets for its next datagram, or for a first that it may never send. */
   private static final long LINGER_NS = 5 * Site.MS;
 
+  /** For so many patiences, a request without a reply may still get one; ARP tries for 3 s. */
+  private static final int LATE_PATIENCES = 30;
+
   /** A request that the host was sent. */
   static final class Sent {
     final Request request;
@@ -43,6 +47,9 @@ final class ReplyMatcher {
     long activeNs;
 
     int datagrams;
+
+    /** The hash of its first datagram. */
+    int firstHash;
 
     Sent(Request request, long sentNs) {
       this.request = request;
@@ -59,6 +66,9 @@ final class ReplyMatcher {
 
   /** Those that the server has passed over; it may answer out of order. Newest first. */
   private final ArrayDeque<Sent> skipped = new ArrayDeque<>();
+
+  /** Those that were forgotten without a reply, which may still wait in the host's ARP queue. */
+  private final ArrayDeque<Sent> forgotten = new ArrayDeque<>();
 
   private @Nullable Sent answered;
 
@@ -92,8 +102,18 @@ final class ReplyMatcher {
 
   /** Forgets the requests from this offset on, which the server does not have. */
   void forgetFrom(long offset) {
-    open.removeIf(each -> each.request.offset() >= offset);
-    skipped.removeIf(each -> each.request.offset() >= offset);
+    for (ArrayDeque<Sent> requests : List.of(skipped, open)) {
+      for (Sent each : requests) {
+        if (each.request.offset() >= offset) {
+          each.activeNs = site.nowNs();
+          forgotten.add(each);
+        }
+      }
+      requests.removeIf(each -> each.request.offset() >= offset);
+    }
+    while (forgotten.size() > REMEMBERED_MAX) {
+      forgotten.remove();
+    }
     answered = answered != null && answered.request.offset() >= offset ? null : answered;
   }
 
@@ -165,13 +185,56 @@ final class ReplyMatcher {
         best = better(best, each, socket, payload);
       }
     }
-    if (best != null) {
-      learn(best, likeness(best.request.payload(), payload));
-      best.datagrams++;
-      best.isRead = true;
-      best.activeNs = nowNs;
+    return best == null ? null : count(best, payload);
+  }
+
+  /**
+   * Say request 7 is taken to get no reply, and 8, its retry, is sent. A datagram may now answer
+   * either. It counts for 8, but does not show that 8 was read; a second one then counts for 7.
+   */
+  private Sent count(Sent best, byte[] payload) {
+    while (!forgotten.isEmpty() && !isRecent(forgotten.element())) {
+      forgotten.remove();
     }
-    return best;
+    int hash = Arrays.hashCode(payload);
+    Sent rival = rival(best, payload);
+    Sent matched =
+        rival != null
+                && best.datagrams > 0
+                && (!hasLongReplies || hash == best.firstHash)
+                && Arrays.equals(rival.request.payload(), best.request.payload())
+            ? rival
+            : best;
+    learn(matched, likeness(matched.request.payload(), payload));
+    matched.firstHash = matched.datagrams++ == 0 ? hash : matched.firstHash;
+    matched.isRead |=
+        rival == null && forgotten.stream().noneMatch(each -> fits(each, best, payload));
+    matched.activeNs = site.nowNs();
+    return matched;
+  }
+
+  /** An earlier request that has lately got no reply, and that the datagram fits as well. */
+  private @Nullable Sent rival(Sent best, byte[] payload) {
+    for (Iterable<Sent> requests : List.of(open.reversed(), skipped)) {
+      for (Sent each : requests) {
+        if (each.isRead
+            && each.request.offset() < best.request.offset()
+            && fits(each, best, payload)) {
+          return each;
+        }
+      }
+    }
+    return null;
+  }
+
+  private boolean fits(Sent other, Sent best, byte[] payload) {
+    return other.request.socket() == best.request.socket()
+        && isRecent(other)
+        && likeness(other.request.payload(), payload) >= likeness(best.request.payload(), payload);
+  }
+
+  private boolean isRecent(Sent sent) {
+    return site.nowNs() - sent.activeNs <= LATE_PATIENCES * site.patienceNs;
   }
 
   /**

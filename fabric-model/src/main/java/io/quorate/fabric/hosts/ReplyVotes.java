@@ -247,7 +247,12 @@ final class ReplyVotes {
   }
 
   private void pass(Poll poll, Option option) {
+    boolean isRepeated = poll.repeats(option);
     poll.rounds.get(poll.passed++).passed = option;
+    if (isRepeated) {
+      site.output.count(Count.LATE_REPLY);
+      return;
+    }
     long answered = Math.max(poll.request + 1, site.output.register(answeredRegister));
     site.output.setRegister(answeredRegister, answered);
     Host client = Objects.requireNonNull(site.client(Request.address(poll.socket)));

@@ -72,6 +72,17 @@ final class Site {
     output.noted(new HostEvent(kind, host, text));
   }
 
+  /** A client's packet as a frame to one of the hosts. */
+  byte[] frameTo(Host host, byte[] packet) {
+    Host client = client(Ipv4.source(packet, 0));
+    byte[] frame = new byte[Ethernet.HEADER_BYTES + packet.length];
+    long source = client == null ? fabric.service().mac() : client.mac();
+    Ethernet.putHeader(frame, host.mac(), source, Ethernet.TYPE_IPV4);
+    System.arraycopy(packet, 0, frame, Ethernet.HEADER_BYTES, packet.length);
+    Ipv4.setDestination(frame, Ethernet.HEADER_BYTES, host.ipv4());
+    return frame;
+  }
+
   /** The frame itself if it fits the links, or else its fragments under this identification. */
   List<byte[]> fitted(byte[] frame, long identification) {
     if (frame.length - Ethernet.HEADER_BYTES <= fabric.mtuBytes()) {

@@ -250,6 +250,53 @@ class RepliesTest {
   }
 
   @Test
+  void aDatagramThatTheOnlyHostSentARoundEarlyIsNotPassedOnAgain() {
+    Rack rack = counters();
+    rack.server("h1").loses = "=0.0"::equals;
+    List.of("h2", "h3").forEach(each -> rack.server(each).stall(true));
+    assertThat(rack.ask("parts 2")).containsExactly("=0.1");
+
+    List.of("h2", "h3").forEach(each -> rack.server(each).stall(false));
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactly("=0.1");
+  }
+
+  @Test
+  void aLateReplyIsNotTakenAsProofThatALostRetryWasRead() {
+    Rack rack = new Rack("3", _ -> _ -> List.of()).started();
+    rack.ask("01add");
+    rack.server("h1").loses = "01add"::equals;
+    rack.send("01add");
+    rack.run(1);
+
+    rack.server("h1").loses = _ -> false;
+    rack.server("h1").send(7_000, 4_000, "01=1");
+    rack.run(1);
+    assertThat(rack.status("h1").packets()).isEqualTo(1);
+    rack.run(1_000);
+
+    assertThat(rack.server("h1").handled).containsExactly("01add", "01add");
+  }
+
+  @Test
+  void aReplyOfTheFormerServerIsNotTakenAsProofThatTheNewOneHasRead() {
+    Rack rack = new Rack("3", _ -> _ -> List.of()).started();
+    rack.ask("01add");
+    rack.server("h1").loses = "01add"::equals;
+    rack.server("h1").restart();
+    rack.run(60);
+
+    rack.server("h1").loses = _ -> false;
+    rack.server("h1").send(7_000, 4_000, "01=1");
+    rack.run(1);
+    assertThat(rack.status("h1").packets()).isZero();
+    rack.run(1_000);
+
+    assertThat(rack.server("h1").handled).containsExactly("01add");
+  }
+
+  @Test
   void anEdgeThatRestartsPassesNoReplyOnAgain() {
     Rack rack = counters();
     rack.server("h1").stall(true);

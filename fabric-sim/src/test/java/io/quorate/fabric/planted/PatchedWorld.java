@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * takes far longer than the runs.
  */
 public final class PatchedWorld {
-  private static final Mutant WORLD = Mutant.sound();
+  private static Mutant world = Mutant.sound();
   private static @Nullable Instrumentation instrumentation;
 
   private PatchedWorld() {}
@@ -45,15 +45,18 @@ public final class PatchedWorld {
       return use.apply(Mutant.of(bug).trial());
     }
     try {
-      return use.apply(WORLD.trial());
+      return use.apply(world.trial());
     } finally {
-      redefine(patched.keySet(), WORLD::bytes);
+      // The JVM may refuse to change a record back, and the bug must not stay for the next one.
+      if (!redefine(patched.keySet(), world::bytes)) {
+        world = Mutant.sound();
+      }
     }
   }
 
   /** The campaign without any bug, as long as none is planted. */
-  static BiFunction<String, Long, List<String>> sound() {
-    return WORLD.trial();
+  static synchronized BiFunction<String, Long, List<String>> sound() {
+    return world.trial();
   }
 
   private interface ClassFiles {
@@ -65,7 +68,7 @@ public final class PatchedWorld {
     try {
       List<ClassDefinition> definitions = new ArrayList<>();
       for (String name : names) {
-        definitions.add(new ClassDefinition(WORLD.loadClass(name), files.of(name)));
+        definitions.add(new ClassDefinition(world.loadClass(name), files.of(name)));
       }
       agent().redefineClasses(definitions.toArray(ClassDefinition[]::new));
       return true;
