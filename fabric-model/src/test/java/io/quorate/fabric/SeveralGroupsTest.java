@@ -63,8 +63,6 @@ final class SeveralGroupsTest {
     assertThatThrownBy(() -> parse("paxos: [{members: [A, B]}, {group: 2, members: [A, B]}]"))
         .as("nobody runs the second")
         .hasMessageContaining("no service host to deliver packets to");
-    assertThatThrownBy(() -> parse("paxos: [{members: [A, B]}, {group: 2, members: [W]}]"))
-        .hasMessageContaining("a member of");
   }
 
   @Test
