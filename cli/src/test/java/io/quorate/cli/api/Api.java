@@ -28,8 +28,9 @@ import javax.tools.ToolProvider;
  * @param listed the offered signatures
  * @param implied signatures that are not listed, but hold for a program that relies on them
  * @param leaks for each offered type, the internal types that its signatures name
+ * @param canonical the canonical constructor of each offered record
  */
-record Api(ApiList listed, ApiList implied, ApiList leaks) {
+record Api(ApiList listed, ApiList implied, ApiList leaks, ApiList canonical) {
 
   static Api of(Sources sources) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -57,18 +58,23 @@ record Api(ApiList listed, ApiList implied, ApiList leaks) {
     List<Line> listed = new ArrayList<>();
     List<Line> implied = new ArrayList<>();
     List<Line> leaks = new ArrayList<>();
+    List<Line> canonical = new ArrayList<>();
     for (TypeElement type : offered) {
       String name = TypeNames.of(type);
       TypeApi api = new TypeApi(type, task.getElements(), task.getTypes());
       api.listed().forEach(each -> listed.add(new Line(name, each)));
       api.implied().forEach(each -> implied.add(new Line(name, each)));
+      api.canonical().forEach(each -> canonical.add(new Line(name, each)));
       api.named().stream()
           .filter(each -> each.getQualifiedName().toString().startsWith("io.quorate."))
           .filter(each -> !offered.contains(each))
           .forEach(each -> leaks.add(new Line(name, TypeNames.of(each))));
     }
     return new Api(
-        ApiList.of(listed.stream()), ApiList.of(implied.stream()), ApiList.of(leaks.stream()));
+        ApiList.of(listed.stream()),
+        ApiList.of(implied.stream()),
+        ApiList.of(leaks.stream()),
+        ApiList.of(canonical.stream()));
   }
 
   private static Set<TypeElement> offeredTypes(Sources sources, JavacTask task) {

@@ -65,6 +65,11 @@ record ApiList(NavigableSet<ApiList.Line> lines) {
     return lines.contains(new Line(type, signature));
   }
 
+  boolean hasType(String type) {
+    Line first = lines.ceiling(new Line(type, ""));
+    return first != null && first.type().equals(type);
+  }
+
   List<Line> without(ApiList other) {
     return lines.stream().filter(line -> !other.lines.contains(line)).toList();
   }

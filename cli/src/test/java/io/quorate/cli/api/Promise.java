@@ -46,7 +46,11 @@ final class Promise {
     Stream<String> leaked =
         api.leaks().lines().stream()
             .map(leak -> leak.type() + " is offered, but names the internal " + leak.signature());
-    return Stream.of(gone, demanded, leaked).flatMap(each -> each).toList();
+    Stream<String> grown =
+        api.canonical().without(released).stream()
+            .filter(line -> released.hasType(line.type()))
+            .map(line -> "programs take this record apart, so it keeps its components: " + line);
+    return Stream.of(gone, demanded, leaked, grown).flatMap(each -> each).toList();
   }
 
   /** How the list of additions differs from the sources, and what to do; empty if it does not. */

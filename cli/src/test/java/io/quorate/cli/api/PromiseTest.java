@@ -47,6 +47,7 @@ final class PromiseTest {
           class A extends B {} class B { public int f; } | class A extends B {} class B {}       | f: int
           enum A { X, Y }                           | enum A { X }                               | static Y
           record A(int x) {}                        | record A(int x, int y) {}                  | new(int x)
+          record A(int x) {}                        | record A(int x, int y) { public A(int x) {} } | keeps its components
           record A(int x, int y) {}                 | record A(int y, int x) {}                  | new(int x, int y)
           interface A { void m(); }                 | interface A { default void m() {} }        | functional
           interface A { default void m() {} }       | interface A { void m(); }                  | m(): void
@@ -79,9 +80,7 @@ final class PromiseTest {
     release("Effect", "sealed interface Effect { record X(int a) implements Effect {} }");
 
     assertThat(changed("Effect", "sealed interface Effect { " + kinds + " }").violations())
-        .singleElement()
-        .asString()
-        .contains(message);
+        .anyMatch(each -> each.contains(message));
   }
 
   @ParameterizedTest
@@ -92,7 +91,7 @@ final class PromiseTest {
           class A {}                          | class A { public void m() {} }
           final class A {}                    | class A {}
           enum A { X }                        | enum A { X, Y }
-          record A(int x) {}                  | record A(int x, int y) { public A(int x) {} }
+          record A(int x, int y) {}           | record A(int x, int y) { public A(int x) {} }
           interface A { void m(); }           | interface A { void m(); default void n() {} }
           interface A { void m(); void n(); } | interface A { void m(); default void n() {} }
           final class A { public void m(); }  | final class A extends B { public int f; } class B { public void m(); }

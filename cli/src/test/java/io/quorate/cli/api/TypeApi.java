@@ -77,6 +77,13 @@ final class TypeApi {
     return lines;
   }
 
+  /** The line of a record's canonical constructor, which names the parts of its patterns. */
+  Stream<String> canonical() {
+    return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
+        .filter(elements::isCanonicalConstructor)
+        .map(each -> member(each, new TypeNames(_ -> {})));
+  }
+
   /** The classes that {@link #listed} has named. */
   Set<TypeElement> named() {
     return named;
