@@ -110,9 +110,9 @@ final class MembersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0", "3, 0", "1, 300", "3, 300"})
+  @CsvSource({"1, 0, 2", "3, 0, 2", "1, 300, 2", "3, 300, 2", "1, 0, 1", "3, 300, 3"})
   void aMemberWithAnEmptyDiskAndANewAddressRejoinsAnIdleGroupWithinTenSeconds(
-      int lost, int commands) {
+      int lost, int commands, int caller) {
     cluster.found();
     IntStream.range(0, commands).forEach(_ -> cluster.propose(1, "x"));
     cluster.run(Duration.ofSeconds(10));
@@ -120,7 +120,7 @@ final class MembersTest {
     cluster.open(lost, "moved.example:7500");
     cluster.join(lost);
 
-    assertThat(cluster.time(cluster.group(2).add(lost, "moved.example:7500")))
+    assertThat(cluster.time(cluster.group(caller).add(lost, "moved.example:7500")))
         .isLessThan(Duration.ofSeconds(10));
     cluster.crash(2);
     assertThat(cluster.propose(lost, "y")).isEqualTo(Integer.toString(commands + 1));

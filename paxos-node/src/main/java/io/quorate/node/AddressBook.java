@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.paxos.Replica;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -52,6 +53,20 @@ final class AddressBook {
             && Objects.requireNonNull(metadata.identity()).wasFoundedBy(peer, discover.diskId());
     return Discovery.isQuestion(clusterId, frame)
         && (isFounder || group.peers().checks().isVerified(peer));
+  }
+
+  /**
+   * Takes the address from a member that has lost its disk and calls {@code add} for itself. It is
+   * given the group once it answers there, and then proposes that call as any member would.
+   */
+  void onForwardWithoutGroup(int peer, NodeFrame.Forward forward) {
+    List<Command> commands = Batch.read(new ByteReader(forward.batch())).commands();
+    if (commands.size() == 1
+        && commands.getFirst() instanceof Command.Add add
+        && add.node() == peer
+        && members().contains(peer)) {
+      group.peers().routes().suggest(peer, add.address().address());
+    }
   }
 
   NodeFrame describe(long votingAt) {

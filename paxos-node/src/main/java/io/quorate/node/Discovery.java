@@ -48,6 +48,9 @@ final class Discovery {
   private GroupMetadata metadata;
   private long nextAnnouncement;
 
+  /** The program's call of {@code add} for this very node, which tells its peers where it is. */
+  private NodeFrame.@Nullable Forward ownAdd;
+
   Discovery(GroupContext group, List<Integer> founders, GroupMetadata metadata, Listener listener) {
     this.group = group;
     this.log = group.log();
@@ -106,6 +109,15 @@ final class Discovery {
     nextAnnouncement = 0;
   }
 
+  void noteAdd(Command.Add add) {
+    if (add.node() == group.self()) {
+      ownAdd =
+          new NodeFrame.Forward(
+              new Batch(new RequestId(0, 0, 0), List.of(), List.of(add)).encode());
+      nextAnnouncement = 0;
+    }
+  }
+
   /** Does the next step, once the previous one is durable. */
   void flush() {
     if (log.durable() < log.appended()) {
@@ -119,9 +131,11 @@ final class Discovery {
       create(agreeing());
     } else if (group.now() >= nextAnnouncement) {
       nextAnnouncement = group.now() + Ticks.HEARTBEAT;
-      group.send(
-          group.peers().connected().stream().filter(this::isVerified).toList(),
-          takesForNew() ? own : new NodeFrame.Describe());
+      List<Integer> verified = group.peers().connected().stream().filter(this::isVerified).toList();
+      if (ownAdd != null) {
+        group.send(verified, ownAdd);
+      }
+      group.send(verified, takesForNew() ? own : new NodeFrame.Describe());
     }
   }
 

@@ -164,6 +164,8 @@ final class GroupHost {
       if (discovery != null && request.operation() instanceof GroupOperation.Create) {
         request.started();
         discovery.declareNew();
+      } else if (discovery != null && request.operation() instanceof Command.Add add) {
+        discovery.noteAdd(add);
       }
     } else {
       member.submit(request);

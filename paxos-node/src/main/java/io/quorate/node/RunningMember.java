@@ -138,6 +138,8 @@ final class RunningMember implements ReplicaDriver.Listener {
   void receive(int peer, int clusterId, NodeFrame frame) {
     if (clusterId == group.clusterId() || addresses.mayAnswer(peer, clusterId, frame)) {
       receive(peer, frame);
+    } else if (clusterId == Envelope.NO_CLUSTER_ID && frame instanceof NodeFrame.Forward forward) {
+      addresses.onForwardWithoutGroup(peer, forward);
     } else if (frame instanceof NodeFrame.Paxos(Envelope envelope)) {
       driver.step(new Event.Received(envelope)); // The replica drops it, and reports the mismatch.
     }
