@@ -1,6 +1,7 @@
 package io.quorate.testkit;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Outputs;
@@ -127,6 +128,9 @@ final class FailedRun {
       RunResult result = Run.execute(run, directory.outputs(), Progress.NONE, budget);
       directory.finish(result);
       saved.sign(place, scenario.seed());
+      if (run.application() instanceof OwnMachine) {
+        SavedRuns.writeTextTimeline(place);
+      }
       return result;
     }
   }

@@ -6,14 +6,19 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.trace.TimelineReader;
+import io.quorate.fabric.trace.TraceEvent.Kind;
 import io.quorate.testkit.origin.TestMethod;
 import io.quorate.testkit.origin.TrialOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,8 +28,11 @@ final class SavedRuns {
   /** The directory suffix of a shrunk run. */
   static final String SHRUNK = "-shrunk";
 
+  private static final Set<Kind> FRAMES = EnumSet.of(Kind.SEND, Kind.RECEIVE, Kind.DROP);
+  private static final String TEXT_TIMELINE = "timeline.txt";
+
   /** A run directory has one of these; a run of nodes saved by e45452b7 has only the second. */
-  private static final List<String> RUN_FILES = List.of("scenario.yaml", "timeline.txt");
+  private static final List<String> RUN_FILES = List.of("scenario.yaml", TEXT_TIMELINE);
 
   record Saved(Path place, Scenario scenario) {}
 
@@ -97,6 +105,25 @@ final class SavedRuns {
   /** Records in a finished run directory which test and seed it came from. */
   void sign(Path run, long seed) {
     new TrialOrigin(trial.name, test, subject, seed).writeInto(run);
+  }
+
+  /** Writes the timeline of a finished run as text, an event on each line, without the frames. */
+  static void writeTextTimeline(Path run) {
+    List<String> lines = new ArrayList<>();
+    TimelineReader.read(
+        run.resolve(RunDirectory.TIMELINE),
+        event -> {
+          if (!FRAMES.contains(event.kind())) {
+            String node = event.node().isEmpty() ? "" : event.node() + " ";
+            lines.add(
+                event.timeNs() / 1_000 + "us " + node + event.kind().word() + " " + event.text());
+          }
+        });
+    try {
+      Files.write(run.resolve(TEXT_TIMELINE), lines);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Deletes a run directory before it is saved again. Other directories are left alone. */

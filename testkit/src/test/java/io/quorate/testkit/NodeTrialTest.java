@@ -217,6 +217,9 @@ class NodeTrialTest {
     assertThat(runs.resolve(name + "-7-shrunk/timeline.jsonl"))
         .content()
         .contains("restored the snapshot");
+    assertThat(runs.resolve(name + "-7-shrunk/timeline.txt"))
+        .content()
+        .contains("restored the snapshot");
     assertThat(runs.resolve(name + "-7/history.edn")).content().contains("propose ");
     assertThat(runs.resolve(name + "-7/summary.txt"))
         .content()
