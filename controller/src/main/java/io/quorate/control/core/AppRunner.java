@@ -103,6 +103,7 @@ final class AppRunner {
   }
 
   List<PacketOut> takeAnnouncements(String switchName) {
+    plan().takeWarnings(switchName).forEach(loop::report);
     return plan().takeAnnouncements(switchName);
   }
 

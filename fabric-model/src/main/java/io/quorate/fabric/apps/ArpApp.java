@@ -1,11 +1,12 @@
 package io.quorate.fabric.apps;
 
+import static io.quorate.fabric.apps.SharedBits.ARP_STAGE;
+
 import io.quorate.fabric.switchapp.Default;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.LocalAddress;
 import io.quorate.fabric.switchapp.Mac;
-import io.quorate.fabric.switchapp.Register;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
@@ -23,7 +24,7 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
    */
   public record Responder() {}
 
-  // A frame passes the table several times; a register holds the stage.
+  // A frame passes the table several times; two bits hold the stage.
   private static final int NEW = 0;
   private static final int ANSWERED = 1;
   private static final int SHOWN_TO_ROUTER = 2;
@@ -67,15 +68,14 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
 
   @Override
   public void entries(Table own, SwitchView now, Config config) {
-    Register stage = stage(own);
     own.forEachFact(
         Neighbours.Found.class,
         neighbour ->
             own.add(
                 300,
-                stage.is(NEW) + "," + neighbour.frames(),
+                ARP_STAGE.is(own, NEW) + "," + neighbour.frames(),
                 own.canLookUp("L3") ? own.lookUp("L3") : "",
-                stage.set(SHOWN_TO_ROUTER),
+                ARP_STAGE.set(own, SHOWN_TO_ROUTER),
                 own.resubmit()));
     own.forEachFact(
         LocalAddress.class,
@@ -87,14 +87,14 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
     own.add(210, "arp,arp_spa=0.0.0.0", passOn(own));
     own.forEachPort(
         port -> {
-          String from = stage.is(ANSWERED) + ",in_port=" + port.number();
+          String from = ARP_STAGE.is(own, ANSWERED) + ",in_port=" + port.number();
           if (!port.edge()) {
             own.add(410, from, "drop");
           } else if (port.untagged() != 0) {
             own.add(410, from + "," + Vlans.match(port.untagged()), "pop_vlan,IN_PORT");
           }
         });
-    own.add(400, stage.is(ANSWERED), "IN_PORT");
+    own.add(400, ARP_STAGE.is(own, ANSWERED), "IN_PORT");
     own.add(0, "arp", passOn(own));
   }
 
@@ -141,11 +141,7 @@ public class ArpApp implements SwitchApp<ArpApp.Config> {
         "move:NXM_OF_ARP_SPA[]->NXM_OF_ARP_TPA[]",
         "set_field:" + mac + "->arp_sha",
         "set_field:" + ip + "->arp_spa",
-        stage(own).set(ANSWERED),
+        ARP_STAGE.set(own, ANSWERED),
         own.resubmit());
-  }
-
-  private static Register stage(Table own) {
-    return own.register("stage");
   }
 }

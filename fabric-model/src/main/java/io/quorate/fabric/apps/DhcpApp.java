@@ -139,7 +139,7 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
     }
   }
 
-  private static final PacketIns REQUESTS = new PacketIns(0, PacketIns.Mark.METADATA);
+  private static final PacketIns REQUESTS = new PacketIns(0, PacketIns.Mark.SHARED);
 
   @Override
   public List<String> names() {
@@ -153,7 +153,8 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
 
   @Override
   public List<Record> facts(FabricView now, Config config) {
-    List<Record> facts = new ArrayList<>();
+    List<Record> facts =
+        new ArrayList<>(now.storedFacts((key, value) -> factsOf(key, value, config)));
     config
         .pools()
         .forEach(

@@ -205,7 +205,7 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
               .flatMap(router::gatewayOf)
               .filter(each -> !each.snat())
               .isEmpty()) {
-        throw new IllegalArgumentException(
+        own.warn(
             "L3 has no route to the server %s%s; add a gateway or a route"
                 .formatted(rule.to(), router.outside().isEmpty() ? "" : " on the inside"));
       }

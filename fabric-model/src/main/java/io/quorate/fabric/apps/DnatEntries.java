@@ -38,7 +38,7 @@ record DnatEntries(Table own, SwitchView now, DnatApp.Config config, Router rout
   void add(Forward rule) {
     boolean outside =
         router.outside().stream().anyMatch(each -> each.address().contains(rule.from().ip()));
-    String admit = outside ? "set_field:" + router.admitted() + "->metadata" : "";
+    String admit = outside ? SharedBits.ADMITTED.set(own, router.id() + 1) : "";
     addEntrances(rule);
     addRequests(rule, admit);
     own.add(210, in(NEW, rule.replies()), run(RESTORE), run(DONE));

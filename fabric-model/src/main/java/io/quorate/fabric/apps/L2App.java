@@ -49,11 +49,6 @@ public class L2App implements SwitchApp<L2App.Config> {
     }
   }
 
-  /**
-   * The bit of {@code metadata} that tells an app, after its lookup, that the frame was flooded.
-   */
-  static final String FLOODED = "0x8000000000000000/0x8000000000000000";
-
   /** Differs from the bases with which switches choose a path, so the choices are independent. */
   private static final int AGGREGATE_BASIS = 0xffff;
 
@@ -247,7 +242,7 @@ public class L2App implements SwitchApp<L2App.Config> {
         200,
         OUTPUT.in(own) + inVlan,
         outputs(own, all, vlan),
-        "set_field:" + FLOODED + "->metadata");
+        now.facts(L3App.Gateway.class).isEmpty() ? "" : SharedBits.FLOODED.set(own, 1));
   }
 
   private static String outputs(Table own, List<List<Port>> aggregates, int vlan) {

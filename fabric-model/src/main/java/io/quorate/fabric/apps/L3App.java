@@ -108,6 +108,7 @@ public class L3App implements SwitchApp<L3App.Config> {
         .gateways()
         .forEach(
             each -> facts.add(new LocalAddress(each.address().ip(), OptionalInt.of(each.vlan()))));
+    facts.addAll(now.storedFacts((key, value) -> factsOf(key, value, config)));
     return facts;
   }
 
@@ -126,21 +127,26 @@ public class L3App implements SwitchApp<L3App.Config> {
   @Override
   public void entries(Table own, SwitchView now, Config config) {
     if (!config.gateways().isEmpty()) {
-      new RouterEntries(own, now, config, now.shared(L3App::checked, config)).add();
+      Checked checked = now.shared(L3App::checked, config);
+      checked.warnings().forEach(own::warn);
+      new RouterEntries(own, now, config, checked.routers()).add();
     }
   }
 
-  private static List<Router> checked(FabricView now, Config config) {
+  private record Checked(List<Router> routers, List<String> warnings) {}
+
+  private static Checked checked(FabricView now, Config config) {
     List<Router> routers = config.routers();
+    List<String> warnings = new ArrayList<>();
     for (Router router : routers) {
       for (Gateway gateway : router.gateways()) {
         Vlans.require(now, gateway.vlan(), "gateway " + gateway.address());
         StaticHost.requireFree(now, gateway.address().ip(), gateway.vlan());
         ArpApp.requireResponder(now, gateway.address().ip());
-        Relays.requireWay(now, new Relays.Goal(router, gateway));
+        Relays.requireWay(now, new Relays.Goal(router, gateway), warnings::add);
       }
     }
-    return routers;
+    return new Checked(routers, warnings);
   }
 
   @Override

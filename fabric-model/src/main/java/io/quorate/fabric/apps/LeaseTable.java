@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,8 @@ final class LeaseTable {
 
   /** A fact: the client holds this address, or held it last. */
   private record Holder(String client, int vlan, Ip ip) {}
+
+  private static final Pattern KEY = Pattern.compile("\\d+\\.\\d+\\.\\d+\\.\\d+(@\\d+)?");
 
   private static final String LEASED = "leased ";
   private static final String FREE = "free ";
@@ -64,6 +67,9 @@ final class LeaseTable {
   }
 
   static List<Record> factsOf(String key, String value, DhcpApp.Config config) {
+    if (!KEY.matcher(key).matches()) {
+      return List.of(); // An app that wraps this one may store values of its own.
+    }
     String[] parts = key.split("@", 2);
     String[] words = value.split(" ", 3);
     Ip ip = address(parts[0]);

@@ -75,6 +75,9 @@ record Neighbours(FabricView now, L3App.Config config, Reaction reaction) {
   private static final Duration AT_ONCE = Duration.ofMillis(1);
 
   static List<Record> factsOf(String key, String value, L3App.Config config) {
+    if (!key.startsWith(NEIGHBOUR) && !key.startsWith(OVERRUN)) {
+      return List.of(); // An app that wraps this one may store values of its own.
+    }
     return Hop.ofKey(key, config).stream()
         .<Record>map(
             hop ->

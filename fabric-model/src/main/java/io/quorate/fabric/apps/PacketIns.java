@@ -16,21 +16,15 @@ record PacketIns(int kind, Mark mark) {
   enum Mark {
     /** The values from 1 to 6 of the app's register {@code stage}. */
     STAGE,
-    /** Bits 61 and 62, for kind 0 of an app that needs no register otherwise. */
-    METADATA;
+    /** For kind 0 of the DHCP app, which needs no register otherwise. */
+    SHARED;
 
     String is(Table own, int step) {
-      return this == STAGE ? own.register("stage").is(step) : "metadata=" + bits(step);
+      return this == STAGE ? own.register("stage").is(step) : SharedBits.DHCP_METER.is(own, step);
     }
 
     String set(Table own, int step) {
-      return this == STAGE
-          ? own.register("stage").set(step)
-          : "set_field:" + bits(step) + "->metadata";
-    }
-
-    private static String bits(long step) {
-      return "0x%x/0x6000000000000000".formatted(step << 61);
+      return this == STAGE ? own.register("stage").set(step) : SharedBits.DHCP_METER.set(own, step);
     }
   }
 

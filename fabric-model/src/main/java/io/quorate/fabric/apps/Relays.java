@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -144,8 +145,11 @@ record Relays(SortedSet<String> ends, Map<String, Hop> hops) {
                     .findFirst()));
   }
 
-  /** Refuses trunks that keep routed packets from a gateway's hosts even if all links are up. */
-  static void requireWay(FabricView now, Goal goal) {
+  /**
+   * Refuses trunks that cut a gateway's VLAN in two or hide its source NAT, even if all links are
+   * up. Other VLANs that cannot reach it get a warning: two sites may each route their own.
+   */
+  static void requireWay(FabricView now, Goal goal, Consumer<String> warn) {
     Layout layout = layout(now);
     Gateway gateway = goal.gateway();
     SortedSet<String> ends =
@@ -160,22 +164,33 @@ record Relays(SortedSet<String> ends, Map<String, Hop> hops) {
       return;
     }
     SortedSet<String> first = new TreeSet<>(List.of(ends.getFirst()));
-    SortedSet<String> inVlan = reach(layout, first, List.of(gateway.vlan()), ends);
+    SortedSet<String> inVlan = reach(layout, first, List.of(gateway.vlan()), ends, Relays::refuse);
     SortedSet<String> senders = new TreeSet<>();
     goal.router().insideVlans().forEach(vlan -> senders.addAll(layout.withHosts(vlan)));
-    var _ = reach(layout, gateway.snat() ? first : inVlan, goal.router().insideVlans(), senders);
+    Consumer<String> blocked = gateway.snat() ? Relays::refuse : warn;
+    var _ =
+        reach(
+            layout, gateway.snat() ? first : inVlan, goal.router().insideVlans(), senders, blocked);
   }
 
-  /** The switches that these VLANs reach; throws if a link stands between them and a wanted one. */
+  private static void refuse(String why) {
+    throw new IllegalArgumentException(why);
+  }
+
+  /** The switches that these VLANs reach; reports each link between them and a wanted one. */
   private static SortedSet<String> reach(
-      Layout layout, SortedSet<String> start, List<Integer> vlans, SortedSet<String> wanted) {
+      Layout layout,
+      SortedSet<String> start,
+      List<Integer> vlans,
+      SortedSet<String> wanted,
+      Consumer<String> blocked) {
     SortedSet<String> reached = layout.around(start, trunk -> carried(trunk, vlans));
     SortedSet<String> missed = new TreeSet<>(wanted);
     missed.removeAll(reached);
     for (Map.Entry<String, Hop> each : layout.toward(missed, _ -> OptionalInt.of(0)).entrySet()) {
       for (Trunk trunk : layout.trunks().getOrDefault(each.getKey(), List.of())) {
         if (reached.contains(each.getKey()) && trunk.near().number() == each.getValue().port()) {
-          throw new IllegalArgumentException(
+          blocked.accept(
               "routed packets cannot cross the link %s-%s, which does not carry VLAN %s; add it to that trunk"
                   .formatted(
                       each.getKey(),

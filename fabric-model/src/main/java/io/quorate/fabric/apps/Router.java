@@ -115,11 +115,6 @@ record Router(Optional<String> tenant, List<Gateway> gateways, List<Route> route
     return DNAT_ZONES + id();
   }
 
-  /** A value and mask of {@code metadata}: DNAT lets this packet in from the outside. */
-  String admitted() {
-    return "0x%x/0x1fff000000000000".formatted((id() + 1L) << 48);
-  }
-
   boolean owns(Ip ip) {
     return gateways.stream().anyMatch(each -> each.address().ip().equals(ip));
   }

@@ -80,7 +80,7 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
     FLOODED.addEntries(own, _ -> true);
     own.add(400, in(ENTER, ARP_REPLY), ARP.send(own));
     own.add(100, in(ENTER, ROUTED), "drop");
-    own.add(110, in(SENT, "metadata=" + L2App.FLOODED), FLOODED.send(own));
+    own.add(110, in(SENT, SharedBits.FLOODED.is(own, 1)), FLOODED.send(own));
     // This only ends a search; a sampler would take "drop" for the packet's end.
     own.add(100, in(SENT), stage().set(SENT));
     own.add(0, "", own.lookUp("L2"));
@@ -219,7 +219,7 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
     for (Port port : router.portsOutside(now, gateway)) {
       String from = in(ENTER, ROUTED, vlan, "in_port=" + port.number());
       String toGateway = from + ",nw_dst=" + gateway.address().ip();
-      own.add(230, from + ",metadata=" + router.admitted(), admit);
+      own.add(230, from + "," + SharedBits.ADMITTED.is(own, router.id() + 1), admit);
       own.add(220, toGateway + ",nw_proto=1,icmp_type=8", run(route));
       own.add(210, toGateway, track(inbound, snatZone(gateway), "nat"));
       own.add(200, from, "drop");

@@ -1,6 +1,5 @@
 package io.quorate.fabric.controller;
 
-import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.file.BadFile;
@@ -14,6 +13,7 @@ import io.quorate.fabric.plan.PaxosApps;
 import io.quorate.fabric.switchapp.AppPipeline;
 import io.quorate.fabric.switchapp.AppTable;
 import io.quorate.fabric.switchapp.FabricView;
+import io.quorate.fabric.switchapp.Installed;
 import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.Table;
@@ -336,7 +336,7 @@ public final class Controller {
   }
 
   private static String line(App app, String text) {
-    return "app " + Entry.quoted(app.name()) + ": " + Printable.visible(Printable.unbroken(text));
+    return new Installed.Warning(app.name(), text).line();
   }
 
   private Output output() {
@@ -347,6 +347,7 @@ public final class Controller {
         }
       }
     }
+    warnings.addAll(plan.takeWarnings());
     Output output = new Output(plan.takeUpdates(), packetOuts, List.copyOf(problems), warnings);
     warnings.clear();
     packetOuts.clear();

@@ -59,6 +59,7 @@ final class DesiredSwitch {
   private Map<Object, @Nullable Installed> sent = new LinkedHashMap<>();
 
   private Set<Installed.Announcement> unannounced = new LinkedHashSet<>();
+  private final List<String> warnings = new ArrayList<>();
   private @Nullable Entries entries;
 
   DesiredSwitch(String name, int position, Names names, Entries written, SamplerTables samplers) {
@@ -195,9 +196,19 @@ final class DesiredSwitch {
     if (!sent.containsKey(key)) {
       sent.put(key, before);
     }
+    if (before == null && thing instanceof Installed.Warning warning) {
+      warnings.add(warning.line());
+    }
     if (key instanceof Installed.Announcement announcement && !Objects.equals(before, thing)) {
       var _ = thing == null ? unannounced.remove(announcement) : unannounced.add(announcement);
     }
+  }
+
+  /** The apps' warnings that are new since the last call. */
+  List<String> takeWarnings() {
+    List<String> taken = List.copyOf(warnings);
+    warnings.clear();
+    return taken;
   }
 
   /** The announcements that are new since the last call. */
@@ -266,7 +277,7 @@ final class DesiredSwitch {
         case Installed.OfGroup(Group group) -> groups.add(group);
         case Installed.OfFlow(Flow flow) -> flows.add(flow);
         case Installed.OfMeter(Meter meter) -> meters.add(meter);
-        case Installed.Learned _, Installed.Announcement _ -> {}
+        case Installed.Learned _, Installed.Announcement _, Installed.Warning _ -> {}
       }
     }
     return new Entries(groups, flows, meters);

@@ -13,6 +13,7 @@ import io.quorate.fabric.switchapp.Snapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,8 @@ final class Plan {
 
   private final Snapshot snapshot;
   private final Map<String, DesiredSwitch> switches = new LinkedHashMap<>();
+
+  private final Set<String> warnings = new LinkedHashSet<>();
 
   /** Those that may have an update, in the order of the fabric file. */
   private final SortedSet<DesiredSwitch> changed =
@@ -55,6 +58,7 @@ final class Plan {
               fabric.hasPaxos() ? Entries.NONE : book.written(each),
               samplerEntries ? book.appSamplers(each) : SamplerTables.NONE);
       desired.fill(snapshot, pipeline.apps());
+      warnings.addAll(desired.takeWarnings());
       switches.put(each.name(), desired);
       if (previous != null) {
         desired.succeed(previous.switches.get(each.name()));
@@ -116,8 +120,16 @@ final class Plan {
     for (AppTable table : tables) {
       DesiredSwitch desired = switchNamed(table.switchName());
       desired.take(table);
+      warnings.addAll(desired.takeWarnings());
       changed.add(desired);
     }
+  }
+
+  /** The warnings that tables have added since the last call, each once for all switches. */
+  List<String> takeWarnings() {
+    List<String> taken = List.copyOf(warnings);
+    warnings.clear();
+    return taken;
   }
 
   /** What has changed since the last call; at most one update for each switch. */

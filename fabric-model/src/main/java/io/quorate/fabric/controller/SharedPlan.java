@@ -177,6 +177,11 @@ public final class SharedPlan {
     return Objects.requireNonNull(switches.get(switchName)).takeAnnouncements();
   }
 
+  /** The warnings that a switch's tables have added since the last call. */
+  public List<String> takeWarnings(String switchName) {
+    return Objects.requireNonNull(switches.get(switchName)).takeWarnings();
+  }
+
   /** How many inputs the apps have read: a measure of their work that needs no clock. */
   public long reads() {
     return snapshot.reads();

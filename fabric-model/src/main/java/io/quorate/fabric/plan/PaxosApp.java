@@ -13,7 +13,9 @@ import java.util.List;
 abstract sealed class PaxosApp implements SwitchApp<SwitchApp.NoConfig>
     permits AdmissionApp, OrderingApp, ForwardingApp {
 
-  /** Marks a packet that this switch has readdressed to the leader. No other app is given reg0. */
+  /**
+   * Marks a packet that this switch has readdressed to the leader. Users' apps are not given reg0.
+   */
   static final String READDRESSED = "reg0";
 
   abstract void addGroupEntries(Table own, SwitchView now, Switch at, GroupState group);

@@ -19,6 +19,8 @@ public final class AppPipeline {
 
   private record RegisterName(String app, String name) {}
 
+  private static final RegisterName SHARED = new RegisterName("", Snapshot.SHARED_REGISTER);
+
   private final Map<String, ConfiguredApp<?>> apps = new LinkedHashMap<>();
   private final Map<String, BiConsumer<Table, SwitchView>> gotos;
   private final Map<RegisterName, Register> registers = new LinkedHashMap<>();
@@ -67,7 +69,7 @@ public final class AppPipeline {
   /** Lets the apps keep their registers, so that a new app changes no entry of another. */
   public void keepRegistersOf(AppPipeline previous) {
     registers.putAll(previous.registers);
-    registers.keySet().removeIf(name -> !apps.containsKey(name.app()));
+    registers.keySet().removeIf(name -> !name.equals(SHARED) && !apps.containsKey(name.app()));
   }
 
   ConfiguredApp<?> named(String name) {
@@ -83,11 +85,19 @@ public final class AppPipeline {
   }
 
   Register register(String app, String name) {
-    return registers.computeIfAbsent(new RegisterName(app, name), _ -> freeRegister(name));
+    boolean isShared = name.equals(SHARED.name());
+    return isShared && hasPaxos()
+        ? new Register(0)
+        : registers.computeIfAbsent(
+            isShared ? SHARED : new RegisterName(app, name), _ -> freeRegister(name));
+  }
+
+  private boolean hasPaxos() {
+    return apps.values().stream().anyMatch(each -> each.app().isCalled("ordering"));
   }
 
   private Register freeRegister(String name) {
-    int lowest = apps().stream().anyMatch(app -> app.isCalled("ordering")) ? 1 : 0;
+    int lowest = hasPaxos() ? 1 : 0;
     for (int number = REGISTER_MAX; number >= lowest; number--) {
       if (!registers.containsValue(new Register(number))) {
         return new Register(number);

@@ -119,7 +119,7 @@ public final class AppTable {
         case Installed.OfGroup(Group group) -> groups.add(group);
         case Installed.OfMeter(Meter meter) -> meters.add(meter);
         case Installed.Learned(long cookie) -> cookies.add(cookie);
-        case Installed.Announcement _ -> {}
+        case Installed.Announcement _, Installed.Warning _ -> {}
         case null -> throw new AssertionError("a checked table is parsed");
       }
     }

@@ -2,6 +2,7 @@ package io.quorate.fabric.switchapp;
 
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.pipeline.App;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -37,6 +38,13 @@ record ConfiguredApp<C extends Record>(App app, SwitchApp<C> code, C config) {
 
   List<Record> facts(FabricView now) {
     return List.copyOf(code.facts(now, config));
+  }
+
+  boolean hasFactsOf() {
+    return Arrays.stream(code.getClass().getMethods())
+        .anyMatch(
+            each ->
+                each.getName().equals("factsOf") && each.getDeclaringClass() != SwitchApp.class);
   }
 
   List<Record> factsOf(String key, String value) {

@@ -176,7 +176,7 @@ final class Contents {
       case Installed.OfGroup each ->
           AppErrors.refusal(
               "group " + each.group().id() + " is defined twice", "choose another id");
-      case Installed.Learned _, Installed.Announcement _ ->
+      case Installed.Learned _, Installed.Announcement _, Installed.Warning _ ->
           throw new AssertionError("equal keys are the same thing");
     };
   }

@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.flow.VxlanPort;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,19 @@ public sealed class FabricView permits SwitchView {
   /** The stored values whose keys have a prefix. The caller does not depend on the others. */
   public SortedMap<String, String> stored(String prefix) {
     return snapshot.store(app).under(prefix);
+  }
+
+  /**
+   * For the {@link SwitchApp#facts facts} of an app that others may wrap: what {@code factsOf}
+   * gives for all stored values, unless the pipeline's app has a {@link SwitchApp#factsOf factsOf}
+   * of its own, which publishes them one by one.
+   */
+  public List<Record> storedFacts(BiFunction<String, String, List<? extends Record>> factsOf) {
+    List<Record> facts = new ArrayList<>();
+    if (!snapshot.hasFactsOf(app)) {
+      store().forEach((key, value) -> facts.addAll(factsOf.apply(key, value)));
+    }
+    return facts;
   }
 
   /** The values of the app's running timers. Read-only; entries must not depend on them. */

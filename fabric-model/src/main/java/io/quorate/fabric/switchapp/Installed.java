@@ -1,5 +1,7 @@
 package io.quorate.fabric.switchapp;
 
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Meter;
@@ -54,6 +56,18 @@ public sealed interface Installed {
     @Override
     public Object key() {
       return this;
+    }
+  }
+
+  /** A line that the user is shown when this is new. */
+  record Warning(String app, String text) implements Installed {
+    @Override
+    public Object key() {
+      return this;
+    }
+
+    public String line() {
+      return "app " + Entry.quoted(app) + ": " + Printable.visible(Printable.unbroken(text));
     }
   }
 

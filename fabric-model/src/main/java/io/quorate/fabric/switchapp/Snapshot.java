@@ -51,6 +51,9 @@ public final class Snapshot {
     }
   }
 
+  /** The name of the register that is the same for all apps; only those that ship use it. */
+  public static final String SHARED_REGISTER = "the marks of the shipped apps";
+
   // The order in which things are computed. Pieces of tables follow, the outer ones first.
   private static final int BEFORE_FACTS_RANK = 0;
   private static final int FACTS_RANK = 1;
@@ -291,6 +294,10 @@ public final class Snapshot {
 
   App app(String name) {
     return pipeline.named(name).app();
+  }
+
+  boolean hasFactsOf(String app) {
+    return pipeline.named(app).hasFactsOf();
   }
 
   List<String> wants(String app, String switchName) {

@@ -133,6 +133,11 @@ public final class Table {
     table.add(new Installed.Announcement(port, HexFormat.of().formatHex(frame)));
   }
 
+  /** Tells the user, once, of a setting that has no effect but harms nothing else. */
+  public void warn(String line) {
+    table.add(new Installed.Warning(app.name(), line));
+  }
+
   /** Joins conditions or actions with commas, skipping the empty ones. */
   public static String join(String... parts) {
     StringJoiner joined = new StringJoiner(",");

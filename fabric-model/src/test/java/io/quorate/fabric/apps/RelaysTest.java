@@ -92,11 +92,27 @@ final class RelaysTest {
   }
 
   @Test
-  void aTrunkThatNoRoutedPacketCanCrossIsRefused() {
-    assertThatThrownBy(() -> new TestNetwork(CHAIN.replace("- {vlan: 99", "# {vlan: 99")))
-        .isInstanceOf(BadFile.class)
-        .hasMessageContaining("the link B-C, which does not carry VLAN 10 or 20");
+  void sitesThatNoRoutedVlanJoinsGetAWarningAndRouteTheirOwn() {
+    TestNetwork net =
+        new TestNetwork(
+            CHAIN
+                    .replace("- {vlan: 99", "# {vlan: 99")
+                    .replace("db, on: D, ip: 10.0.2.9", "db, on: D, ip: 10.0.3.9")
+                    .replace("db: 20", "db: 30")
+                + "        - {vlan: 30, address: 10.0.3.1/24}\n");
+
+    assertThat(net.send("web", net.udp("web", ROUTER, "db", 9))).containsExactly("db");
+    assertThat(net.send("pc", net.udp("pc", ROUTER, "db", 9))).isEmpty();
+    net.apply(net.controller.advance(0));
+    assertThat(net.warnings)
+        .doesNotHaveDuplicates()
+        .anyMatch(each -> each.contains("the link B-C, which does not carry VLAN 10 or 20 or 30"));
+  }
+
+  @Test
+  void aTrunkThatCutsARoutedVlanInTwoIsRefused() {
     assertThatThrownBy(() -> new TestNetwork(CHAIN.replace("db, on: D", "db, on: A")))
+        .isInstanceOf(BadFile.class)
         .hasMessageContaining("the link A-B, which does not carry VLAN 20");
   }
 }

@@ -114,9 +114,7 @@ final class AppConfigTest {
       2.1/24, vlan: 20 | 2.1/24, vlan: 10, tenant: red | 39 | of different tenants share a VLAN
       via: 10.0.2.12 | via: 10.0.2.12, tenant: red | 39 | a gateway of tenant "red"
       protocol: udp | tenant: red | 28 | with a gateway of tenant "red"
-      2.1/24, vlan: 20 | 2.1/24, vlan: 20, snat: yes | 28 | no route to the server 10.0.2.13:5353 on the inside
       1.1/24, vlan: 10} | 1.1/24, vlan: 10, snat: yes} | 35 | hosts on A and B and C; source NAT needs
-      2.13:5353 | 7.13:5353 | 28 | no route to the server 10.0.7.13:5353
       vlan: 10, range | vlan: 10, mtu: 67, range | 27 | from 68 to 65535
       vlan: 10, range | vlan: 10, domain: a b, range | 27 | is not a domain
       vlan: 10, range | vlan: 10, reservations: {laptop: 10.0.2.9}, range | 27 | not a host's address in 10.0.1.0/24
