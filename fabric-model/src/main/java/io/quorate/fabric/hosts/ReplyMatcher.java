@@ -185,7 +185,16 @@ final class ReplyMatcher {
         best = better(best, each, socket, payload);
       }
     }
-    return best == null ? null : count(best, payload);
+    return best == null || isStale(best, payload) ? null : count(best, payload);
+  }
+
+  /** True if the datagram rather answers a request that this server does not have. */
+  private boolean isStale(Sent best, byte[] payload) {
+    while (!forgotten.isEmpty() && !isRecent(forgotten.element())) {
+      forgotten.remove();
+    }
+    return forgotten.stream()
+        .anyMatch(each -> fits(each, best, payload) && isBetter(each, best, payload));
   }
 
   /**
@@ -193,9 +202,6 @@ final class ReplyMatcher {
    * either. It counts for 8, but does not show that 8 was read; a second one then counts for 7.
    */
   private Sent count(Sent best, byte[] payload) {
-    while (!forgotten.isEmpty() && !isRecent(forgotten.element())) {
-      forgotten.remove();
-    }
     int hash = Arrays.hashCode(payload);
     Sent rival = rival(best, payload);
     Sent matched =
@@ -237,20 +243,19 @@ final class ReplyMatcher {
     return site.nowNs() - sent.activeNs <= LATE_PATIENCES * site.patienceNs;
   }
 
-  /**
-   * The first of the two, unless the datagram is more like the second. Between requests with the
-   * same id, that would be chance.
-   */
+  /** The first of the two, unless the datagram is more like the second. */
   private @Nullable Sent better(@Nullable Sent first, Sent second, long socket, byte[] payload) {
     if (second.request.socket() != socket) {
       return first;
     }
-    return first == null
-            || (!areAlike(first.request, second.request)
-                && likeness(second.request.payload(), payload)
-                    > likeness(first.request.payload(), payload))
-        ? second
-        : first;
+    return first == null || isBetter(second, first, payload) ? second : first;
+  }
+
+  /** Between requests with the same id, one more byte in common would be chance. */
+  private boolean isBetter(Sent one, Sent other, byte[] payload) {
+    int lead =
+        likeness(one.request.payload(), payload) - likeness(other.request.payload(), payload);
+    return lead >= (areAlike(one.request, other.request) ? ECHO_BYTES_MIN : 1);
   }
 
   private void learn(Sent matched, int likeness) {

@@ -297,6 +297,22 @@ class RepliesTest {
   }
 
   @Test
+  void lateRepliesFindTheirRequestsAlthoughAllIdsBeginAlike() {
+    Rack rack = new Rack("3", _ -> _ -> List.of()).started();
+    List.of("id 7 a", "id 8 b", "id 9 c").forEach(rack::ask);
+
+    for (String host : List.of("h1", "h2", "h3")) {
+      List<String> replies = List.of("id 7 A", "id 8 B", "id 9 C");
+      (host.equals("h1") ? replies.reversed() : replies)
+          .forEach(reply -> rack.server(host).send(7_000, 4_000, reply));
+    }
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactlyInAnyOrder("id 7 A", "id 8 B", "id 9 C");
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
   void anEdgeThatRestartsPassesNoReplyOnAgain() {
     Rack rack = counters();
     rack.server("h1").stall(true);
