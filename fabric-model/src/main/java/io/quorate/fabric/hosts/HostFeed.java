@@ -7,6 +7,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SURPLUS;
+import static io.quorate.fabric.hosts.HostRegisters.Field.UNANSWERED;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
@@ -14,6 +15,7 @@ import io.quorate.fabric.hosts.ReplyMatcher.Sent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ final class HostFeed {
   static final int WINDOW = 64;
 
   private static final int WINDOW_BYTES = 1 << 16;
+  private static final int REREAD_BYTES_MAX = 1 << 22;
 
   /** A request without a reply calls for a look after this time, or sooner if it blocks others. */
   private static final long SUSPECT_NS = 10 * Site.MS;
@@ -112,13 +115,17 @@ final class HostFeed {
         && next.number() == registers.get(SENT_NUMBER)) {
       registers.set(SENT, sent() + next.length()); // It may have left just before the process died.
     }
-    for (long at = registers.get(READ); at < sent(); ) {
+    long read = registers.get(READ);
+    long unanswered = registers.get(UNANSWERED);
+    boolean isNear = unanswered >= Math.max(log.start(), read - REREAD_BYTES_MAX);
+    for (long at = isNear ? Math.min(unanswered, read) : read; at < sent(); ) {
       LogEntry entry = log.entryAt(at);
       if (entry == null) {
         return false;
       }
       if (entry.kind() == LogEntry.Kind.REQUEST) {
-        expect(Request.of(at, entry.number(), entry.packet()));
+        Consumer<Request> note = at < read ? matcher::addForgotten : this::expect;
+        note.accept(Request.of(at, entry.number(), entry.packet()));
       }
       at += entry.length();
     }
@@ -137,6 +144,7 @@ final class HostFeed {
     forget();
     moveTo(state.offset(), state.requests());
     registers.set(SURPLUS, received - state.requests());
+    registers.set(UNANSWERED, Long.MAX_VALUE);
     registers.set(COUNTS_FROM, voter().epoch() == 0 && log.requests() <= WINDOW ? 0 : log.end());
     progressNs = site.nowNs();
   }
@@ -192,8 +200,6 @@ final class HostFeed {
   boolean isCutOff() {
     return isPortFull() && site.nowNs() - progressNs >= site.patienceNs;
   }
-
-  // ---------------------------------------------------------------- requests
 
   /** The time from which a look must show what the server has read before more is sent. */
   long doubtNs() {
@@ -292,8 +298,6 @@ final class HostFeed {
     return nowNs;
   }
 
-  // ---------------------------------------------------------------- replies and looks
-
   void replied(long socket, int tos, byte[] payload) {
     Sent sent = matcher.match(socket, payload);
     if (sent == null || sent.datagrams > Reply.DATAGRAMS_MAX) {
@@ -354,6 +358,7 @@ final class HostFeed {
         each.activeNs = each.isRead ? each.activeNs : site.nowNs();
         each.isRead = true;
       }
+      registers.set(UNANSWERED, matcher.oldestUnanswered());
       advance();
       return Finding.NOTHING;
     }

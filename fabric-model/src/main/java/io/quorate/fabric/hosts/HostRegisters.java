@@ -24,7 +24,9 @@ final class HostRegisters {
     /** 1 if replies were seen not to begin like their requests. */
     LACKS_IDS,
     /** 1 if a reply was seen to have several datagrams. */
-    HAS_LONG_REPLIES
+    HAS_LONG_REPLIES,
+    /** The offset of the oldest request whose reply may still come, although it was read. */
+    UNANSWERED
   }
 
   static final int COUNT = Field.values().length;

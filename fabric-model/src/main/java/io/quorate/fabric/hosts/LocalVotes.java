@@ -15,7 +15,8 @@ import java.util.function.IntPredicate;
  */
 final class LocalVotes {
 
-  private static final long HOLD_NS = 2 * Site.MS;
+  /** A reply is held for this part of a patience, which is 2 ms by default. */
+  private static final int HOLDS_PER_PATIENCE = 50;
 
   /** The voters of one frame; it must hold some of the reply too. */
   private static final int VOTERS_MAX = 32;
@@ -68,7 +69,9 @@ final class LocalVotes {
     latest[voter.host()] = key;
     newest = key.compareTo(newest) > 0 ? key : newest;
     isLate[voter.host()] &= !key.equals(newest);
-    Pending votes = pending.computeIfAbsent(key, _ -> new Pending(site.nowNs() + HOLD_NS));
+    Pending votes =
+        pending.computeIfAbsent(
+            key, _ -> new Pending(site.nowNs() + site.patienceNs / HOLDS_PER_PATIENCE));
     Group group = groupOf(votes, reply);
     group.voters().add(voter);
     if (!isAnyAwaited(key)) {

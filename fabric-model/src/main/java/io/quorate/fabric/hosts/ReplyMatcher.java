@@ -105,16 +105,33 @@ final class ReplyMatcher {
     for (ArrayDeque<Sent> requests : List.of(skipped, open)) {
       for (Sent each : requests) {
         if (each.request.offset() >= offset) {
-          each.activeNs = site.nowNs();
-          forgotten.add(each);
+          addForgotten(each.request);
         }
       }
       requests.removeIf(each -> each.request.offset() >= offset);
     }
-    while (forgotten.size() > REMEMBERED_MAX) {
+    answered = answered != null && answered.request.offset() >= offset ? null : answered;
+  }
+
+  /** Notes a request whose reply may still come, and must not be taken for another's. */
+  void addForgotten(Request request) {
+    Sent sent = new Sent(request, site.nowNs());
+    sent.activeNs = site.nowNs();
+    forgotten.add(sent);
+    if (forgotten.size() > REMEMBERED_MAX) {
       forgotten.remove();
     }
-    answered = answered != null && answered.request.offset() >= offset ? null : answered;
+  }
+
+  /** The offset of the oldest request that was read lately and has no reply; or the longest. */
+  long oldestUnanswered() {
+    long offset = Long.MAX_VALUE;
+    for (ArrayDeque<Sent> requests : List.of(skipped, open)) {
+      for (Sent each : requests) {
+        offset = isRecent(each) ? Math.min(offset, each.request.offset()) : offset;
+      }
+    }
+    return offset;
   }
 
   /** The time before which this request must not be sent; the longest if a look must come first. */
@@ -193,8 +210,13 @@ final class ReplyMatcher {
     while (!forgotten.isEmpty() && !isRecent(forgotten.element())) {
       forgotten.remove();
     }
+    if (forgotten.isEmpty()) {
+      return false;
+    }
+    boolean isRepeated = best.datagrams > 0 && Arrays.hashCode(payload) == best.firstHash;
     return forgotten.stream()
-        .anyMatch(each -> fits(each, best, payload) && isBetter(each, best, payload));
+        .anyMatch(
+            each -> fits(each, best, payload) && (isRepeated || isBetter(each, best, payload)));
   }
 
   /**

@@ -313,6 +313,20 @@ class RepliesTest {
   }
 
   @Test
+  void aReplyFromBeforeItsSwitchRestartedIsNotTakenForThatOfALaterRequest() {
+    Rack rack = new Rack("1", _ -> _ -> List.of()).started();
+    rack.ask("id 7 a");
+    rack.node("S1").start();
+    rack.ask("id 8 b");
+
+    List.of("id 7 A", "id 8 B").forEach(reply -> rack.server("h1").send(7_000, 4_000, reply));
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactly("id 8 B");
+    assertThat(rack.count(Count.UNASKED_REPLY)).isEqualTo(1);
+  }
+
+  @Test
   void anEdgeThatRestartsPassesNoReplyOnAgain() {
     Rack rack = counters();
     rack.server("h1").stall(true);
