@@ -11,7 +11,9 @@ public record HostEvent(Kind kind, String host, String text) {
   public enum Kind {
     /** A host's reply differed from that of a majority. */
     CONTRADICTED,
-    /** The hosts were split over a reply, with no majority. Reported for the first few only. */
+    /**
+     * The hosts were split over a reply, and none lost its place. Reported for the first few only.
+     */
     SPLIT,
     /** Three or more hosts each gave a reply of their own. Reported for the first few only. */
     VARIED,

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A host that has not come to a request within the switch's patience stops counting, until it
  *       votes in time again.
- *   <li>A host that contradicts a majority is excluded, and its switch is told.
+ *   <li>A host that contradicts a majority is excluded, and its switch is told; with {@code agree:
+ *       1} it is only named.
  *   <li>Where no majority is possible, the client gets the reply of one host. Two options wait out
  *       the patience first, in which a switch finds a restarted server and withdraws its votes.
  * </ul>
@@ -68,6 +69,7 @@ final class ReplyVotes {
   /** For replies in fragments; it begins where a former process is unlikely to have ended. */
   private long identification;
 
+  private int dissents;
   private int splits;
   private int variations;
 
@@ -288,7 +290,13 @@ final class ReplyVotes {
       for (Option each : List.copyOf(round.options)) {
         if (majority != null && hasMajority(poll, round) && !poll.wasAgreed(each.payload)) {
           String replies = replies(each, majority);
-          each.hosts.stream().boxed().toList().forEach(host -> exclude(host, poll, replies));
+          for (int host : each.hosts.stream().toArray()) {
+            if (service.agree() == 1) {
+              name(host, poll, replies);
+            } else {
+              exclude(host, poll, replies);
+            }
+          }
         }
       }
     }
@@ -303,6 +311,16 @@ final class ReplyVotes {
     int at = Arrays.mismatch(own.payload, majority.payload);
     return "%s where a majority answered %s"
         .formatted(Request.excerpt(own.payload, at), Request.excerpt(majority.payload, at));
+  }
+
+  /** With {@code agree: 1} any host's reply is good, so one that differs keeps its place. */
+  private void name(int host, Poll poll, String replies) {
+    site.output.count(Count.DIFFERING_REPLIES);
+    if (++dissents <= REPORTS_MAX) {
+      String name = site.hosts.get(host).name();
+      site.note(
+          HostEvent.Kind.SPLIT, "", name + " answered " + poll.describe() + " with " + replies);
+    }
   }
 
   private void exclude(int host, Poll poll, String replies) {

@@ -137,6 +137,20 @@ class RepliesTest {
   }
 
   @Test
+  void withAgreeOneAHostThatDiffersIsNamedAndKeepsItsServer() {
+    Rack rack = new Rack("1", Programs::counter).started();
+    rack.server("h3").handle("add");
+
+    assertThat(rack.ask("add")).hasSize(1);
+
+    assertThat(rack.events)
+        .extracting(HostEvent::text)
+        .containsExactly(
+            "h3 answered request 1 of 10.0.0.1:4000 with '=2' where a majority answered '=1'");
+    assertThat(rack.server("h3").handled).hasSize(2);
+  }
+
+  @Test
   void agreeOneTakesTheFirstReplyAndAgreeThreeWaitsForAllHosts() {
     Rack first = new Rack("1", Programs::counter).started();
     Rack all = new Rack("3", Programs::counter).started();

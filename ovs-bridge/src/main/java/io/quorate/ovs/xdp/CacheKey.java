@@ -48,6 +48,8 @@ record CacheKey(int port, int vlan, int type, Shape shape, long value) {
             .with(Field.REG0, 0)
             .with(shape.field, value);
     known = type == 0 ? known : known.with(Field.ETH_TYPE, type);
-    return shape == Shape.DESTINATION ? known : known.with(Field.IP_PROTO, Ipv4.PROTOCOL_UDP);
+    return shape == Shape.DESTINATION
+        ? known
+        : known.with(Field.IP_PROTO, Ipv4.PROTOCOL_UDP).with(Field.IP_FRAG, 0);
   }
 }

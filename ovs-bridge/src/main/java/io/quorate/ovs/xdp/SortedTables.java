@@ -25,6 +25,7 @@ final class SortedTables {
           Field.ETH_TYPE,
           Field.VLAN_TCI,
           Field.IP_PROTO,
+          Field.IP_FRAG,
           Field.IP_DST,
           Field.TP_SRC,
           Field.REG0);
