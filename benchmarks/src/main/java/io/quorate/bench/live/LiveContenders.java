@@ -150,6 +150,7 @@ final class LiveContenders implements AutoCloseable {
       return Files.readString(checkout.resolve("fabrics/" + setup.file + ".yaml"))
           .replaceFirst("(?m)^  durability: .*", "  durability: " + setup.durability)
           .replaceFirst("(?m)^  disk: .*\n", "")
+          .replaceFirst("(?m)^  agree: .*\n", "") // Each version has its default.
           .replaceFirst("(?m)^  election: .*", "  election: 1000..2000 ticks");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
