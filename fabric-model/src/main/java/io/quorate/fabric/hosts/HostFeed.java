@@ -13,7 +13,6 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.hosts.ReplyMatcher.Sent;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +71,7 @@ final class HostFeed {
   private int unreadBytes;
 
   /** Replies that wait until the requests before theirs are known to be read. */
-  private final List<Reply> held = new ArrayList<>();
+  private final ArrayDeque<Reply> held = new ArrayDeque<>();
 
   /** The frames of the next request that the port has yet to take. */
   private final ArrayDeque<byte[]> unsent = new ArrayDeque<>();
@@ -318,9 +317,13 @@ final class HostFeed {
     long read = first == null ? sent() : first.offset();
     registers.set(READ, read);
     registers.set(READ_NUMBER, first == null ? registers.get(SENT_NUMBER) : first.number() - 1);
-    if (!held.isEmpty()) {
-      held.stream().filter(each -> each.request().offset() < read).forEach(this::release);
-      held.removeIf(each -> each.request().offset() < read);
+    for (int left = held.size(); left > 0; left--) {
+      Reply reply = held.remove();
+      if (reply.request().offset() < read) {
+        release(reply);
+      } else {
+        held.add(reply);
+      }
     }
   }
 

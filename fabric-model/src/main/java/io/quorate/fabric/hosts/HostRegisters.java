@@ -1,5 +1,7 @@
 package io.quorate.fabric.hosts;
 
+import java.util.Arrays;
+
 /** What a switch must still know of one local host after its own restart. */
 @SuppressWarnings("EnumOrdinal") // The layout of the registers.
 final class HostRegisters {
@@ -34,16 +36,23 @@ final class HostRegisters {
   private final HostOutput output;
   private final int first;
 
+  /** A copy, because the registers are read for every packet and live in a mapped file. */
+  private final long[] values = new long[COUNT];
+
   HostRegisters(HostOutput output, int first) {
     this.output = output;
     this.first = first;
+    Arrays.setAll(values, index -> output.register(first + index));
   }
 
   long get(Field field) {
-    return output.register(first + field.ordinal());
+    return values[field.ordinal()];
   }
 
   void set(Field field, long value) {
-    output.setRegister(first + field.ordinal(), value);
+    if (values[field.ordinal()] != value) {
+      output.setRegister(first + field.ordinal(), value);
+      values[field.ordinal()] = value;
+    }
   }
 }

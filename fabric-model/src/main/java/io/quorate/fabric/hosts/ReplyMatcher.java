@@ -5,6 +5,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.LACKS_IDS;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -191,7 +192,8 @@ final class ReplyMatcher {
       }
     }
     // Of those whose time is over, the server is likeliest to be busy with the last.
-    for (Sent each : open.reversed()) {
+    for (Iterator<Sent> newestFirst = open.descendingIterator(); newestFirst.hasNext(); ) {
+      Sent each = newestFirst.next();
       if (doneNs(each) <= nowNs) {
         best = better(best, each, socket, payload);
       }
@@ -235,14 +237,16 @@ final class ReplyMatcher {
             : best;
     learn(matched, likeness(matched.request.payload(), payload));
     matched.firstHash = matched.datagrams++ == 0 ? hash : matched.firstHash;
-    matched.isRead |=
-        rival == null && forgotten.stream().noneMatch(each -> fits(each, best, payload));
+    matched.isRead |= rival == null && !fitsForgotten(best, payload);
     matched.activeNs = site.nowNs();
     return matched;
   }
 
   /** An earlier request that has lately got no reply, and that the datagram fits as well. */
   private @Nullable Sent rival(Sent best, byte[] payload) {
+    if (skipped.isEmpty() && open.size() <= 1 && best.datagrams == 0) {
+      return null; // The usual case: the only open request gets its reply.
+    }
     for (Iterable<Sent> requests : List.of(open.reversed(), skipped)) {
       for (Sent each : requests) {
         if (each.isRead
@@ -253,6 +257,10 @@ final class ReplyMatcher {
       }
     }
     return null;
+  }
+
+  private boolean fitsForgotten(Sent best, byte[] payload) {
+    return !forgotten.isEmpty() && forgotten.stream().anyMatch(each -> fits(each, best, payload));
   }
 
   private boolean fits(Sent other, Sent best, byte[] payload) {

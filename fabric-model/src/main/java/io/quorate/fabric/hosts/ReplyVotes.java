@@ -84,7 +84,11 @@ final class ReplyVotes {
 
   /** Takes a vote on the request with this number, of the client at this socket. */
   void take(Vote vote, long socket, long number) {
-    vote.voters().stream().filter(electorate::renews).forEach(each -> withdraw(each.host()));
+    for (Voter voter : vote.voters()) {
+      if (electorate.renews(voter)) {
+        withdraw(voter.host());
+      }
+    }
     Poll poll = polls.get(vote.request());
     if (poll == null && vote.request() < forgotten) {
       site.output.count(Count.LATE_REPLY);
@@ -104,9 +108,7 @@ final class ReplyVotes {
     }
     bytes += poll.bytes;
     decide(poll);
-    if (!contested.isEmpty()) {
-      List.copyOf(contested).forEach(this::judge);
-    }
+    judgeContested();
     while (polls.size() > POLLS_MAX || bytes > BYTES_MAX) {
       forget(polls.pollFirstEntry().getValue());
     }
@@ -165,7 +167,7 @@ final class ReplyVotes {
         site.output.count(Count.UNDECIDED_REPLY);
       }
     }
-    List.copyOf(contested).forEach(this::judge);
+    judgeContested();
     long dueNs = timed.isEmpty() ? Long.MAX_VALUE : timed.getFirst().openedNs + site.patienceNs;
     for (Poll poll : contested) {
       dueNs = Math.min(dueNs, wholeNs(poll));
@@ -272,6 +274,12 @@ final class ReplyVotes {
   }
 
   // ---------------------------------------------------------------- hosts that differ
+
+  private void judgeContested() {
+    if (!contested.isEmpty()) {
+      List.copyOf(contested).forEach(this::judge);
+    }
+  }
 
   /**
    * Excludes the hosts that have contradicted a majority. It waits for the majority's whole reply,
