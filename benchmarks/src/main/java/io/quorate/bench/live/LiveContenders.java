@@ -100,7 +100,7 @@ final class LiveContenders implements AutoCloseable {
         _ -> {
           Testbed testbed = start(text(setup));
           String title = title(setup) + ", --datapath " + testbed.live.datapath().word();
-          return enter(title, testbed, ClientCodec.of(testbed.live.fabric()));
+          return enter(title, testbed, ClientCodec.of(testbed.live.fabric()), warmUpMs(setup));
         });
   }
 
@@ -111,7 +111,7 @@ final class LiveContenders implements AutoCloseable {
           Testbed testbed =
               Testbed.of(new ReleasedCommand(checkout, commit), write(text(setup)), disk);
 
-          return enter(title, testbed, ClientCodec.of(testbed.live.fabric()));
+          return enter(title, testbed, ClientCodec.of(testbed.live.fabric()), warmUpMs(setup));
         });
   }
 
@@ -121,7 +121,11 @@ final class LiveContenders implements AutoCloseable {
         kind,
         _ -> {
           Testbed testbed = start(EndHosts.forwarding(text(Setup.PACKETS)));
-          return enter(kind.title, testbed, kind.start(testbed.live, write(text(Setup.VOLATILE))));
+          return enter(
+              kind.title,
+              testbed,
+              kind.start(testbed.live, write(text(Setup.VOLATILE))),
+              WARM_UP_MS);
         });
   }
 
@@ -135,11 +139,16 @@ final class LiveContenders implements AutoCloseable {
     return setup == Setup.PACKETS ? "packets for nine hosts" : setup.durability;
   }
 
-  private Entrant enter(String title, Testbed testbed, ClientCodec codec) {
+  /** Packets commit so slowly that the compilers are busy for half a minute. */
+  private static long warmUpMs(Setup setup) {
+    return setup == Setup.PACKETS ? 8 * WARM_UP_MS : WARM_UP_MS;
+  }
+
+  private Entrant enter(String title, Testbed testbed, ClientCodec codec, long warmUpMs) {
     Entrant entrant = new Entrant(title, testbed, new LoadGenerator(testbed.live, codec));
     all.add(entrant);
     entrant.load(WARM_UP_CLIENTS, WARM_UP_MS * 3 / 4);
-    entrant.load(1, WARM_UP_MS / 4);
+    entrant.load(1, warmUpMs - WARM_UP_MS * 3 / 4);
     entrant.pause();
     return entrant;
   }
