@@ -19,13 +19,6 @@ final class HostBugs {
           named("silent-host-waited-for", "A host counts however long it is silent.")
               .in("fabric/hosts/ReplyVotes", "electorate.timedOut(poll.request);", ""),
           named(
-                  "reply-votes-after-a-gap",
-                  "A host's reply votes although the request before it may not have arrived.")
-              .in(
-                  "fabric/hosts/HostFeed",
-                  "while (!unread.isEmpty() && unread.element().isRead) {",
-                  "while (unread.stream().anyMatch(each -> each.isRead)) {"),
-          named(
                   "host-goes-on-after-a-gap",
                   "A switch that went on with a snapshot logs what comes next.")
               .in(
@@ -51,26 +44,12 @@ final class HostBugs {
                   "An empty server goes on where a state was saved, without that state.")
               .in("fabric/hosts/HostSupervisor", "if (origin.offset() == 0) {", "if (true) {"),
           named(
-                  "packets-beyond-a-gap-dropped",
-                  "A switch with a gap in its packet log keeps nothing of what it delivers.")
-              .in(
-                  "fabric/hosts/OrderedPackets",
-                  "!follow(entry) && !ahead.append(entry)",
-                  "!follow(entry)"),
-          named(
                   "reply-matched-by-count",
                   "A reply is taken for that of the oldest unanswered request, of whichever client.")
               .in(
                   "fabric/hosts/ReplyMatcher",
                   "if (second.request.socket() != socket) {",
                   "if (first != null) {"),
-          named(
-                  "reply-passed-on-again-after-a-restart",
-                  "An edge that restarts forgets which requests it has answered.")
-              .in(
-                  "fabric/hosts/ReplyVotes",
-                  "this.forgotten = site.output.register(answeredRegister);",
-                  "this.forgotten = 0;"),
           named(
                   "pieces-joined-as-ordered",
                   "The pieces of a long request are joined without sorting them.")

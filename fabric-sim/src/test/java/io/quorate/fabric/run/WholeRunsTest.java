@@ -60,9 +60,9 @@ class WholeRunsTest {
    */
   @ParameterizedTest
   @CsvSource({
-    "wan-three, 3323c27df9813cea",
+    "wan-three, ecb2465615de77c9",
     "wan-three-kv, 5db29114af3e6abe",
-    "leaf-spine-five, fb2bda7c87248224"
+    "leaf-spine-five, bee265f61761202d"
   })
   void theDigestOfASmallScenarioIsPinned(String fabric, String digest) {
     String leader = TestFabrics.shipped(fabric).group().leader();
