@@ -5,6 +5,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Udp;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /**
  * A client's datagram in the packet log.
@@ -48,8 +49,12 @@ record Request(long offset, long number, long socket, byte[] payload) {
 
   /** Names a request by what its votes tell. */
   static String describe(long number, long socket) {
-    return "request %d of %s:%d"
-        .formatted(number, Ipv4Address.format(address(socket)), port(socket));
+    return String.format(
+        Locale.ROOT,
+        "request %d of %s:%d",
+        number,
+        Ipv4Address.format(address(socket)),
+        port(socket));
   }
 
   String describe() {

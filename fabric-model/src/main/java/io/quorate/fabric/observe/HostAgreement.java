@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -124,8 +125,13 @@ public final class HostAgreement implements Observer {
     } else if (!Arrays.equals(log.get((int) index), payload)) {
       report.violation(
           "same packets in the same order",
-          "%s received as packet %d '%s', but the log has '%s'"
-              .formatted(host, index, text(payload), text(log.get((int) index))));
+          String.format(
+              Locale.ROOT,
+              "%s received as packet %d '%s', but the log has '%s'",
+              host,
+              index,
+              text(payload),
+              text(log.get((int) index))));
     }
   }
 

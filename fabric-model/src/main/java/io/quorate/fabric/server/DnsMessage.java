@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -167,7 +168,7 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
     for (int i = 0; i < length; i++) {
       int each = Byte.toUnsignedInt(in.get());
       boolean isPlain = each > ' ' && each <= '~' && each != '.' && each != '\\';
-      label.append(isPlain ? Character.toString(each) : "\\%03d".formatted(each));
+      label.append(isPlain ? Character.toString(each) : String.format(Locale.ROOT, "\\%03d", each));
     }
     return label.toString();
   }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -76,8 +77,12 @@ public final class RightAnswers implements Observer, HostAgreement.Listener {
       String text = answer.bytes().substring(0, Math.min(200, answer.bytes().length()));
       report.violation(
           "right answers",
-          "%s:%d got '%s', which a single server would not have sent it, or not so often"
-              .formatted(Ipv4Address.format(client), port, text));
+          String.format(
+              Locale.ROOT,
+              "%s:%d got '%s', which a single server would not have sent it, or not so often",
+              Ipv4Address.format(client),
+              port,
+              text));
     } else if (left > 1) {
       due.put(answer, left - 1);
     }
