@@ -1,4 +1,4 @@
-"""`quorate attach --mininet` on networks of all shapes. AttachIT runs each test with an Open vSwitch of its own."""
+"""`quorate attach --mininet` on networks of all shapes. AttachNetworksIT runs each test by itself."""
 
 import os
 import re
