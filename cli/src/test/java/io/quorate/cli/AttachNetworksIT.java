@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
