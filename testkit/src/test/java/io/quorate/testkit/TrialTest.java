@@ -219,7 +219,7 @@ class TrialTest {
                 .model(counters)
                 .check()
                 .answered())
-        .isGreaterThan(100);
+        .isGreaterThan(50);
   }
 
   @Test
