@@ -345,6 +345,9 @@ class Faults(Network):
     def test_everything_live(self):
         self.play("everything-live", "24s")
 
+    def test_hosts_fail(self):
+        self.play("hosts-fail", "4s")
+
     def test_leader_dies(self):
         self.play("leader-dies", "4s")
 

@@ -70,6 +70,7 @@ final class AttachNetworksIT extends BesideMininet {
       strings = {
         "clock_runs_away",
         "everything_live",
+        "hosts_fail",
         "leader_dies",
         "power_cut",
         "replace_a_switch",
