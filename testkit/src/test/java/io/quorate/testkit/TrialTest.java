@@ -216,10 +216,11 @@ class TrialTest {
     assertThat(
             quick(Trial.protocol(ChainReplication::new))
                 .requests(random -> random.nextBoolean() ? "a" : "b")
+                .runs(20)
                 .model(counters)
                 .check()
                 .answered())
-        .isGreaterThan(50);
+        .isGreaterThan(100);
   }
 
   @Test
