@@ -80,7 +80,10 @@ final class PromiseTest {
     release("Effect", "sealed interface Effect { record X(int a) implements Effect {} }");
 
     assertThat(changed("Effect", "sealed interface Effect { " + kinds + " }").violations())
-        .anyMatch(each -> each.contains(message));
+        .filteredOn(each -> !each.contains("keeps its components")) // Every record has that rule.
+        .singleElement()
+        .asString()
+        .contains(message);
   }
 
   @ParameterizedTest
