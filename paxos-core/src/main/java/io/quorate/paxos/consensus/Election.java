@@ -168,7 +168,8 @@ public final class Election {
   }
 
   /**
-   * Supports a pre-vote, unless this node leads, hears a leader, or has promised as high a ballot.
+   * Supports a pre-vote, unless this node leads, hears a leader, or has promised as high a ballot,
+   * or the sender has just failed as its leader.
    */
   public void onPreVote(int sender, Canvass request, EffectSink out) {
     if (!leadership.owns(sender, request.ballot())) {
@@ -178,9 +179,13 @@ public final class Election {
       leadership.onJoin(sender, out);
     } else if (acceptor.promised().compareTo(request.ballot()) >= 0) {
       acceptor.refuse(sender, out);
-    } else if ((leadership.isOpen() || !detector.hearsLeader()) && leadership.isFreeFor(sender)) {
+    } else if (!leadership.hasJustFailed(sender) && mayBeFollowed(sender)) {
       out.add(new Effect.Send(sender, new Support(request.ballot())));
     }
+  }
+
+  private boolean mayBeFollowed(int node) {
+    return (leadership.isOpen() || !detector.hearsLeader()) && leadership.isFreeFor(node);
   }
 
   /** Counts a supporter. Phase 1 starts at a quorum, unless a leader was heard meanwhile. */

@@ -27,6 +27,7 @@ public final class Leadership {
 
   private final LeaseGrant leaseGrant;
   private final LeanVotes leanVotes;
+  private final FailedLeaders failedLeaders;
 
   private @Nullable Leader leader;
   private @Nullable Candidate candidate;
@@ -52,6 +53,7 @@ public final class Leadership {
     this.config = member.config();
     this.leaseGrant = new LeaseGrant(config.reads().lease().ticks());
     this.leanVotes = member.leanVotes();
+    this.failedLeaders = new FailedLeaders(config.timing().electionTicksMax());
     members.onGrowth(this::addMember);
   }
 
@@ -109,9 +111,19 @@ public final class Leadership {
     return true;
   }
 
+  /** Notes a node's pre-vote. True if the node is among the {@link FailedLeaders}. */
+  boolean hasJustFailed(int node) {
+    int index = members.indexOf(node);
+    if (trusted == node) {
+      failedLeaders.add(index);
+    }
+    return failedLeaders.contains(index);
+  }
+
   public void tick() {
     leaseGrant.tick();
     leanVotes.tick();
+    failedLeaders.tick();
     restTicks = Math.max(0, restTicks - 1);
     if (leader != null) {
       leader.rounds().tick();
