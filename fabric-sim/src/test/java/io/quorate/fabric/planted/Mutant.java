@@ -125,7 +125,7 @@ public final class Mutant extends ClassLoader {
                 null,
                 new InMemory(CLASS_PATH, classes),
                 complaints,
-                List.of("-proc:none", "-nowarn"),
+                List.of("-proc:none", "-nowarn", "-parameters"),
                 null,
                 units)
             .call();

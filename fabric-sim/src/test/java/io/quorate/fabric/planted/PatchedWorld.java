@@ -1,6 +1,10 @@
 package io.quorate.fabric.planted;
 
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.attribute.RecordAttribute;
 import java.lang.instrument.ClassDefinition;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -8,6 +12,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,13 +46,15 @@ public final class PatchedWorld {
   static synchronized <T> T with(
       PlantedBug bug, Function<BiFunction<String, Long, List<String>>, T> use) {
     Map<String, byte[]> patched = Mutant.compile(bug);
-    if (!redefine(patched.keySet(), name -> Objects.requireNonNull(patched.get(name)))) {
+    patched.entrySet().removeIf(each -> isUnchanged(each.getKey(), each.getValue()));
+    if (patched.values().stream().anyMatch(PatchedWorld::isRecord)
+        || !redefine(patched.keySet(), name -> Objects.requireNonNull(patched.get(name)))) {
       return use.apply(Mutant.of(bug).trial());
     }
     try {
       return use.apply(world.trial());
     } finally {
-      // The JVM may refuse to change a record back, and the bug must not stay for the next one.
+      // The bug must not stay for the next one.
       if (!redefine(patched.keySet(), world::bytes)) {
         world = Mutant.sound();
       }
@@ -57,6 +64,33 @@ public final class PatchedWorld {
   /** The campaign without any bug, as long as none is planted. */
   static synchronized BiFunction<String, Long, List<String>> sound() {
     return world.trial();
+  }
+
+  /** True for the classes that only share a source file with the bug. */
+  private static boolean isUnchanged(String name, byte[] compiled) {
+    try {
+      return Arrays.equals(withoutDebugData(world.bytes(name)), withoutDebugData(compiled));
+    } catch (ClassNotFoundException addedByThePatch) {
+      return false;
+    }
+  }
+
+  private static byte[] withoutDebugData(byte[] compiled) {
+    ClassFile files =
+        ClassFile.of(
+            ClassFile.DebugElementsOption.DROP_DEBUG,
+            ClassFile.LineNumbersOption.DROP_LINE_NUMBERS,
+            ClassFile.ConstantPoolSharingOption.NEW_POOL);
+    return files.transformClass(
+        files.parse(compiled), ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
+  }
+
+  /** HotSpot does not redefine records reliably: it may leave one in a bad state (JDK-8376185). */
+  private static boolean isRecord(byte[] compiled) {
+    return ClassFile.of()
+        .parse(compiled)
+        .elementStream()
+        .anyMatch(RecordAttribute.class::isInstance);
   }
 
   private interface ClassFiles {
