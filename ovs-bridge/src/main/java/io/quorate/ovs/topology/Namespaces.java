@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,20 +65,30 @@ final class Namespaces {
   /** Creates them; each is marked as the fabric's before anything else is done to it. */
   static void create(Shell shell, Path owner, List<String> names) {
     assert shell.builder(List.of("sh")).environment().containsValue(owner.toString());
-    List<Shell.Script> scripts = names.stream().map(Namespaces::creation).toList();
+    List<Shell.Script> scripts = new ArrayList<>();
+    for (String name : names) {
+      String parent = scripts.isEmpty() ? "" : "nsenter --net=" + path(names.getFirst()) + " ";
+      scripts.add(creation(parent, name));
+    }
     // The first on a machine makes the directory a mount point of its own, which only one may do.
     shell.runTogether(scripts.subList(0, 1));
     shell.runTogether(scripts.subList(1, scripts.size()));
   }
 
-  private static Shell.Script creation(String name) {
+  /**
+   * A namespace that is created from within one of ours gets a small table of UDP sockets of its
+   * own (Linux 6.2). Otherwise each look at a service host would walk the table of the whole
+   * machine.
+   */
+  private static Shell.Script creation(String fromParent, String name) {
     return Shell.Script.of(
         List.of(
-            "ip netns add " + name,
+            fromParent + "ip netns add " + name,
             "ip -n " + name + " link set lo alias \"" + ALIAS + "$" + Shell.MARK + "\" up",
             "nsenter --net="
                 + path(name)
-                + " sh -c 'cd /proc/sys/net/ipv6/conf 2>/dev/null || exit 0;"
+                + " sh -c '(echo 128 >/proc/sys/net/ipv4/udp_child_hash_entries) 2>/dev/null;"
+                + " cd /proc/sys/net/ipv6/conf 2>/dev/null || exit 0;"
                 + " echo 1 >all/disable_ipv6; echo 1 >default/disable_ipv6'"));
   }
 
