@@ -40,6 +40,21 @@ public final class ProcessCommands {
     return switches > 1 ? JavaCommand.patient(main, heap) : JavaCommand.quick(main, heap);
   }
 
+  /**
+   * The process of the service hosts' servers. Every reply waits for a majority of the built-in
+   * ones, so they run like switches; a user's programs do not inherit that priority.
+   */
+  static List<String> servers(Path runDirectory, int hosts, LaunchOptions options) {
+    int heapMiB = 128 * hosts;
+    if (options.server() != null || options.hosts().ownServers()) {
+      return daemon(heapMiB, LiveMain.SERVERS, runDirectory, JsonText.write(options));
+    }
+    List<String> command = new ArrayList<>(Shell.URGENT);
+    command.addAll(JavaCommand.patient(LiveMain.class, "-Xmx" + heapMiB + "m"));
+    command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));
+    return command;
+  }
+
   /** A process in a session of its own, so that it outlives the terminal that started it. */
   public static List<String> daemon(int heapMiB, String role, Object... arguments) {
     List<String> command = role(heapMiB, role, arguments);

@@ -1,6 +1,5 @@
 package io.quorate.ovs.launch;
 
-import io.quorate.base.json.JsonText;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -43,10 +42,7 @@ final class Servers {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
     }
     Process process =
-        live.startBesideSwitches(
-            PROCESS,
-            ProcessCommands.daemon(
-                128 * hosts, LiveMain.SERVERS, directory, JsonText.write(options)));
+        live.startBesideSwitches(PROCESS, ProcessCommands.servers(directory, hosts, options));
     Wait.until(
         TIMEOUT, "a server is not listening", () -> Files.exists(socket) || !process.isAlive());
     if (!Files.exists(socket)) {

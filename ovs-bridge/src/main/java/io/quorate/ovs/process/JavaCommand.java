@@ -20,14 +20,17 @@ public final class JavaCommand {
           "-XX:-AOTReplayTraining");
 
   /**
-   * Several times the defaults, so that C2 compiles only what runs for every frame of a long load.
+   * Thresholds of several times the defaults, so that C2 compiles only what runs for every frame of
+   * a long load; and less inlining, so that it is soon done.
    */
   private static final List<String> LATE_C2 =
       List.of(
           "-XX:Tier4InvocationThreshold=30000",
           "-XX:Tier4MinInvocationThreshold=10000",
           "-XX:Tier4CompileThreshold=60000",
-          "-XX:Tier4BackEdgeThreshold=200000");
+          "-XX:Tier4BackEdgeThreshold=200000",
+          "-XX:InlineSmallCode=500",
+          "-XX:FreqInlineSize=100");
 
   private JavaCommand() {}
 
