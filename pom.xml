@@ -51,7 +51,7 @@
       Clojure              by which checkers speaks to Knossos; optional, so nobody gets it from us. Knossos itself
                            comes by -Pknossos, or by the launcher (tools/knossos): Maven Central does not carry it.
       picocli              the command line.
-      JUnit Jupiter, AssertJ   tests.
+      JUnit Jupiter, AssertJ   tests. JUnit's launcher and its reports, for the workers of ./test.
       jqwik                property-based tests. PINNED at 1.9.3: versions from 1.10 on carry a clause of
                            their author's about AI agents. We respect it by not using them: leave jqwik out of
                            version bumps.
@@ -382,6 +382,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-reporting</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
@@ -394,7 +399,7 @@
   </dependencies>
 
   <build>
-    <!-- The tests of every module include build/src/test, for FewerTries. -->
+    <!-- The tests of every module include build/src/test, for FewerTries and TestWorker. -->
     <testResources>
       <testResource>
         <directory>${project.basedir}/src/test/resources</directory>

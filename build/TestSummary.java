@@ -15,10 +15,10 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Prints the last lines of {@code ./test} from Surefire's reports: failed tests and their logs, the
+ * Prints the last lines of {@code ./test} from the tests' reports: failed tests and their logs, the
  * reasons for skips, and the totals.
  *
- * <p>Usage: {@code TestSummary ROOT MAVENS-EXIT-CODE}. Exits with 1 if a test failed.
+ * <p>Usage: {@code TestSummary ROOT BUILDS-EXIT-CODE}. Exits with 1 if a test failed.
  */
 public final class TestSummary {
   private final List<String> failed = new ArrayList<>();
@@ -32,9 +32,7 @@ public final class TestSummary {
     List<Path> logs = new ArrayList<>();
     for (Path module : list(Path.of(args[0]))) {
       for (Path report : list(module.resolve("target/surefire-reports"))) {
-        if (report.getFileName().toString().matches("TEST-.*\\.xml")) {
-          summary.read(report, parser);
-        }
+        summary.readAll(report, parser);
       }
       logs.addAll(list(module.resolve("target/failed-logs")));
     }
@@ -48,6 +46,19 @@ public final class TestSummary {
     }
     try (Stream<Path> entries = Files.list(directory)) {
       return entries.map(Path::normalize).sorted().toList();
+    }
+  }
+
+  /** Surefire writes a file for each class, and a worker of {@code build/test-lane} a directory. */
+  private void readAll(Path report, DocumentBuilder parser) throws IOException {
+    if (report.getFileName().toString().matches("TEST-.*\\.xml")) {
+      read(report, parser);
+    } else if (Files.isDirectory(report) && Files.notExists(report.resolve("finished"))) {
+      failed.add(report.getFileName() + ", whose JVM ended early");
+    } else {
+      for (Path each : list(report)) {
+        readAll(each, parser);
+      }
     }
   }
 
