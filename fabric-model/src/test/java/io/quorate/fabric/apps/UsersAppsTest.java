@@ -188,4 +188,19 @@ final class UsersAppsTest {
         .containsExactly(
             "app \"DNAT\": L3 has no route to the server 10.0.7.7:80; add a gateway or a route");
   }
+
+  @Test
+  void aDnatRuleForAServerOnTheOutsideOfSourceNatGetsAWarning() {
+    String outsideOnB =
+        campusWith("2.1/24, vlan: 20", "2.1/24, vlan: 20, snat: yes")
+            .replace("c2, on: C", "c2, on: B");
+    TestNetwork net = new TestNetwork(outsideOnB);
+
+    net.apply(net.controller.advance(0));
+
+    assertThat(net.warnings)
+        .singleElement()
+        .asString()
+        .contains("no route to the server 10.0.2.13:5353 on the inside");
+  }
 }

@@ -213,7 +213,7 @@ class FrameSealTest {
           .isInstanceOf(BadFile.class)
           .hasMessageContaining("32 hexadecimal digits")
           .message()
-          .doesNotContain("0405");
+          .doesNotContain("090a0b");
     }
     assertThatThrownBy(() -> GroupKey.read(folder.resolve("absent"))).isInstanceOf(BadFile.class);
   }
