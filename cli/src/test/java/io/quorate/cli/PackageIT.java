@@ -64,6 +64,11 @@ final class PackageIT {
     return Invocation.of(folder, command);
   }
 
+  /** With a file in the place of their folder no startup caches are made, which takes long. */
+  private void preventCaches() throws IOException {
+    Files.createFile(temp.resolve(".cache"));
+  }
+
   private void worksFromAnEmptyFolder(Path program) throws IOException, InterruptedException {
     Path empty = Files.createDirectory(temp.resolve("empty"));
     String quorate = program.toString();
@@ -111,6 +116,7 @@ final class PackageIT {
   @Test
   void theDebianPackageRuns() throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/dpkg-deb")), "dpkg-deb is not installed");
+    preventCaches();
     Path root = temp.resolve("root");
     Path deb = file(".deb");
     Invocation unpacking =
@@ -127,6 +133,7 @@ final class PackageIT {
 
   @Test
   void messagesNameTheCommandAsItWasCalled() throws IOException, InterruptedException {
+    preventCaches();
     Path place = unpacked();
     Path link = Files.createSymbolicLink(temp.resolve("quorate"), place.resolve("bin/quorate"));
 
