@@ -143,7 +143,9 @@ public final class Swarm {
     }
     List<TimedFault> drawn =
         new Swarm(fabric, draws, startNs, endNs).draw(fabric, withRare && !fabric.hasNetwork());
-    if (fabric.hasNetwork()) {
+    // Only the others can tell that a disk is an old copy, so nothing may silence them meanwhile.
+    boolean setsBack = drawn.stream().anyMatch(each -> each.fault() instanceof Fault.DiskSetBack);
+    if (fabric.hasNetwork() && !setsBack) {
       draws.turnTo("network");
       drawn = new NetworkSwarm(fabric, draws, startNs, endNs).beside(drawn);
     }
