@@ -42,6 +42,9 @@ public enum EndHosts {
 
   private static final long WAIT_MAX_NS = 100_000_000;
 
+  /** A longer wait was a pause. It must start no election, since clients know only one member. */
+  private static final long PAUSED_NS = 5 * WAIT_MAX_NS;
+
   /** The other members have opened their sockets by then. */
   private static final long START_NS = 250_000_000;
 
@@ -169,7 +172,11 @@ public enum EndHosts {
     while (true) {
       socket.flush();
       member.clock().expectQuiet(replica.quietTicks());
-      socket.receive(Math.min(WAIT_MAX_NS, member.clock().dueInNs(System.nanoTime())), step);
+      long beganNs = System.nanoTime();
+      socket.receive(Math.min(WAIT_MAX_NS, member.clock().dueInNs(beganNs)), step);
+      if (System.nanoTime() - beganNs > PAUSED_NS) {
+        member.clock().discard(System.nanoTime());
+      }
       member.tick(System.nanoTime());
     }
   }
