@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.paxos.cluster.Cluster;
 import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.message.Message.Canvass;
+import io.quorate.paxos.message.Message.Support;
 import org.junit.jupiter.api.Test;
 
 /** A leader that steps down by itself does not win the next election, unless nobody else can. */
@@ -18,13 +19,19 @@ final class FailedLeaderTest {
     Cluster c = new Cluster(Setup.of(3));
     c.stabilize();
 
-    for (int tick = 0; tick < 3 * TIMEOUT_TICKS && c.leader() <= 1; tick++) {
+    for (int tick = 0; tick < TIMEOUT_TICKS; tick++) {
       c.tick(1, 100);
+      c.stabilize();
       c.tick(2);
       c.tick(3);
-      c.stabilize();
     }
 
+    // The others have timed out, and node 1's request reaches them before their own.
+    c.tick(1, 100);
+    c.deliver("CANVASS 1->*");
+    assertThat(c.inFlight()).noneMatch(each -> each.envelope().message() instanceof Support);
+
+    c.stabilize();
     assertThat(c.leader()).isIn(2, 3);
   }
 
