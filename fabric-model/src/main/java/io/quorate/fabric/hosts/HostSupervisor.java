@@ -69,6 +69,9 @@ final class HostSupervisor {
 
   private long seenNs = Long.MIN_VALUE / 2;
 
+  /** Nothing is sent until a look from this time on has shown that the server is still the same. */
+  private long resumedNs = Long.MIN_VALUE;
+
   /** Why the host does not count; empty if it does. */
   private String reason = "";
 
@@ -124,7 +127,7 @@ final class HostSupervisor {
       isBusy = false;
       answer.run();
     }
-    long dueNs = phase == Phase.FED ? feed(maySave) : Long.MAX_VALUE;
+    long dueNs = phase == Phase.FED && seenNs >= resumedNs ? feed(maySave) : Long.MAX_VALUE;
     if (phase != Phase.FED && keeper.canSave() && states.origin() == null) {
       dueNs = states.search();
     }
@@ -141,7 +144,12 @@ final class HostSupervisor {
     long doubtNs = phase == Phase.FED ? feed.doubtNs() : phaseNs;
     long soonNs =
         doubtNs > seenNs ? doubtNs : seenNs + Math.max(LOOK_MIN_NS, (seenNs - doubtNs) / 2);
-    return Math.min(soonNs, seenNs + LOOK_NS);
+    return seenNs < resumedNs ? resumedNs : Math.min(soonNs, seenNs + LOOK_NS);
+  }
+
+  /** Its switch is a learner again; nobody has looked at the server meanwhile. */
+  void resume() {
+    resumedNs = site.nowNs();
   }
 
   private <T> Consumer<T> answer(Consumer<T> handler) {

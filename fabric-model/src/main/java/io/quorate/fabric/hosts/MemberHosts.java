@@ -58,6 +58,9 @@ final class MemberHosts {
   }
 
   void serve(boolean on) {
+    if (on && !isServing) {
+      local.forEach(HostSupervisor::resume);
+    }
     isServing = on;
   }
 

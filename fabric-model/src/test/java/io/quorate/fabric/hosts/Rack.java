@@ -58,6 +58,7 @@ final class Rack {
   IntSupplier noteCopies = () -> 1;
 
   LongSupplier noteDelayNs = () -> 0;
+  long lookDelayNs;
 
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Map<String, Server> servers = new LinkedHashMap<>();
@@ -313,7 +314,12 @@ final class Rack {
 
     @Override
     public void look(Host host, Consumer<Look> seen) {
-      later(() -> seen.accept(server(host.name()).look()));
+      Runnable look = () -> later(() -> seen.accept(server(host.name()).look()));
+      if (lookDelayNs == 0) {
+        look.run();
+      } else {
+        after(lookDelayNs, look);
+      }
     }
 
     @Override

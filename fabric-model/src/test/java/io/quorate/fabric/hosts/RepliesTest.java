@@ -62,6 +62,25 @@ class RepliesTest {
   }
 
   @Test
+  void aServerThatRestartedWhileItsSwitchWasNoLearnerGivesNoWrongAnswer() {
+    Rack rack = counters();
+    rack.server("h1").stall(true);
+    rack.node("S2").isOff = true;
+    assertThat(rack.ask("add")).containsExactly("=1");
+    rack.node("S3").act(hosts -> hosts.serve(false));
+    rack.server("h3").restart();
+    rack.send("get");
+    rack.run(1);
+
+    rack.lookDelayNs = 10 * Site.MS;
+    rack.node("S3").act(hosts -> hosts.serve(true));
+    rack.run(1_000);
+
+    assertThat(rack.replies).containsOnly("=1");
+    assertThat(rack.ask("get")).containsExactly("=1");
+  }
+
+  @Test
   void ofTwoHostsThatDifferTheOneThatHasJustRestartedIsNotBelieved() {
     Rack rack = counters();
     rack.server("h3").stall(true);
