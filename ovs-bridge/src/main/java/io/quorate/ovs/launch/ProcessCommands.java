@@ -42,7 +42,7 @@ public final class ProcessCommands {
 
   /**
    * The process of the service hosts' servers. Every reply waits for a majority of the built-in
-   * ones, so they run like switches; a user's programs do not inherit that priority.
+   * ones, so they run like switches; a user's own server keeps the usual priority.
    */
   static List<String> servers(Path runDirectory, int hosts, LaunchOptions options) {
     int heapMiB = 128 * hosts;
