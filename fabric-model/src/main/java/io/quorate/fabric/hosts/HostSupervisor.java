@@ -69,8 +69,14 @@ final class HostSupervisor {
 
   private long seenNs = Long.MIN_VALUE / 2;
 
-  /** Nothing is sent until a look from this time on has shown that the server is still the same. */
-  private long resumedNs = Long.MIN_VALUE;
+  /** How long the keeper took for that look. */
+  private long lookTookNs;
+
+  /**
+   * From then on the latest look is too old to show that the server is still the same, and nothing
+   * is sent. That happens when the switch was paused, off or no learner.
+   */
+  private long staleNs = Long.MIN_VALUE;
 
   /** Why the host does not count; empty if it does. */
   private String reason = "";
@@ -127,7 +133,7 @@ final class HostSupervisor {
       isBusy = false;
       answer.run();
     }
-    long dueNs = phase == Phase.FED && seenNs >= resumedNs ? feed(maySave) : Long.MAX_VALUE;
+    long dueNs = phase == Phase.FED && site.nowNs() < staleNs ? feed(maySave) : Long.MAX_VALUE;
     if (phase != Phase.FED && keeper.canSave() && states.origin() == null) {
       dueNs = states.search();
     }
@@ -144,12 +150,7 @@ final class HostSupervisor {
     long doubtNs = phase == Phase.FED ? feed.doubtNs() : phaseNs;
     long soonNs =
         doubtNs > seenNs ? doubtNs : seenNs + Math.max(LOOK_MIN_NS, (seenNs - doubtNs) / 2);
-    return seenNs < resumedNs ? resumedNs : Math.min(soonNs, seenNs + LOOK_NS);
-  }
-
-  /** Its switch is a learner again; nobody has looked at the server meanwhile. */
-  void resume() {
-    resumedNs = site.nowNs();
+    return Math.min(soonNs, seenNs + LOOK_NS);
   }
 
   private <T> Consumer<T> answer(Consumer<T> handler) {
@@ -243,6 +244,8 @@ final class HostSupervisor {
     }
     seen = look;
     seenNs = askedNs;
+    staleNs = askedNs + 2 * (LOOK_NS + lookTookNs); // A keeper that is always slow stops nothing.
+    lookTookNs = site.nowNs() - askedNs;
   }
 
   private void check(HostFeed.Finding finding) {

@@ -58,9 +58,6 @@ final class MemberHosts {
   }
 
   void serve(boolean on) {
-    if (on && !isServing) {
-      local.forEach(HostSupervisor::resume);
-    }
     isServing = on;
   }
 

@@ -127,7 +127,7 @@ final class ReplyMatcher {
   /** The offset of the oldest request that was read lately and has no reply; or the longest. */
   long oldestUnanswered() {
     long offset = Long.MAX_VALUE;
-    for (ArrayDeque<Sent> requests : List.of(skipped, open)) {
+    for (ArrayDeque<Sent> requests : List.of(forgotten, skipped, open)) {
       for (Sent each : requests) {
         offset = isRecent(each) ? Math.min(offset, each.request.offset()) : offset;
       }

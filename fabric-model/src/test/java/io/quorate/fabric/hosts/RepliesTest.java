@@ -61,23 +61,41 @@ class RepliesTest {
     assertThat(rack.replies).containsExactly("=1", "=2");
   }
 
-  @Test
-  void aServerThatRestartedWhileItsSwitchWasNoLearnerGivesNoWrongAnswer() {
+  @ParameterizedTest
+  @ValueSource(strings = {"no learner", "paused", "off"})
+  void aServerThatRestartedWhileItsSwitchDidNotLookGivesNoWrongAnswer(String absence) {
     Rack rack = counters();
+    Rack.Node member = rack.node("S3");
     rack.server("h1").stall(true);
     rack.node("S2").isOff = true;
     assertThat(rack.ask("add")).containsExactly("=1");
-    rack.node("S3").act(hosts -> hosts.serve(false));
+    member.act(hosts -> hosts.serve(!absence.equals("no learner")));
+    member.isOff = !absence.equals("no learner");
     rack.server("h3").restart();
-    rack.send("get");
-    rack.run(1);
+    rack.run(120);
 
     rack.lookDelayNs = 10 * Site.MS;
-    rack.node("S3").act(hosts -> hosts.serve(true));
+    member.isOff = false;
+    if (absence.equals("off")) {
+      member.start();
+    }
+    member.act(hosts -> hosts.serve(true));
+    rack.send("get");
     rack.run(1_000);
 
     assertThat(rack.replies).containsOnly("=1");
     assertThat(rack.ask("get")).containsExactly("=1");
+  }
+
+  @Test
+  void hostsAreFedAlthoughEveryLookTakesLong() {
+    Rack rack = counters();
+    rack.lookDelayNs = 400 * Site.MS;
+    rack.run(2_000);
+
+    for (int sum = 1; sum <= 5; sum++) {
+      assertThat(rack.ask("add")).containsExactly("=" + sum);
+    }
   }
 
   @Test
@@ -357,6 +375,21 @@ class RepliesTest {
 
     assertThat(rack.replies).containsExactly("id 8 B");
     assertThat(rack.count(Count.UNASKED_REPLY)).isEqualTo(1);
+  }
+
+  @Test
+  void aLateReplyIsStillKnownAfterItsSwitchHasRestartedTwice() {
+    Rack rack = new Rack("1", _ -> _ -> List.of()).started();
+    rack.ask("id 7 a");
+    rack.node("S1").start();
+    rack.run(100);
+    rack.node("S1").start();
+    rack.ask("id 8 b");
+
+    List.of("id 7 A", "id 8 B").forEach(reply -> rack.server("h1").send(7_000, 4_000, reply));
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactly("id 8 B");
   }
 
   @Test
