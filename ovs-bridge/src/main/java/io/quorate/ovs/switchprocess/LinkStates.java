@@ -96,8 +96,9 @@ final class LinkStates implements AutoCloseable {
     return Objects.requireNonNull(switches.get(switchName), switchName);
   }
 
-  boolean areAllConnected() {
-    return switches.values().stream().allMatch(OpenFlowSwitch::isConnected);
+  /** True if the latest poll knew the ports of every switch. */
+  boolean areAllKnown() {
+    return live.size() == switches.size() && live.values().stream().noneMatch(Map::isEmpty);
   }
 
   /**
@@ -160,8 +161,9 @@ final class LinkStates implements AutoCloseable {
                   SwitchPort::number,
                   port -> port.isLive(plugs.hasBfd(of.name(), port.number())),
                   (one, other) -> other));
-    } catch (OpenFlowException gone) {
-      return Map.of();
+    } catch (OpenFlowException goneOrSlow) {
+      reported.add(of.name());
+      return connection.isConnected() ? live.getOrDefault(of.name(), Map.of()) : Map.of();
     }
   }
 

@@ -14,6 +14,7 @@ import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.paxos.Ballot;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +40,11 @@ final class LiveFlows implements AutoCloseable {
 
   private static final long PORTS_POLL_MS = 500;
 
-  /** A switch that has not connected within this time counts as down. */
-  private static final long CONNECT_GRACE_NS = 1_000_000_000;
+  /** After a restart, a switch that has not answered within this time counts as down. */
+  private static final long RESTART_GRACE_NS = 1_000_000_000;
+
+  /** In a new fabric no switch is down, but on a busy machine they answer late. */
+  private static final long FIRST_GRACE_NS = 15_000_000_000L;
 
   private static final Scope DELETE_NOTHING = Scope.of(_ -> false, _ -> false, _ -> false);
 
@@ -60,7 +64,7 @@ final class LiveFlows implements AutoCloseable {
   private final Map<String, DesiredTables> others = new HashMap<>();
 
   private final CountDownLatch ready = new CountDownLatch(1);
-  private final long begunNs = System.nanoTime();
+  private final long graceEndNs;
   private final ScheduledExecutorService thread;
 
   /** True while a poll is queued. The first is queued by the constructor. */
@@ -86,6 +90,8 @@ final class LiveFlows implements AutoCloseable {
     this.isMember =
         live.fabric().services().stream().anyMatch(each -> each.group().node(of.name()) > 0);
     this.logger = logger;
+    boolean isRestart = Files.exists(new SwitchFiles(live, of.name()).ready());
+    this.graceEndNs = System.nanoTime() + (isRestart ? RESTART_GRACE_NS : FIRST_GRACE_NS);
     this.book = new FlowBook(live.fabric()).withoutOtherApps();
     this.reconciler =
         new FlowReconciler(live.fabric(), of.name(), ParticipantsFile.read(live, book.initial()));
@@ -158,18 +164,13 @@ final class LiveFlows implements AutoCloseable {
     }
   }
 
-  /** Link states are unknown until all switches have connected, so flows stay untouched. */
+  /** Link states are unknown until all switches have answered, so flows stay untouched. */
   private boolean isTooEarly() {
-    return ready.getCount() > 0
-        && !links.areAllConnected()
-        && System.nanoTime() - begunNs < CONNECT_GRACE_NS;
+    return ready.getCount() > 0 && !links.areAllKnown() && System.nanoTime() - graceEndNs < 0;
   }
 
   private void poll() {
     pollQueued.set(false);
-    if (isTooEarly()) {
-      return;
-    }
     try {
       Set<String> down = links.poll();
       synchronized (reconciler) {
