@@ -18,28 +18,31 @@
   </licenses>
 
   <modules>
-    <module>base</module>
     <module>paxos-core</module>
     <module>checkers</module>
-    <module>fabric-flow</module>
-    <module>telemetry</module>
-    <module>fabric-model</module>
-    <module>trunk</module>
     <module>paxos-node</module>
-    <module>paxos-store</module>
-    <module>store-sim</module>
+    <module>fabric-model</module>
+    <module>fabric-report</module>
     <module>fabric-sim</module>
-    <module>testkit</module>
-    <module>openflow</module>
     <module>ovs-bridge</module>
-    <module>controller</module>
-    <module>controller-sim</module>
-    <module>controller-redis</module>
-    <module>controller-zookeeper</module>
+    <module>testkit</module>
     <module>cli</module>
     <module>examples</module>
     <module>benchmarks</module>
-    <module>bom</module>
+    <module>libraries/base</module>
+    <module>libraries/net</module>
+    <module>libraries/trunk</module>
+    <module>libraries/fabric-flow</module>
+    <module>libraries/openflow</module>
+    <module>libraries/telemetry</module>
+    <module>services/paxos-store</module>
+    <module>services/store-sim</module>
+    <module>services/controller</module>
+    <module>services/controller-sim</module>
+    <module>services/controller-redis</module>
+    <module>services/controller-zookeeper</module>
+    <module>build/bom</module>
+    <module>build/fixtures</module>
   </modules>
 
   <!--
@@ -71,7 +74,6 @@
       JMH, HdrHistogram    benchmarks and latency percentiles.
       MicroRaft            benchmarks only: the peer beside the core's figure.
       Aeron, Apache Ratis, SOFAJRaft   benchmarks only: the peers beside three durable nodes.
-      grpc-java            benchmarks only: the peer beside the store's own framing.
       OpenSearch test framework   benchmarks only: its LinearizabilityChecker is the peer beside the
                            checkers' figures. Nothing of what it depends on comes along but the three
                            libraries whose classes that checker touches: OpenSearch's common classes
@@ -116,7 +118,6 @@
     <jmh.version>1.37</jmh.version>
     <microraft.version>0.7</microraft.version>
     <aeron.version>1.51.0</aeron.version>
-    <grpc.version>1.85.1</grpc.version>
     <ratis.version>3.3.0</ratis.version>
     <jraft.version>1.4.1</jraft.version>
     <opensearch.version>3.8.0</opensearch.version>
@@ -132,8 +133,6 @@
     <!-- Tests are mostly over before the better compiler pays, and two JVMs share two processors. JaCoCo adds its own here. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
 
-    <!-- Error Prone and NullAway, which take more time than the rest of the compiler. -->
-    <linter>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR</linter>
     <format.skip>false</format.skip>
 
     <!-- Kinds of tests that are left out, see the script "test". -->
@@ -399,7 +398,7 @@
   </dependencies>
 
   <build>
-    <!-- The tests of every module include build/src/test, for FewerTries and TestWorker. -->
+    <!-- The tests of every module include build/src/test, so that paxos-core needs no other module. -->
     <testResources>
       <testResource>
         <directory>${project.basedir}/src/test/resources</directory>
@@ -551,36 +550,11 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile</arg>
             <arg>-Werror</arg>
-            <arg>${linter}</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
           <execution>
@@ -678,8 +652,7 @@
     <profile>
       <id>libraries</id>
       <properties>
-        <!-- Installing changes no source, so it needs neither Error Prone nor the format check. -->
-        <linter>-g</linter>
+        <!-- Installing changes no source, so it needs no format check. -->
         <format.skip>true</format.skip>
       </properties>
       <build>

@@ -4,12 +4,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -18,9 +21,12 @@ import org.xml.sax.helpers.DefaultHandler;
  * Prints the last lines of {@code ./test} from the tests' reports: failed tests and their logs, the
  * reasons for skips, and the totals.
  *
- * <p>Usage: {@code TestSummary ROOT BUILDS-EXIT-CODE}. Exits with 1 if a test failed.
+ * <p>Usage: {@code TestSummary BUILDS-EXIT-CODE MODULE...}. Exits with 1 if a test failed.
  */
 public final class TestSummary {
+  private static final int MESSAGE_LINES = 8;
+  private static final int FRAMES = 4;
+
   private final List<String> failed = new ArrayList<>();
   private final Map<String, List<String>> skippedByReason = new TreeMap<>();
   private int passed;
@@ -30,13 +36,13 @@ public final class TestSummary {
     parser.setErrorHandler(new DefaultHandler());
     TestSummary summary = new TestSummary();
     List<Path> logs = new ArrayList<>();
-    for (Path module : list(Path.of(args[0]))) {
+    for (Path module : Stream.of(args).skip(1).map(Path::of).toList()) {
       for (Path report : list(module.resolve("target/surefire-reports"))) {
         summary.readAll(report, parser);
       }
       logs.addAll(list(module.resolve("target/failed-logs")));
     }
-    summary.print(logs, !args[1].equals("0"));
+    summary.print(logs, !args[0].equals("0"));
     System.exit(summary.failed.isEmpty() ? 0 : 1);
   }
 
@@ -75,18 +81,34 @@ public final class TestSummary {
 
   private void count(Element test) {
     String type = test.getAttribute("classname").replaceFirst(".*\\.", "");
-    if (has(test, "failure") || has(test, "error")) {
+    if (first(test, "failure", "error") instanceof Element failure) {
       String name = test.getAttribute("name");
-      failed.add(name.isEmpty() ? type : type + "." + name);
-    } else if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
+      failed.add((name.isEmpty() ? type : type + "." + name) + cause(failure));
+    } else if (first(test, "skipped") instanceof Element skip) {
       skippedByReason.computeIfAbsent(reason(skip), _ -> new ArrayList<>()).add(type);
     } else {
       passed++;
     }
   }
 
-  private static boolean has(Element test, String tag) {
-    return test.getElementsByTagName(tag).getLength() > 0;
+  /** Null if the test has none of these elements. */
+  private static Node first(Element test, String... tags) {
+    return Stream.of(tags)
+        .map(tag -> test.getElementsByTagName(tag).item(0))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The start of a failure's message and the project's frames, for logs that keep only the end. */
+  private static String cause(Element failure) {
+    Stream<String> frames =
+        failure.getTextContent().lines().filter(line -> line.startsWith("\tat io.quorate."));
+    return Stream.concat(
+            failure.getAttribute("message").lines().limit(MESSAGE_LINES), frames.limit(FRAMES))
+        .filter(line -> !line.isBlank())
+        .map(line -> "\n    %.300s".formatted(line.strip()))
+        .collect(Collectors.joining());
   }
 
   /** A disabled test has a message; one whose assumption failed has a stack trace. */

@@ -59,24 +59,28 @@
             </manifestEntries>
           </archive>
         </configuration>
-        <executions>
-          <!-- The browser, for the test of a run's page in testkit. -->
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>io/quorate/check/report/Browser*</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- A build that skips tests needs no fixtures. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>fixtures</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Builds Knossos in, for those who can reach the repository of the Clojure community. -->
     <profile>
       <id>knossos</id>

@@ -67,6 +67,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>fabric-report</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>fabric-flow</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -250,6 +255,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>fixtures</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
           <artifactId>ovs-bridge</artifactId>

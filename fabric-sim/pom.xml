@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>fabric-report</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>paxos-node</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>fabric-report</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>paxos-node</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -51,6 +56,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>base</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>net</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- For base.json. -->
@@ -139,9 +149,8 @@
       <dependencies>
         <dependency>
           <groupId>io.quorate</groupId>
-          <artifactId>openflow</artifactId>
+          <artifactId>fixtures</artifactId>
           <version>${project.version}</version>
-          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>net</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>paxos-core</artifactId>
       <version>${project.version}</version>
     </dependency>

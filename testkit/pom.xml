@@ -31,6 +31,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>fabric-report</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>paxos-core</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -86,14 +91,13 @@
       <dependencies>
         <dependency>
           <groupId>io.quorate</groupId>
-          <artifactId>fabric-model</artifactId>
+          <artifactId>fixtures</artifactId>
           <version>${project.version}</version>
-          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
-          <artifactId>checkers</artifactId>
+          <artifactId>fabric-model</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

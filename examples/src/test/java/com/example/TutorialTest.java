@@ -67,7 +67,7 @@ class TutorialTest {
   @Test
   void importsOnlyOfferedTypes() throws IOException {
     StringBuilder offered = new StringBuilder();
-    try (Stream<Path> lists = Files.list(ROOT.resolve("api"))) {
+    try (Stream<Path> lists = Files.list(ROOT.resolve("build/signatures"))) {
       for (Path list : lists.toList()) {
         offered.append(Files.readString(list));
       }

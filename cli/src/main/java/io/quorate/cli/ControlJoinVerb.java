@@ -122,7 +122,7 @@ final class ControlJoinVerb implements Callable<Integer> {
     JoinOptions.KeyFiles tls = null;
     if (certificate != null && key != null && trust != null) {
       tls = new JoinOptions.KeyFiles(certificate, key, trust);
-      var _ = new SwitchTls(certificate, key, trust); // Open vSwitch would only log a mistake.
+      var _ = SwitchTls.load(certificate, key, trust); // Open vSwitch would only log a mistake.
     } else if (certificate != null || key != null || trust != null) {
       throw new IllegalArgumentException("TLS needs all of --certificate, --key and --trust");
     }

@@ -257,7 +257,7 @@ final class ArchitectureTest {
             "java.nio.channels..",
             "java.nio.file..",
             "io.quorate.store",
-            "io.quorate.store.http",
+            "io.quorate.net.http",
             "io.quorate.store.rpc",
             "io.quorate.store.service",
             "io.quorate.store.transfer")

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.api.Sources;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -85,13 +86,11 @@ final class ExtendingPageTest {
   }
 
   private static List<Path> sourceFolders() throws IOException {
-    try (Stream<Path> modules = Files.list(ROOT)) {
-      return modules
-          .flatMap(each -> Stream.of(each.resolve("src/main/java"), each.resolve("src/test/java")))
-          .filter(Files::isDirectory)
-          .sorted()
-          .toList();
-    }
+    return Sources.modules(ROOT).stream()
+        .flatMap(each -> Stream.of(each.resolve("src/main/java"), each.resolve("src/test/java")))
+        .filter(Files::isDirectory)
+        .sorted()
+        .toList();
   }
 
   /** The sources whose classes are not on this module's class path. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,8 +32,7 @@ final class LibrariesTest {
           "controller-redis",
           "controller-zookeeper",
           "examples",
-          "benchmarks",
-          "bom");
+          "benchmarks");
 
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
   private static final Pattern DEPENDENCY =
@@ -57,12 +57,12 @@ final class LibrariesTest {
       Set.of("Event", "Verdict", "Step", "Group", "Workload", "Change", "Store");
 
   static Stream<String> libraries() throws IOException {
-    return found(MODULE, "pom.xml").filter(each -> !NO_LIBRARIES.contains(each));
+    return ModulesTest.modules().keySet().stream().filter(each -> !NO_LIBRARIES.contains(each));
   }
 
   @Test
   void theListOfVersionsNamesEveryLibrary() throws IOException {
-    assertThat(found(DEPENDENCY, "bom/pom.xml"))
+    assertThat(found(DEPENDENCY, "build/bom/pom.xml"))
         .containsExactlyInAnyOrderElementsOf(libraries().toList());
   }
 
@@ -90,9 +90,11 @@ final class LibrariesTest {
 
   @ParameterizedTest
   @MethodSource("libraries")
-  void everyLibraryHasJavadoc(String library) throws IOException {
-    assertThat(Sources.of(ROOT).offered()).anyMatch(each -> each.startsWith(ROOT.resolve(library)));
-    assertThat(read(ROOT.resolve(library).resolve("pom.xml"))).doesNotContain("maven.javadoc.skip");
+  void aLibraryHasJavadocIfItOffersTypes(String library) throws IOException {
+    Path folder = Objects.requireNonNull(ModulesTest.modules().get(library));
+
+    assertThat(Sources.of(ROOT).offered().stream().anyMatch(each -> each.startsWith(folder)))
+        .isNotEqualTo(read(folder.resolve("pom.xml")).contains("maven.javadoc.skip"));
   }
 
   /** Whoever uses two libraries in one class imports from both. */

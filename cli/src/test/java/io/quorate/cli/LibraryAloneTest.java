@@ -24,8 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each library works with only those dependencies that Maven gives to a program that uses it. */
 final class LibraryAloneTest {
 
-  private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
-
   private static final Pattern DEPENDENCY =
       Pattern.compile(
           "<dependency>.*?<artifactId>(.*?)</artifactId>(.*?)</dependency>", Pattern.DOTALL);
@@ -56,8 +54,8 @@ final class LibraryAloneTest {
   @Test
   void nodesComeWithoutTheFabric() throws IOException {
     assertThat(artifacts("paxos-node"))
-        .filteredOn(LibraryAloneTest::isOurs)
-        .containsExactly("base", "paxos-core", "paxos-node", "trunk");
+        .filteredOn(ModulesTest.modules()::containsKey)
+        .containsExactly("base", "net", "paxos-core", "paxos-node", "trunk");
   }
 
   @ParameterizedTest
@@ -81,7 +79,7 @@ final class LibraryAloneTest {
   private static Set<String> artifacts(String library) throws IOException {
     Set<String> all = new TreeSet<>(Set.of(library));
     if (isOurs(library)) {
-      String pom = Files.readString(ROOT.resolve(library).resolve("pom.xml"));
+      String pom = Files.readString(ModulesTest.modules().get(library).resolve("pom.xml"));
       String unconditional = pom.substring(0, pom.indexOf("<build>"));
       for (MatchResult each : DEPENDENCY.matcher(unconditional).results().toList()) {
         if (!NOT_PASSED_ON.matcher(each.group(2)).find()) {
@@ -92,8 +90,8 @@ final class LibraryAloneTest {
     return all;
   }
 
-  private static boolean isOurs(String artifact) {
-    return Files.exists(ROOT.resolve(artifact).resolve("pom.xml"));
+  private static boolean isOurs(String artifact) throws IOException {
+    return ModulesTest.modules().containsKey(artifact);
   }
 
   /** The programs, and those entries of this JVM's class path that come with the library. */

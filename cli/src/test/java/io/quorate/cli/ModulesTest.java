@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.api.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ final class ModulesTest {
       Pattern.compile(
           "^    ([a-z-]+)(?: +──► ([a-z-]+(?:, [a-z-]+)*))?(?:  |$)", Pattern.MULTILINE);
 
+  private static final Pattern FOLDER = Pattern.compile("^    ([a-z-]+)/ ", Pattern.MULTILINE);
+
   private static final Pattern OWN_DEPENDENCY =
       Pattern.compile(
           "<dependency>\\s*<groupId>io.quorate</groupId>\\s*<artifactId>(.*?)</artifactId>(.*?)</dependency>",
@@ -40,11 +43,11 @@ final class ModulesTest {
       arrows.put(line.group(1), targets == null ? List.of() : List.of(targets.split(", ")));
     }
 
-    assertThat(arrows).containsOnlyKeys(modules());
+    assertThat(arrows).containsOnlyKeys(modules().keySet());
     for (Map.Entry<String, List<String>> module : arrows.entrySet()) {
       List<String> declared =
           OWN_DEPENDENCY
-              .matcher(Files.readString(ROOT.resolve(module.getKey()).resolve("pom.xml")))
+              .matcher(Files.readString(modules().get(module.getKey()).resolve("pom.xml")))
               .results()
               .filter(each -> !each.group(2).contains("<scope>test</scope>"))
               .filter(each -> !each.group(2).contains("<optional>true</optional>"))
@@ -60,21 +63,29 @@ final class ModulesTest {
         .flatMap(next -> Stream.concat(Stream.of(next), below(next, arrows)));
   }
 
-  private static List<String> modules() throws IOException {
-    try (Stream<Path> folders = Files.list(ROOT)) {
-      return folders
-          .filter(each -> Files.isDirectory(each.resolve("src/main/java")))
-          .map(each -> each.getFileName().toString())
-          .toList();
-    }
+  /** The folders by artifact id. */
+  static Map<String, Path> modules() throws IOException {
+    Map<String, Path> modules = new TreeMap<>();
+    Sources.modules(ROOT).forEach(each -> modules.put(each.getFileName().toString(), each));
+    return modules;
+  }
+
+  @Test
+  void theArchitectureShowsEveryFolderOfTheTopLevel() throws IOException {
+    String page = Files.readString(ROOT.resolve("ARCHITECTURE.md"));
+    List<Path> shown =
+        FOLDER.matcher(page).results().map(each -> ROOT.resolve(each.group(1))).toList();
+
+    assertThat(shown).hasSizeLessThanOrEqualTo(22).allMatch(Files::isDirectory);
+    assertThat(modules().values()).allMatch(each -> shown.stream().anyMatch(each::startsWith));
   }
 
   /** The module path refuses two jars that share a package. */
   @Test
   void noPackageIsSplitBetweenModules() throws IOException {
     List<Path> packages = new ArrayList<>();
-    for (String module : modules()) {
-      Path sources = ROOT.resolve(module).resolve("src/main/java");
+    for (Path module : modules().values()) {
+      Path sources = module.resolve("src/main/java");
       try (Stream<Path> files = Files.walk(sources)) {
         files
             .filter(Files::isRegularFile)
@@ -90,8 +101,8 @@ final class ModulesTest {
   @Test
   void everyPropertyIsSeeded() throws IOException {
     List<String> unseeded = new ArrayList<>();
-    for (String module : modules()) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
+    for (Path module : modules().values()) {
+      try (Stream<Path> files = Files.walk(module.resolve("src/test/java"))) {
         for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
           Matcher properties = PROPERTY.matcher(Files.readString(file));
           while (properties.find()) {
@@ -107,11 +118,11 @@ final class ModulesTest {
 
   @Test
   void everyPackageSaysWhetherItIsOfferedToPrograms() throws IOException {
-    for (String module : modules()) {
-      if (module.equals("benchmarks")) {
+    for (Path module : modules().values()) {
+      if (module.endsWith("benchmarks")) {
         continue;
       }
-      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+      try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
         assertThat(files.filter(each -> each.endsWith("package-info.java")))
             .isNotEmpty()
             .allSatisfy(

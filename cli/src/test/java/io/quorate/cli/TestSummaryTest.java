@@ -16,7 +16,8 @@ final class TestSummaryTest {
       """
       <testsuite>
         <testcase name="passes" classname="io.quorate.ATest"><system-out>skipped</system-out></testcase>
-        <testcase name="fails" classname="io.quorate.ATest"><failure message="no"/></testcase>
+        <testcase name="fails" classname="io.quorate.ATest"><failure message="no">AssertionError: no
+      \tat io.quorate.ATest.fails(ATest.java:2)</failure></testcase>
         <testcase name="" classname="io.quorate.BTest"><error message="no fixture"/></testcase>
         <testcase name="disabled" classname="io.quorate.ATest"><skipped message="mn is missing"/></testcase>
         <testcase name="aborted" classname="io.quorate.CTest">
@@ -36,13 +37,16 @@ final class TestSummaryTest {
     String source = Invocation.ROOT.resolve("build/TestSummary.java").toString();
 
     Invocation summary =
-        Invocation.of(root, List.of(java, "-XX:TieredStopAtLevel=1", source, ".", "1"));
+        Invocation.of(root, List.of(java, "-XX:TieredStopAtLevel=1", source, "1", "module"));
 
     assertThat(summary.exitCode()).isEqualTo(1);
     assertThat(summary.out().strip().lines())
         .containsExactly(
             "failed: ATest.fails",
+            "    no",
+            "    at io.quorate.ATest.fails(ATest.java:2)",
             "failed: BTest",
+            "    no fixture",
             "logs kept in module/target/failed-logs/ATest.fails",
             "the build failed, see above; tests that it did not reach are not counted",
             "skipped 2: mn is missing (ATest, CTest)",

@@ -50,8 +50,7 @@ final class RandomFaultsTest {
     return IntStream.range(first, first + Integer.getInteger("seeds", Rounds.of(3)));
   }
 
-  @ParameterizedTest(
-      name = "mvn -pl fabric-sim test -Dtest=RandomFaultsTest -Dseeds=1 -DfirstSeed={0}")
+  @ParameterizedTest(name = "./test --only node.RandomFaultsTest -Dseeds=1 -DfirstSeed={0}")
   @MethodSource("seeds")
   void outcomesAgreeWithTheFinalState(int seed) {
     cluster.random = new SplittableRandom(seed);

@@ -55,7 +55,7 @@ final class OwnerServer {
     try {
       ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
       channels.add(listener);
-      socket.bind(listener);
+      socket.file.bind(listener);
       threads.execute(() -> accept(listener));
     } catch (IOException | UnsupportedOperationException e) {
       LOG.warn(
@@ -73,7 +73,7 @@ final class OwnerServer {
   }
 
   void deleteSocket() {
-    socket.unbind();
+    socket.file.unbind();
   }
 
   private void accept(ServerSocketChannel listener) {

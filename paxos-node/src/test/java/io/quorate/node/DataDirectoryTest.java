@@ -171,7 +171,7 @@ final class DataDirectoryTest {
     Path socket = Files.createDirectory(config.data()).resolve("control.sock");
     DataDirectory directory = DataDirectory.of(config.data());
     try (ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-      new OwnerSocket(config.data()).bind(killed);
+      new OwnerSocket(config.data()).file.bind(killed);
     }
     assertThat(directory.status()).isEmpty();
 

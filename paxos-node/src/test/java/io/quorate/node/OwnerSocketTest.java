@@ -21,7 +21,7 @@ final class OwnerSocketTest {
             FileSystems.newFileSystem(folder.resolve("data.zip"), Map.of("create", true));
         ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       assertThatIOException()
-          .isThrownBy(() -> new OwnerSocket(other.getPath("/")).bind(channel))
+          .isThrownBy(() -> new OwnerSocket(other.getPath("/")).file.bind(channel))
           .withMessageContaining("default file system");
     }
   }

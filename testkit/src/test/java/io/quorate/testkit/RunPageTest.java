@@ -3,7 +3,6 @@ package io.quorate.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.check.report.Browser;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
@@ -13,6 +12,7 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.view.RunPage;
+import io.quorate.fixture.Browser;
 import io.quorate.spi.Step;
 import io.quorate.testkit.example.Stock;
 import java.io.IOException;

@@ -13,7 +13,6 @@ import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.PortType;
-import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.ovs.topology.Wait;
@@ -111,44 +110,6 @@ final class Testbed implements AutoCloseable {
     if (!pids.isEmpty()) {
       Command.run("kill -" + signal + " " + String.join(" ", pids));
     }
-  }
-
-  /** Runs a program of Open vSwitch's on this fabric's switches. */
-  String ovs(String words) {
-    String directory = RunFile.OVS.in(live.runDirectory()).toString();
-    return Command.run(words, Map.of("OVS_RUNDIR", directory));
-  }
-
-  /** Replaces all flows of a switch. */
-  void flows(String switchName, String... flows) {
-    String bridge = live.names().bridge(switchName);
-    ovs("ovs-ofctl -O OpenFlow13 del-flows " + bridge);
-    for (String flow : flows) {
-      ovs("ovs-ofctl -O OpenFlow13 add-flow " + bridge + " " + flow);
-    }
-  }
-
-  /** Frames that each interface in a namespace has received since it was made. */
-  static Map<String, Long> received(String namespace) {
-    Map<String, Long> received = new LinkedHashMap<>();
-    Command.run("ip netns exec " + namespace + " cat /proc/net/dev")
-        .lines()
-        .skip(2)
-        .forEach(
-            line -> {
-              String[] fields = line.strip().split("[: ]+", -1);
-              received.put(fields[0], Long.parseLong(fields[2]));
-            });
-    return received;
-  }
-
-  /** Frames that came to ports of the bridges, from links and from processes. */
-  long framesIntoSwitches() {
-    Map<String, Long> all = received(live.names().switchNamespace());
-    return live.fabric().switches().stream()
-        .flatMap(each -> live.names().ports(each.name()).values().stream())
-        .mapToLong(port -> all.getOrDefault(port, 0L))
-        .sum();
   }
 
   /** Moves leadership to the initial leader, so that requests take the same path in every run. */

@@ -41,10 +41,10 @@ final class WorkerProcess implements AutoCloseable {
     if (!Files.isDirectory(checkout.resolve("fabric-sim", "target", "classes"))) {
       throw new IllegalArgumentException(checkout + " has no simulator classes; build it first");
     }
-    try (Stream<Path> modules = Files.list(checkout)) {
+    try (Stream<Path> modules = Files.walk(checkout, 2)) {
       Stream<String> theirs =
           modules
-              .filter(module -> !module.endsWith("benchmarks"))
+              .filter(module -> !module.endsWith("benchmarks") && !module.endsWith("fixtures"))
               .map(module -> module.resolve("target", "classes"))
               .filter(Files::isDirectory)
               .map(Path::toString);

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * As many histories as one asks for, all engines against the definition of linearizability:
  *
- * <pre>mvn -q -pl checkers test -Dtest=ReferenceSoakTest -Dhistories=1000000</pre>
+ * <pre>
+ * mvn -q -pl checkers -am -Dsurefire.failIfNoSpecifiedTests=false test -Dtest=ReferenceSoakTest -Dhistories=1000000
+ * </pre>
  *
  * <p>{@code -Dseed=n} draws others, {@code -Doperations=n} longer ones (8 without it). A
  * disagreement ends it and prints the command that shows that one history again.

@@ -97,7 +97,7 @@ final class Trial {
     } catch (AssertionError | RuntimeException e) {
       throw new Disagreement(
           String.format(
-              "%s (%s): %s%n%s%nto see it again: mvn -q -pl checkers test"
+              "%s (%s): %s%n%s%nto see it again: mvn -q -pl checkers -am -Dsurefire.failIfNoSpecifiedTests=false test"
                   + " -Dtest=ReferenceSoakTest -Dsubject=%s -Dseed=%d -Doperations=%d",
               subject,
               drawn.reading(),

@@ -15,6 +15,7 @@ import io.quorate.check.txn.Transactions;
 import io.quorate.check.txn.Workload;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fixture.Browser;
 import java.awt.image.BufferedImage;
 import java.io.StringReader;
 import java.nio.file.Path;

@@ -24,7 +24,7 @@ final class OfferedApiTest {
 
   @Test
   void everyReleaseHasItsList() throws IOException {
-    String checksums = Files.readString(ROOT.resolve("api/released.sha256"));
+    String checksums = Files.readString(ROOT.resolve("build/signatures/released.sha256"));
 
     assertThat(
             Pattern.compile("\\b\\p{XDigit}{7,8}\\b")

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Compares what a checkout offers with the lists in its folder {@code api}: one for each release,
- * which never changes, and one of the additions since. See {@code docs/releases.md}.
+ * Compares what a checkout offers with the lists in its folder {@code build/signatures}: one for
+ * each release, which never changes, and one of the additions since. See {@code docs/releases.md}.
  */
 final class Promise {
 
-  private static final String UNRELEASED = "api/unreleased.txt";
-  private static final String CHECKSUMS = "api/released.sha256";
+  private static final String UNRELEASED = "build/signatures/unreleased.txt";
+  private static final String CHECKSUMS = "build/signatures/released.sha256";
 
   private final Path checkout;
   private final Api api;
@@ -83,7 +83,9 @@ final class Promise {
       String text = Files.exists(file) ? Files.readString(file).replace("\r", "") : "";
       if (!sha256(text).equals(sumAndName[0])) {
         throw new IllegalStateException(
-            "api/" + sumAndName[1] + " lists a release and must not change; restore it with git");
+            "build/signatures/"
+                + sumAndName[1]
+                + " lists a release and must not change; restore it with git");
       }
       lines.addAll(ApiList.parse(text).lines());
     }

@@ -128,7 +128,7 @@ final class PromiseTest {
   @Test
   void theListOfAReleaseCannotBeEditedOrDeleted() throws IOException {
     release("A", "class A {}");
-    Path list = checkout.resolve("api/first.txt");
+    Path list = checkout.resolve("build/signatures/first.txt");
 
     Files.writeString(list, Files.readString(list).replace("paxos.A", "paxos.B"));
     assertThatThrownBy(() -> new Promise(checkout)).hasMessageContaining("must not change");
@@ -147,12 +147,12 @@ final class PromiseTest {
   private void release(String type, String declaration) throws IOException {
     describe(OFFERED);
     declare("Hidden", "class Hidden {}");
-    write("api/released.sha256", "");
+    write("build/signatures/released.sha256", "");
     changed(type, declaration).update();
-    String list = Files.readString(checkout.resolve("api/unreleased.txt"));
-    write("api/first.txt", list);
-    write("api/released.sha256", Promise.sha256(list) + "  first.txt\n");
-    write("api/unreleased.txt", "");
+    String list = Files.readString(checkout.resolve("build/signatures/unreleased.txt"));
+    write("build/signatures/first.txt", list);
+    write("build/signatures/released.sha256", Promise.sha256(list) + "  first.txt\n");
+    write("build/signatures/unreleased.txt", "");
   }
 
   private Promise changed(String type, String declaration) throws IOException {

@@ -20,17 +20,27 @@ import java.util.stream.Stream;
  */
 public record Sources(List<Path> roots, List<Path> offered) {
 
+  private static final String MAIN = "src/main/java";
   private static final String PACKAGE_INFO = "package-info.java";
   private static final Pattern STATUS =
       Pattern.compile("<p>(Offered to programs|Internal:).*?(?:except for(.*?))?(?:<p>|\\*/)");
   private static final Pattern TYPE = Pattern.compile("\\{@(?:code|link) ([A-Z]\\w*)}");
 
+  /** The folders of the product's modules. */
+  public static List<Path> modules(Path checkout) throws IOException {
+    List<Path> modules = new ArrayList<>();
+    for (Path folder : list(checkout)) {
+      boolean isGroup = folder.endsWith("services") || folder.endsWith("libraries");
+      (isGroup ? list(folder) : List.of(folder))
+          .stream()
+              .filter(each -> Files.isDirectory(each.resolve(MAIN)) && !Files.isSymbolicLink(each))
+              .forEach(modules::add);
+    }
+    return modules;
+  }
+
   public static Sources of(Path checkout) throws IOException {
-    List<Path> roots =
-        list(checkout).stream()
-            .map(module -> module.resolve("src/main/java"))
-            .filter(Files::isDirectory)
-            .toList();
+    List<Path> roots = modules(checkout).stream().map(each -> each.resolve(MAIN)).toList();
     List<Path> offered = new ArrayList<>();
     for (Path root : roots) {
       try (Stream<Path> files = Files.walk(root)) {

@@ -74,7 +74,7 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
   }
 
   /** The authoritative reply with this value; a refusal if it is null. */
-  DnsMessage reply(@Nullable String value) {
+  public DnsMessage reply(@Nullable String value) {
     int common = REPLY | RECURSION_AVAILABLE | (flags & RECURSION_DESIRED);
     return value == null
         ? new DnsMessage(id, common | REFUSED, question, List.of())

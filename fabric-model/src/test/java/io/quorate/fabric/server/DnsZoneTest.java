@@ -3,22 +3,14 @@ package io.quorate.fabric.server;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.check.Checker;
-import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Verdict;
-import io.quorate.fabric.app.Protocol;
-import io.quorate.fabric.traffic.Datagram;
-import io.quorate.fabric.traffic.ObservedTraffic;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -49,36 +41,6 @@ class DnsZoneTest {
     assertThat(reply(query(65_537, true)))
         .isEqualTo("NOERROR, PTR 1.0.19.198.in-addr.arpa = 198-19-0-1.quorate.test");
     assertThat(reply(DnsZone.message(1, "A example.test"))).isEqualTo("REFUSED");
-  }
-
-  private static Verdict verdict(DnsMessage query, byte[] reply) {
-    ObservedTraffic traffic =
-        ObservedTraffic.of(
-            List.of(datagram(true, query.bytes()), datagram(false, reply)), Protocol.DNS);
-    return Checker.check(traffic.history(), Protocol.DNS.model(), Budget.unlimitedTime());
-  }
-
-  private static Datagram datagram(boolean isRequest, byte[] bytes) {
-    String payload = new String(bytes, StandardCharsets.ISO_8859_1);
-    return new Datagram(isRequest, "10.0.0.1:40000", isRequest ? 1 : 2, payload);
-  }
-
-  @Test
-  void a_wrong_or_missing_record_is_a_violation() {
-    DnsMessage query = query(7, false);
-    byte[] right = answer(query);
-    DnsMessage other = DnsZone.message(query.id(), DnsZone.query(8, false));
-
-    assertThat(verdict(query, right)).isInstanceOf(Verdict.Valid.class);
-    for (byte[] wrong :
-        List.of(
-            query.reply("198.18.0.8").bytes(),
-            other.reply("198.18.0.7").bytes(),
-            query.reply(null).bytes(),
-            new DnsMessage(query.id(), 0x8580, query.question(), List.of()).bytes(),
-            Arrays.copyOf(right, right.length - 1))) {
-      assertThat(verdict(query, wrong)).isInstanceOf(Verdict.Invalid.class);
-    }
   }
 
   @Test

@@ -83,13 +83,14 @@ public final class Mutant extends ClassLoader {
   private static String source(String file) {
     Path source =
         Stream.of(
-                "base",
+                "libraries/base",
                 "paxos-core",
                 "paxos-node",
-                "paxos-store",
+                "services/paxos-store",
                 "fabric-model",
+                "fabric-report",
                 "fabric-sim",
-                "controller")
+                "services/controller")
             .map(TestFabrics.root()::resolve)
             .map(module -> module.resolve("src/main/java/io/quorate").resolve(file + ".java"))
             .filter(Files::exists)

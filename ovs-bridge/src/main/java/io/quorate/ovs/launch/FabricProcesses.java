@@ -6,7 +6,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.HostStatus;
-import io.quorate.ovs.process.ControlSocket;
+import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;

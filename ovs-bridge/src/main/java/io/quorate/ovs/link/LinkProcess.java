@@ -3,7 +3,7 @@ package io.quorate.ovs.link;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.ovs.process.ControlSocket;
+import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.process.JavaCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.fault.Fault;
+import io.quorate.net.socket.ControlSocket;
 import io.quorate.node.log.LogDamage;
 import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.process.ControlSocket;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessFaults;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.server;
 
 import io.quorate.base.text.Printable;
-import io.quorate.ovs.process.ControlSocket;
+import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Path;

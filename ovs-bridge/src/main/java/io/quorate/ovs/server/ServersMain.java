@@ -1,7 +1,7 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.Application;
-import io.quorate.ovs.process.ControlSocket;
+import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;

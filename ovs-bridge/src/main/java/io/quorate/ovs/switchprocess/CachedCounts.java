@@ -4,7 +4,7 @@ import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FlowSyntaxException;
-import io.quorate.ovs.process.ControlSocket;
+import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.ovs.process.ControlSocket;
+import io.quorate.net.socket.ControlSocket;
 import java.util.function.Supplier;
 
 /** Executes the requests to a switch process, on its event loop. */

@@ -8,7 +8,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.ovs.DummyOvs;
+import io.quorate.fixture.DummyOvs;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchSettings;

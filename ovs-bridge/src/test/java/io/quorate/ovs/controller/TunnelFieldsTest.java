@@ -15,7 +15,7 @@ import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
-import io.quorate.ovs.DummyOvs;
+import io.quorate.fixture.DummyOvs;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.topology.Wait;

@@ -3,7 +3,7 @@ package io.quorate.ovs.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.ovs.DummyOvs;
+import io.quorate.fixture.DummyOvs;
 import io.quorate.ovs.topology.Shell;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;

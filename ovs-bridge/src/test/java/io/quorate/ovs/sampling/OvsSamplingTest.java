@@ -17,7 +17,7 @@ import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.sampling.SamplerTables;
-import io.quorate.ovs.DummyOvs;
+import io.quorate.fixture.DummyOvs;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchTables;

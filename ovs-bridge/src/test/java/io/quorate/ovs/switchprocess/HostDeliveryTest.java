@@ -9,7 +9,7 @@ import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
-import io.quorate.ovs.DummyOvs;
+import io.quorate.fixture.DummyOvs;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.FlowStatistics;
 import io.quorate.ovs.openflow.OpenFlowSwitch;

@@ -1,0 +1,73 @@
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/**
+ * Runs Error Prone on the modules that are named as arguments; see {@code build/lint-java}. With
+ * Error Prone on this JVM's class path it is loaded once. Maven would load it twice for each
+ * module.
+ */
+public final class Lint {
+  private static final List<String> OPTIONS =
+      List.of(
+          "-proc:none",
+          "-parameters",
+          "-Werror",
+          "-XDcompilePolicy=simple",
+          "--should-stop=ifError=FLOW",
+          "--should-stop=ifNoError=FLOW",
+          "-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR"
+              + " -Xep:DefaultCharset:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate"
+              + " -XepOpt:NullAway:AssertsEnabled=true"
+              + " -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start");
+
+  public static void main(String[] modules) throws IOException {
+    List<String> failed = new ArrayList<>();
+    for (String module : modules) {
+      if (!isClean(Path.of(module))) {
+        failed.add(module);
+      }
+    }
+    System.out.println(
+        failed.isEmpty()
+            ? "lint: Error Prone, modules: " + modules.length
+            : "lint: failed: Error Prone in " + String.join(", ", failed));
+    System.exit(failed.isEmpty() ? 0 : 1);
+  }
+
+  private static boolean isClean(Path module) throws IOException {
+    Path classPath = module.resolve("target/test-class-path");
+    if (Files.notExists(classPath)) {
+      System.err.println(classPath + " is missing: run ./test --quick first");
+      return false;
+    }
+    String path =
+        String.join(
+            File.pathSeparator,
+            module + "/target/classes",
+            module + "/target/test-classes",
+            Files.readString(classPath));
+    // The fixtures' tests are those that every module compiles.
+    Path tests = module.endsWith("fixtures") ? module.getParent() : module;
+    return isClean(module.resolve("src/main/java"), path)
+        & isClean(tests.resolve("src/test/java"), path);
+  }
+
+  private static boolean isClean(Path sources, String classPath) throws IOException {
+    if (Files.notExists(sources)) {
+      return true;
+    }
+    List<String> arguments = new ArrayList<>(OPTIONS);
+    arguments.addAll(List.of("-cp", classPath));
+    try (Stream<Path> files = Files.walk(sources)) {
+      files.map(Path::toString).filter(each -> each.endsWith(".java")).forEach(arguments::add);
+    }
+    String[] words = arguments.toArray(String[]::new);
+    return ToolProvider.getSystemJavaCompiler().run(null, null, null, words) == 0;
+  }
+}

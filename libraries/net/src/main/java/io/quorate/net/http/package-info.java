@@ -1,0 +1,10 @@
+/**
+ * An HTTP/1.1 and HTTP/2 server on one port. {@code HttpServer} gives each request to a handler as
+ * an {@code HttpExchange}, which streams in both directions and with back-pressure.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.net.http;
+
+import org.jspecify.annotations.NullMarked;

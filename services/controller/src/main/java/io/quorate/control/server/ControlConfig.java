@@ -1,0 +1,222 @@
+package io.quorate.control.server;
+
+import io.quorate.control.ControlModule;
+import io.quorate.control.etcd.EmbeddedEtcd;
+import io.quorate.control.etcd.EtcdLayout;
+import io.quorate.control.etcd.EtcdStore;
+import io.quorate.control.ovs.DriverConfig;
+import io.quorate.control.store.ControlStore;
+import io.quorate.control.store.StoreSettings;
+import io.quorate.net.http.ServerTls;
+import io.quorate.store.Store;
+import io.quorate.store.StoreConfig;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigException;
+import io.quorate.trunk.config.ConfigValue;
+import java.net.SocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of one controller; immutable. {@code docs/controller.md} describes the file. */
+public final class ControlConfig {
+
+  /** Where Neutron's clients look by default. */
+  public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 9696);
+
+  private static final List<String> KEYS =
+      List.of("name", "listen", "tls", "tokens-file", "data", "store", "jars", "switches");
+
+  /** Changed only before a configuration is made from it. */
+  static final class Settings implements Cloneable {
+    String name = "control";
+    Address listen = new Address("127.0.0.1", 0);
+    Supplier<@Nullable ServerTls> tls = () -> null;
+    List<String> tokens = List.of();
+    List<ControlModule> modules = ShippedModules.all();
+    Consumer<String> log = _ -> {};
+    DriverConfig switches = DriverConfig.NONE;
+
+    Settings copy() {
+      try {
+        return (Settings) clone();
+      } catch (CloneNotSupportedException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+
+  /** Opens the store, and completes the future if that stops for good. */
+  private final Function<CompletableFuture<String>, ControlStore> store;
+
+  private final Settings settings;
+
+  private ControlConfig(
+      Function<CompletableFuture<String>, ControlStore> store, Settings settings) {
+    this.store = store;
+    this.settings = settings;
+  }
+
+  /** On a free port of the loopback interface, with a store that is deleted when it closes. */
+  public static ControlConfig temporary() {
+    return of(StoreConfig.temporary().withoutClients());
+  }
+
+  /** On a free port of the loopback interface, with a store of its own in a directory. */
+  public static ControlConfig of(Path data) {
+    return of(StoreConfig.of(data).withoutClients());
+  }
+
+  /** With a member of a store in its own process. */
+  public static ControlConfig of(StoreConfig member) {
+    return new ControlConfig(
+        failure -> {
+          Store opened = Store.open(member.withTxnOperations(ControlStore.WRITES_MAX + 1));
+          var _ =
+              opened.failure().thenAccept(why -> failure.complete("its store has stopped: " + why));
+          return new EtcdStore(new EmbeddedEtcd(opened), EtcdLayout.USUAL, EtcdStore.USUAL_HISTORY);
+        },
+        new Settings());
+  }
+
+  /** With any store, which the controller opens at its start and closes at its end. */
+  public static ControlConfig of(Supplier<ControlStore> store) {
+    return new ControlConfig(_ -> store.get(), new Settings());
+  }
+
+  /**
+   * Reads a controller's YAML file, and loads the jars that it names.
+   *
+   * @throws ConfigException with the file, line and column of the first mistake
+   */
+  public static ControlConfig read(Path file) {
+    ConfigValue root = ConfigValue.read(file).allowKeys(KEYS);
+    Plugins plugins = new Plugins(root.find("jars"));
+    ControlConfig config =
+        withStore(root, plugins).withListen(USUAL_ADDRESS).withUsualSwitchPorts();
+    for (ControlModule module : plugins.load(ControlModule.class)) {
+      config = config.withModule(module);
+    }
+    for (Map.Entry<String, ConfigValue> entry : root.map().entrySet()) {
+      ControlConfig before = config;
+      config = entry.getValue().check(() -> before.withSetting(entry.getKey(), entry.getValue()));
+    }
+    return config;
+  }
+
+  private static ControlConfig withStore(ConfigValue root, Plugins plugins) {
+    Optional<ConfigValue> shared = root.find("store");
+    if (shared.isPresent() == root.find("data").isPresent()) {
+      throw root.error("give either data, for a store of its own, or store, for a shared one");
+    }
+    if (shared.isEmpty()) {
+      return of(root.get("data").path());
+    }
+    // Controllers of one name would replace each other.
+    var _ = root.get("name");
+    ConfigValue settings = shared.get();
+    return settings.find("member").isPresent()
+        ? of(StoreConfig.read(settings.allowKeys(List.of("member")).get("member").path()))
+        : of(plugins.storeKind(settings).configure(settings));
+  }
+
+  private ControlConfig withSetting(String key, ConfigValue value) {
+    return switch (key) {
+      case "name" -> withName(value.text());
+      case "listen" -> withListen(value.address());
+      case "tls" -> {
+        value.allowKeys(List.of("certificate", "key"));
+        yield withTls(value.get("certificate").path(), value.get("key").path());
+      }
+      case "tokens-file" ->
+          withTokens(
+              StoreSettings.lines(value).stream().filter(line -> !line.startsWith("#")).toList());
+      case "switches" -> with(next -> next.switches = DriverConfig.read(value));
+      default -> this;
+    };
+  }
+
+  /** Unique among the controllers of a store; letters, digits and {@code _ . -}. */
+  public ControlConfig withName(String name) {
+    if (!name.matches("[\\w.-]{1,64}")) {
+      throw new IllegalArgumentException("a name has 1 to 64 letters, digits and _ . -");
+    }
+    return with(next -> next.name = name);
+  }
+
+  /** Where the API and the page are served; beyond loopback only with TLS and tokens. */
+  public ControlConfig withListen(Address address) {
+    return with(next -> next.listen = address);
+  }
+
+  /** PEM files for the API. */
+  public ControlConfig withTls(Path certificate, Path key) {
+    return with(next -> next.tls = () -> new ServerTls(certificate, key, null));
+  }
+
+  /** Each request must have one of these. */
+  public ControlConfig withTokens(List<String> tokens) {
+    if (tokens.isEmpty()) {
+      throw new IllegalArgumentException("there is no token; write one on each line");
+    }
+    List<String> copy = List.copyOf(tokens);
+    return with(next -> next.tokens = copy);
+  }
+
+  /** Switches connect to 127.0.0.1:6653 and 127.0.0.1:6640, unless another program has them. */
+  public ControlConfig withUsualSwitchPorts() {
+    return with(next -> next.switches = next.switches.listeningAsUsual());
+  }
+
+  /**
+   * Where bridges and their databases connect; beyond loopback only with {@link #withSwitchTls}.
+   */
+  public ControlConfig withSwitchPorts(SocketAddress openFlow, SocketAddress ovsdb) {
+    return with(next -> next.switches = next.switches.listening(openFlow, ovsdb));
+  }
+
+  /** Adds a switch that waits to be dialled, by the address of its database. */
+  public ControlConfig withDialledSwitch(SocketAddress database) {
+    return with(next -> next.switches = next.switches.dialling(database));
+  }
+
+  /** PEM files for all TCP connections to switches; {@code trust} signs their certificates. */
+  public ControlConfig withSwitchTls(Path certificate, Path key, Path trust) {
+    return with(
+        next ->
+            next.switches =
+                next.switches.secured(new DriverConfig.PemPaths(certificate, key, trust)));
+  }
+
+  /** Adds a module after those so far. */
+  public ControlConfig withModule(ControlModule module) {
+    return with(
+        next -> next.modules = Stream.concat(next.modules.stream(), Stream.of(module)).toList());
+  }
+
+  /** Takes the lines for the operator, on the controller's thread. By default they are dropped. */
+  public ControlConfig withLog(Consumer<String> log) {
+    return with(next -> next.log = log);
+  }
+
+  private ControlConfig with(Consumer<Settings> change) {
+    Settings next = settings.copy();
+    change.accept(next);
+    return new ControlConfig(store, next);
+  }
+
+  Settings settings() {
+    return settings;
+  }
+
+  ControlStore openStore(CompletableFuture<String> failure) {
+    return store.apply(failure);
+  }
+}

@@ -1,0 +1,213 @@
+package io.quorate.control.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.AsciiString;
+import io.quorate.control.api.ApiRequest;
+import io.quorate.control.api.ApiResponse;
+import io.quorate.control.resource.ApiException;
+import io.quorate.net.http.HttpExchange;
+import io.quorate.net.http.HttpServer;
+import io.quorate.net.http.ServerTls;
+import io.quorate.trunk.config.Address;
+import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the API and the files of the page at one address. */
+public final class WebServer implements AutoCloseable {
+
+  static final int BODY_BYTES_MAX = 2 << 20;
+
+  private static final HttpServer.Capacity CAPACITY = new HttpServer.Capacity(1_024, 64);
+  private static final String PAGE = "/index.html";
+
+  /** Other origins may not frame, embed or sniff an answer. */
+  private static final List<String> ALWAYS =
+      List.of(
+          "cache-control", "no-store",
+          "content-security-policy", "frame-ancestors 'none'",
+          "cross-origin-resource-policy", "same-origin",
+          "x-content-type-options", "nosniff");
+
+  private final WebGuard guard;
+  private final Function<ApiRequest, CompletableFuture<ApiResponse>> api;
+  private final Map<String, byte[]> files;
+  private final HttpServer server;
+
+  /**
+   * Starts to listen.
+   *
+   * @param tokens one of which a request must have; if there are none, it needs none
+   * @param api is called on the server's threads, and must not block
+   * @param files by path. They need no token, and browsers get {@code /index.html} for {@code /}
+   * @throws IllegalArgumentException if the address is not loopback, and TLS or tokens are missing
+   * @throws IllegalStateException if the address cannot be used
+   */
+  public WebServer(
+      InetSocketAddress address,
+      @Nullable ServerTls tls,
+      List<String> tokens,
+      Function<ApiRequest, CompletableFuture<ApiResponse>> api,
+      Map<String, byte[]> files) {
+    boolean isLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+    if (!isLoopback && (tls == null || tokens.isEmpty())) {
+      throw new IllegalArgumentException(
+          Address.of(address) + " is not a loopback address, so the API needs TLS and tokens");
+    }
+    if (tokens.stream().anyMatch(token -> !token.matches("[!-~]+"))) {
+      throw new IllegalArgumentException("a token must be printable ASCII without spaces");
+    }
+    this.guard = new WebGuard(tls != null, tokens);
+    this.api = api;
+    this.files = Map.copyOf(files);
+    this.server = new HttpServer("quorate-web", address, CAPACITY, tls);
+    server.serve(this::open);
+  }
+
+  /** With the actual port, if port 0 was asked for. */
+  public InetSocketAddress address() {
+    return server.address();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+
+  private HttpExchange.Listener open(HttpExchange exchange) {
+    try {
+      String origin = guard.origin(exchange);
+      String path = exchange.uri().split("\\?", 2)[0];
+      boolean isRead = method(exchange).equals("GET");
+      boolean wantsPage = WebGuard.header(exchange, HttpHeaderNames.ACCEPT).contains("text/html");
+      String name = path.equals("/") && wantsPage ? PAGE : path;
+      byte[] file = isRead ? files.get(name) : null;
+      if (file != null) {
+        send(exchange, 200, contentType(name), file, List.of());
+        return HttpExchange.Listener.NONE;
+      }
+      guard.requireSameOrigin(exchange, origin);
+      // Clients ask for the versions before they authenticate.
+      if (!(isRead && path.equals("/"))) {
+        guard.requireToken(exchange);
+      }
+      return new Upload(exchange, origin);
+    } catch (ApiException refusal) {
+      send(exchange, ApiResponse.of(refusal));
+      return HttpExchange.Listener.NONE;
+    }
+  }
+
+  private static String method(HttpExchange exchange) {
+    return exchange.method().equals("HEAD") ? "GET" : exchange.method();
+  }
+
+  /** Collects a request's body, and then passes the request on. */
+  private final class Upload implements HttpExchange.Listener {
+    private final HttpExchange exchange;
+    private final String origin;
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private long heldBytes;
+
+    Upload(HttpExchange exchange, String origin) {
+      this.exchange = exchange;
+      this.origin = origin;
+    }
+
+    @Override
+    public void onData(ByteBuf data) {
+      heldBytes += data.readableBytes();
+      boolean hasRoom = exchange.hold(data.readableBytes());
+      if (hasRoom && heldBytes <= (method(exchange).equals("GET") ? 0 : BODY_BYTES_MAX)) {
+        body.writeBytes(ByteBufUtil.getBytes(data));
+      } else {
+        String message = "a body may have at most " + BODY_BYTES_MAX + " bytes, and none with GET";
+        send(exchange, ApiResponse.of(new ApiException(413, "HTTPRequestEntityTooLarge", message)));
+      }
+    }
+
+    @Override
+    public void onEndOfRequest() {
+      try {
+        String ifMatch = exchange.header(HttpHeaderNames.IF_MATCH);
+        var _ =
+            api.apply(new ApiRequest(method(exchange), exchange.uri(), text(), ifMatch, origin))
+                .whenCompleteAsync(this::answer, exchange.channel().eventLoop());
+      } catch (ApiException refusal) {
+        send(exchange, ApiResponse.of(refusal));
+      }
+    }
+
+    private String text() {
+      if (body.size() > 0) {
+        guard.requireJson(exchange);
+      }
+      try {
+        return UTF_8.newDecoder().decode(ByteBuffer.wrap(body.toByteArray())).toString();
+      } catch (CharacterCodingException _) {
+        throw new ApiException(400, "MalformedRequestBody", "the body is not UTF-8");
+      }
+    }
+
+    private void answer(@Nullable ApiResponse response, @Nullable Throwable failure) {
+      ApiException stopped = new ApiException(503, "ServiceUnavailable", "no answer: " + failure);
+      send(exchange, response != null ? response : ApiResponse.of(stopped));
+    }
+
+    @Override
+    public void onClose() {
+      exchange.hold(-heldBytes);
+    }
+  }
+
+  private static void send(HttpExchange exchange, ApiResponse response) {
+    List<String> more =
+        switch (response.status()) {
+          case 401 -> List.of("www-authenticate", "Bearer");
+          case 405 -> List.of("allow", String.join(", ", response.allowed()));
+          default -> List.of();
+        };
+    send(exchange, response.status(), "application/json", response.body().getBytes(UTF_8), more);
+  }
+
+  private static void send(
+      HttpExchange exchange, int status, String type, byte[] body, List<String> more) {
+    List<String> headers = new ArrayList<>(ALWAYS);
+    headers.addAll(more);
+    if (body.length > 0) {
+      headers.addAll(List.of("content-type", type, "content-length", "" + body.length));
+    }
+    AsciiString[] pairs = headers.stream().map(AsciiString::of).toArray(AsciiString[]::new);
+    if (body.length == 0) {
+      exchange.respondEmpty(status, pairs);
+      return;
+    }
+    exchange.begin(status, pairs);
+    if (!exchange.method().equals("HEAD")) {
+      exchange.write(Unpooled.wrappedBuffer(body));
+    }
+    exchange.end();
+  }
+
+  private static String contentType(String name) {
+    return switch (name.substring(name.lastIndexOf('.') + 1)) {
+      case "html" -> "text/html; charset=utf-8";
+      case "css" -> "text/css; charset=utf-8";
+      case "js" -> "text/javascript; charset=utf-8";
+      case "svg" -> "image/svg+xml";
+      default -> "application/octet-stream";
+    };
+  }
+}

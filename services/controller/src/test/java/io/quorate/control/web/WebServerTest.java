@@ -1,0 +1,235 @@
+package io.quorate.control.web;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.control.api.ApiRequest;
+import io.quorate.control.api.ApiResponse;
+import io.quorate.fixture.DummyOvs;
+import io.quorate.net.http.ServerTls;
+import io.quorate.net.tls.PemFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class WebServerTest {
+
+  private static final InetSocketAddress LOOPBACK =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+  private static final String POST = "POST /v2.0/networks HTTP/1.1;Host: localhost:9696;";
+  private static final String JSON = "Content-Type: application/json";
+
+  private final List<ApiRequest> passed = new CopyOnWriteArrayList<>();
+  private final List<WebServer> servers = new ArrayList<>();
+
+  private WebServer open(InetSocketAddress address, @Nullable ServerTls tls, String... tokens) {
+    servers.add(
+        new WebServer(
+            address,
+            tls,
+            List.of(tokens),
+            request -> {
+              passed.add(request);
+              return CompletableFuture.completedFuture(new ApiResponse(200, "{}", List.of()));
+            },
+            Map.of("/index.html", "<p>page".getBytes(UTF_8), "/app.js", "app()".getBytes(UTF_8))));
+    return servers.getLast();
+  }
+
+  @AfterEach
+  void close() {
+    servers.forEach(WebServer::close);
+  }
+
+  /** Lines of the head are separated by semicolons. */
+  private static String send(WebServer server, String head, String body) throws IOException {
+    try (Socket socket = new Socket(server.address().getAddress(), server.address().getPort())) {
+      socket.setSoTimeout(60_000);
+      String all = head + ";Connection: close;Content-Length: " + body.length() + ";;";
+      socket.getOutputStream().write((all.replace(";", "\r\n") + body).getBytes(ISO_8859_1));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
+  private void assertStatus(WebServer server, int status, String head, String body)
+      throws IOException {
+    passed.clear();
+    assertThat(send(server, head, body))
+        .as(head)
+        .startsWith("HTTP/1.1 " + status)
+        .doesNotContainIgnoringCase("access-control");
+    assertThat(passed).as(head).hasSize(status == 200 ? 1 : 0);
+  }
+
+  @Test
+  void aPageOfAnotherOriginCanChangeAndReadNothing() throws IOException {
+    WebServer server = open(LOOPBACK, null);
+
+    assertStatus(
+        server,
+        200,
+        POST + JSON + ";Origin: http://localhost:9696;Sec-Fetch-Site: same-origin",
+        "{}");
+    for (String origin :
+        List.of(
+            "http://other.example", "http://localhost:8080", "https://localhost:9696", "null")) {
+      assertStatus(server, 403, POST + JSON + ";Origin: " + origin, "{}");
+    }
+    assertStatus(
+        server,
+        403,
+        "OPTIONS /v2.0/networks HTTP/1.1;Host: localhost;Origin: http://other.example",
+        "");
+    assertStatus(
+        server, 403, "GET /v2.0/networks HTTP/1.1;Host: localhost;Sec-Fetch-Site: cross-site", "");
+    assertStatus(
+        server, 403, "GET /v2.0/networks HTTP/1.1;Host: localhost;Sec-Fetch-Site: same-site", "");
+    assertStatus(server, 415, POST + "Content-Type: text/plain", "{}");
+    assertStatus(server, 415, POST + "Accept: */*", "{}");
+  }
+
+  @Test
+  void withoutTokensOnlyLoopbackNamesAreServed() throws IOException {
+    WebServer server = open(LOOPBACK, null);
+
+    for (String host : List.of("LocalHost", "127.0.0.1:1", "[::1]:9696")) {
+      assertStatus(server, 200, "GET /v2.0/ports HTTP/1.1;Host: " + host, "");
+    }
+    for (String host :
+        List.of("other.example", "127.0.0.1.other.example", "localhost.other.example", "0.0.0.0")) {
+      assertStatus(
+          server, 403, "GET /v2.0/ports HTTP/1.1;Host: " + host + ";Origin: http://" + host, "");
+    }
+    assertStatus(server, 400, "GET /v2.0/ports HTTP/1.1;Host: localhost@other.example", "");
+    assertStatus(server, 400, "GET /v2.0/ports HTTP/1.0", "");
+  }
+
+  @Test
+  void onlyFilesAndVersionsNeedNoToken() throws IOException {
+    WebServer server = open(LOOPBACK, null, "first", "second");
+    String get = "GET /v2.0/ports HTTP/1.1;Host: controller.example;";
+
+    assertStatus(server, 200, get + "X-Auth-Token: first", "");
+    assertStatus(server, 200, get + "Authorization: bearer second", "");
+    for (String wrong :
+        List.of(
+            "Accept: */*", "X-Auth-Token:", "X-Auth-Token: firs", "Authorization: Basic first")) {
+      assertStatus(server, 401, get + wrong, "");
+    }
+    assertStatus(server, 200, "GET / HTTP/1.1;Host: a;Accept: */*", "");
+    assertThat(send(server, "GET / HTTP/1.1;Host: a;Accept: text/html,*/*", ""))
+        .contains("text/html", "frame-ancestors 'none'")
+        .endsWith("<p>page");
+    assertThat(send(server, "GET /app.js?v=1 HTTP/1.1;Host: a", ""))
+        .contains("text/javascript")
+        .endsWith("app()");
+    assertThat(send(server, "HEAD /app.js HTTP/1.1;Host: a", ""))
+        .contains("content-length: 5")
+        .endsWith("\r\n\r\n");
+  }
+
+  @Test
+  void aBodyIsLimitedAndIsUtf8() throws IOException {
+    WebServer server = open(LOOPBACK, null);
+    String most = " ".repeat(WebServer.BODY_BYTES_MAX);
+
+    assertStatus(server, 413, POST + JSON, most + " ");
+    assertStatus(server, 413, "GET / HTTP/1.1;Host: localhost", " ");
+    assertStatus(server, 400, POST + JSON, "\u00ff");
+    assertStatus(server, 200, POST + JSON + ";If-Match: revision_number=3", most);
+    assertThat(passed)
+        .containsExactly(
+            new ApiRequest(
+                "POST", "/v2.0/networks", most, "revision_number=3", "http://localhost:9696"));
+  }
+
+  @Test
+  void otherAddressesNeedTlsAndTokens(@TempDir Path folder) throws Exception {
+    SSLContext trusting = certify(folder);
+    ServerTls tls =
+        new ServerTls(folder.resolve("certificate.pem"), folder.resolve("key.pem"), null);
+
+    assertThatThrownBy(() -> open(new InetSocketAddress(0), null, "a"))
+        .hasMessageContaining("needs TLS and tokens");
+    assertThatThrownBy(() -> open(new InetSocketAddress(0), tls))
+        .hasMessageContaining("needs TLS and tokens");
+    assertThatThrownBy(() -> open(LOOPBACK, tls, "")).hasMessageContaining("a token must be");
+
+    String origin = "https://127.0.0.1:" + open(LOOPBACK, tls, "secret").address().getPort();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(origin + "/v2.0/ports"))
+            .header("X-Auth-Token", "secret")
+            .build();
+    try (HttpClient client = HttpClient.newBuilder().sslContext(trusting).build()) {
+      assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).version())
+          .isEqualTo(HttpClient.Version.HTTP_2);
+    }
+    assertThat(passed).extracting(ApiRequest::origin).containsExactly(origin);
+  }
+
+  @Test
+  void aRenewedCertificateIsUsedWithoutARestart(@TempDir Path folder) throws Exception {
+    certify(folder);
+    ServerTls tls =
+        new ServerTls(folder.resolve("certificate.pem"), folder.resolve("key.pem"), null);
+    int port = open(LOOPBACK, tls).address().getPort();
+
+    SSLContext renewed = certify(folder);
+
+    DummyOvs.await("the old certificate stays", () -> shakesHands(renewed, port));
+  }
+
+  private static boolean shakesHands(SSLContext client, int port) {
+    try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", port)) {
+      socket.startHandshake();
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /**
+   * Writes a key and a certificate for 127.0.0.1, and returns a client's context that trusts it.
+   */
+  private static SSLContext certify(Path folder) throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "openssl is not installed");
+    String command =
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem"
+            + " -out certificate.pem -subj /O=test -addext subjectAltName=IP:127.0.0.1";
+    assertThat(
+            new ProcessBuilder(command.split(" ", -1)).directory(folder.toFile()).start().waitFor())
+        .isZero();
+    KeyStore trusted = KeyStore.getInstance("PKCS12");
+    trusted.load(null, null);
+    trusted.setCertificateEntry(
+        "server", PemFiles.certificates(folder.resolve("certificate.pem")).getFirst());
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(trusted);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context;
+  }
+}

@@ -1,0 +1,279 @@
+package io.quorate.store;
+
+import io.quorate.net.http.HttpServer;
+import io.quorate.net.http.ServerTls;
+import io.quorate.node.NodeConfig;
+import io.quorate.store.service.StoreLimits;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigException;
+import io.quorate.trunk.config.ConfigValue;
+import io.quorate.trunk.config.TrunkConfig;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of one member of a store; immutable. {@code docs/store.md} describes the file. */
+public final class StoreConfig {
+
+  /** The keys that a store's file may have beside those of a node. */
+  public static final List<String> KEYS =
+      List.of(
+          "clients",
+          "advertise",
+          "name",
+          "client-tls",
+          "insecure-clients",
+          "memory",
+          "txn-operations",
+          "connections",
+          "streams",
+          "watches",
+          "progress-interval");
+
+  /** Where etcd's clients look by default. */
+  public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 2379);
+
+  private static final Address ANY_LOCAL_PORT = new Address("127.0.0.1", 0);
+
+  /** Changed only before a configuration is made from it. */
+  private static final class Settings implements Cloneable {
+    Address listen = ANY_LOCAL_PORT;
+    @Nullable Address advertised;
+    @Nullable String name;
+    Supplier<@Nullable ServerTls> tls = () -> null;
+    boolean insecure;
+    boolean servesClients = true;
+    long memoryBytes = Math.min(2L << 30, Runtime.getRuntime().maxMemory() / 2);
+    int txnOperations = 128;
+    int connections = 10_000;
+    int streams = 10_000;
+    int watches = 100_000;
+    Duration progressInterval = Duration.ofMinutes(10);
+
+    Settings copy() {
+      try {
+        return (Settings) clone();
+      } catch (CloneNotSupportedException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+
+  /** Null for a temporary store, whose directory is made when it is opened. */
+  private final @Nullable NodeConfig node;
+
+  private final Settings settings;
+
+  private StoreConfig(@Nullable NodeConfig node, Settings settings) {
+    this.node = node;
+    this.settings = settings;
+  }
+
+  /** One member on a free port of the loopback interface, whose data is deleted when it closes. */
+  public static StoreConfig temporary() {
+    return new StoreConfig(null, new Settings());
+  }
+
+  /** One member with its data in a directory, on a free port of the loopback interface. */
+  public static StoreConfig of(Path data) {
+    return of(alone(data));
+  }
+
+  /** One member of the store that a node's peers form, on a free port of the loopback interface. */
+  public static StoreConfig of(NodeConfig node) {
+    return new StoreConfig(Objects.requireNonNull(node), new Settings());
+  }
+
+  /**
+   * Reads a node's YAML file with the store's {@linkplain #KEYS keys}. Without {@code clients}, the
+   * member listens on {@link #USUAL_ADDRESS}.
+   *
+   * @throws ConfigException with the file, line and column of the first mistake
+   */
+  public static StoreConfig read(Path file) {
+    ConfigValue root =
+        ConfigValue.read(file)
+            .allowKeys(Stream.concat(NodeConfig.KEYS.stream(), KEYS.stream()).toList());
+    StoreConfig config = of(NodeConfig.from(root)).withListen(USUAL_ADDRESS);
+    for (Map.Entry<String, ConfigValue> entry : root.map().entrySet()) {
+      StoreConfig before = config;
+      config = entry.getValue().check(() -> before.withSetting(entry.getKey(), entry.getValue()));
+    }
+    return config;
+  }
+
+  private StoreConfig withSetting(String key, ConfigValue value) {
+    return switch (key) {
+      case "clients" -> withListen(value.address());
+      case "advertise" -> withAdvertised(value.address());
+      case "name" -> withName(value.text());
+      case "client-tls" -> withTls(value.allowKeys(List.of("certificate", "key", "trust")));
+      case "insecure-clients" -> withInsecure(value.bool());
+      case "memory" -> withMemoryBytes(value.bytes(1, Long.MAX_VALUE));
+      case "txn-operations" -> withTxnOperations(value.integer(1, Integer.MAX_VALUE));
+      case "connections" -> withConnections(value.integer(1, Integer.MAX_VALUE));
+      case "streams" -> withStreams(value.integer(1, Integer.MAX_VALUE));
+      case "watches" -> withWatches(value.integer(1, Integer.MAX_VALUE));
+      case "progress-interval" -> withProgressInterval(value.duration());
+      default -> this;
+    };
+  }
+
+  private StoreConfig withTls(ConfigValue files) {
+    Path trust = files.find("trust").map(ConfigValue::path).orElse(null);
+    return withTls(files.get("certificate").path(), files.get("key").path(), trust);
+  }
+
+  static NodeConfig alone(Path data) {
+    return NodeConfig.of(TrunkConfig.of(1, ANY_LOCAL_PORT), data);
+  }
+
+  /** Where clients connect; port 0 means any free one. */
+  public StoreConfig withListen(Address address) {
+    return with(next -> next.listen = Objects.requireNonNull(address));
+  }
+
+  /** The address that the list of members gives clients, if it is not the one listened on. */
+  public StoreConfig withAdvertised(Address address) {
+    return with(next -> next.advertised = Objects.requireNonNull(address));
+  }
+
+  /** The member's name in the list of members; by default {@code member-ID}. */
+  public StoreConfig withName(String name) {
+    if (!name.matches("[\\p{L}\\p{M}\\w.-]{1,100}")) {
+      throw new IllegalArgumentException(
+          "a member's name must be 1 to 100 letters, digits, dots, hyphens and underscores");
+    }
+    return with(next -> next.name = name);
+  }
+
+  /**
+   * Serves clients over TLS, with PEM files that are loaded again when they change.
+   *
+   * @param trust the authorities of clients' certificates; null if clients need none
+   */
+  public StoreConfig withTls(Path certificate, Path key, @Nullable Path trust) {
+    return with(next -> next.tls = () -> new ServerTls(certificate, key, trust));
+  }
+
+  /** Whether it may listen beyond the loopback interface without TLS; false by default. */
+  public StoreConfig withInsecure(boolean insecure) {
+    return with(next -> next.insecure = insecure);
+  }
+
+  /**
+   * The memory for keys, their history and leases; by default 2 GiB, or half of the heap if that is
+   * less. At the limit, puts fail until keys are deleted and the history is compacted.
+   */
+  public StoreConfig withMemoryBytes(long bytes) {
+    return with(next -> next.memoryBytes = positive("memory", bytes));
+  }
+
+  /** The most compares, and operations in each branch, of a transaction; 128 by default. */
+  public StoreConfig withTxnOperations(int operations) {
+    return with(next -> next.txnOperations = (int) positive("txn-operations", operations));
+  }
+
+  /** The most client connections; 10,000 by default. */
+  public StoreConfig withConnections(int connections) {
+    return with(next -> next.connections = (int) positive("connections", connections));
+  }
+
+  /** The most open calls on one connection; 10,000 by default. */
+  public StoreConfig withStreams(int streams) {
+    return with(next -> next.streams = (int) positive("streams", streams));
+  }
+
+  /** The most watches on one connection; 100,000 by default. */
+  public StoreConfig withWatches(int watches) {
+    return with(next -> next.watches = (int) positive("watches", watches));
+  }
+
+  /** How often a quiet watch that asks for it is told the revision; 10 minutes by default. */
+  public StoreConfig withProgressInterval(Duration interval) {
+    positive("progress-interval in milliseconds", interval.toMillis());
+    return with(next -> next.progressInterval = interval);
+  }
+
+  /** For a member that only its own program calls: it accepts no connection from a client. */
+  public StoreConfig withoutClients() {
+    return with(next -> next.servesClients = false);
+  }
+
+  boolean servesClients() {
+    return settings.servesClients;
+  }
+
+  private static long positive(String name, long value) {
+    if (value < 1) {
+      throw new IllegalArgumentException(name + " must be at least 1, not " + value);
+    }
+    return value;
+  }
+
+  private StoreConfig with(Consumer<Settings> change) {
+    Settings next = settings.copy();
+    change.accept(next);
+    return new StoreConfig(node, next);
+  }
+
+  /** The member's node; empty for a {@linkplain #temporary temporary} store. */
+  public Optional<NodeConfig> node() {
+    return Optional.ofNullable(node);
+  }
+
+  /** Loads the files. */
+  @Nullable ServerTls tls() {
+    return settings.tls.get();
+  }
+
+  InetSocketAddress resolveListen(boolean hasTls) {
+    InetSocketAddress resolved = settings.listen.resolve();
+    if (!hasTls && !settings.insecure && !resolved.getAddress().isLoopbackAddress()) {
+      throw new IllegalArgumentException(
+          "refusing to serve clients on "
+              + settings.listen
+              + " without TLS, because anyone who reaches it could read and change all keys; set up client-tls, or allow insecure clients on a network that you trust");
+    }
+    return resolved;
+  }
+
+  /** For a member that listens on all interfaces, the host is that of its node's address. */
+  Address advertised(InetSocketAddress bound, String nodeHost) {
+    if (settings.advertised != null) {
+      return settings.advertised;
+    }
+    boolean isAny = bound.getAddress().isAnyLocalAddress();
+    return new Address(isAny ? nodeHost : settings.listen.host(), bound.getPort());
+  }
+
+  String name(int id) {
+    return Objects.requireNonNullElse(settings.name, "member-" + id);
+  }
+
+  Duration progressInterval() {
+    return settings.progressInterval;
+  }
+
+  StoreLimits limits() {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    if (settings.memoryBytes > heapBytes / 3 * 2) {
+      throw new IllegalArgumentException(
+          "a store of %d MiB does not fit into two thirds of Java's heap of %d MiB; lower its memory, or raise -Xmx"
+              .formatted(settings.memoryBytes >> 20, heapBytes >> 20));
+    }
+    return new StoreLimits(settings.memoryBytes, settings.txnOperations, settings.watches);
+  }
+
+  HttpServer.Capacity capacity() {
+    return new HttpServer.Capacity(settings.connections, settings.streams);
+  }
+}

@@ -1,0 +1,173 @@
+package io.quorate.store.rpc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
+import com.google.protobuf.util.JsonFormat;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.util.AsciiString;
+import io.quorate.net.http.HttpExchange;
+import io.quorate.store.status.Code;
+import io.quorate.store.status.StatusException;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * JSON as etcd's gateway speaks it. A stream of requests is a sequence of objects; each reply of a
+ * stream is one line, and is wrapped as its {@code result}.
+ */
+final class JsonFraming implements Framing {
+
+  /** Room for the longest request in base64, and for generous white space. */
+  private static final int TEXT_BYTES_MAX = 4 * REQUEST_BYTES_MAX;
+
+  /** Some clients parse each chunk of a stream as one message, so these are split late. */
+  private static final int STREAM_PIECE_BYTES = 4 << 20;
+
+  private static final int CAUSE_CHARACTERS_MAX = 200;
+  private static final AsciiString METADATA_PREFIX = AsciiString.cached("grpc-metadata-");
+  private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
+  private static final JsonFormat.Printer PRINTER =
+      JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
+
+  private final HttpExchange exchange;
+  private final boolean isStream;
+  private final JsonObjects objects = new JsonObjects();
+  private boolean hasRead;
+  private boolean hasBegun;
+
+  /** What is left of the reply that is being written. */
+  private @Nullable Iterator<? extends Message> rest;
+
+  JsonFraming(HttpExchange exchange, boolean isStream) {
+    this.exchange = exchange;
+    this.isStream = isStream;
+  }
+
+  @Override
+  public @Nullable String metadata(AsciiString name) {
+    String value = exchange.header(METADATA_PREFIX.concat(name));
+    return value == null && name.equals(HttpHeaderNames.AUTHORIZATION)
+        ? exchange.header(name)
+        : value;
+  }
+
+  /** An empty body stands for one request without fields. */
+  @Override
+  public @Nullable Message read(ByteBuf body, boolean isEnd, Message prototype) {
+    int length = objects.nextLength(body);
+    if (Math.max(length, objects.scanned()) > TEXT_BYTES_MAX) {
+      throw Framing.tooLarge(body.readableBytes());
+    }
+    if (length == 0 && isEnd && objects.isInside()) {
+      throw Code.INVALID_ARGUMENT.with("the request's JSON ends too early");
+    }
+    if (length == 0 && (hasRead || !isEnd)) {
+      return null;
+    }
+    hasRead = true;
+    return length == 0 ? prototype : parse(body.readString(length, UTF_8), prototype);
+  }
+
+  private static Message parse(String json, Message prototype) {
+    Message.Builder builder = prototype.newBuilderForType();
+    try {
+      PARSER.merge(json, builder);
+    } catch (InvalidProtocolBufferException e) {
+      String cause = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+      throw Code.INVALID_ARGUMENT.with(
+          cause.substring(0, Math.min(cause.length(), CAUSE_CHARACTERS_MAX)));
+    }
+    Message request = builder.build();
+    if (request.getSerializedSize() > REQUEST_BYTES_MAX) {
+      throw Framing.tooLarge(request.getSerializedSize());
+    }
+    return request;
+  }
+
+  @Override
+  public boolean writePiece(Reply reply) {
+    boolean isFirst = rest == null;
+    Iterator<? extends Message> items = rest != null ? rest : reply.items().iterator();
+    boolean hasItems = items.hasNext();
+    StringBuilder text = isFirst ? opening(reply, hasItems) : new StringBuilder();
+    while (items.hasNext() && text.length() < (isStream ? STREAM_PIECE_BYTES : PIECE_BYTES)) {
+      text.append(print(items.next())).append(items.hasNext() ? "," : "]");
+    }
+    rest = items.hasNext() ? items : null;
+    if (rest == null) {
+      text.append(isStream ? "}}\n" : "}");
+    }
+    if (isFirst && rest == null && !isStream) {
+      respond(200, text.toString());
+    } else {
+      write(text.toString());
+    }
+    return rest == null;
+  }
+
+  /** The reply up to its first item, or else up to its closing brace. */
+  private StringBuilder opening(Reply reply, boolean hasItems) {
+    String head = print(reply.head());
+    StringBuilder text = new StringBuilder(isStream ? "{\"result\":" : "");
+    text.append(head, 0, head.length() - 1);
+    if (hasItems) {
+      String name = reply.head().getDescriptorForType().findFieldByNumber(reply.field()).getName();
+      text.append(head.length() > 2 ? ",\"" : "\"").append(name).append("\":[");
+    }
+    return text;
+  }
+
+  /** Clients of etcd's different versions look for the code and the text under different names. */
+  @Override
+  public void end(@Nullable StatusException failure) {
+    if (failure == null) {
+      begin();
+      exchange.end();
+      return;
+    }
+    String text = print(StringValue.of(failure.getMessage()));
+    int code = failure.code().number();
+    int status = failure.code().httpStatus();
+    String inStream =
+        "{\"error\":{\"code\":%d,\"grpc_code\":%d,\"http_code\":%d,\"message\":%s}}\n"
+            .formatted(code, code, status, text);
+    if (hasBegun) {
+      write(inStream);
+      exchange.end();
+    } else if (isStream) {
+      respond(status, inStream);
+    } else {
+      respond(status, "{\"error\":%s,\"code\":%d,\"message\":%s}".formatted(text, code, text));
+    }
+  }
+
+  private void respond(int status, String json) {
+    exchange.respond(status, HttpHeaderValues.APPLICATION_JSON, json.getBytes(UTF_8));
+  }
+
+  private void write(String json) {
+    begin();
+    exchange.write(Unpooled.wrappedBuffer(json.getBytes(UTF_8)));
+  }
+
+  private void begin() {
+    if (!hasBegun) {
+      hasBegun = true;
+      exchange.begin(200, HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON);
+    }
+  }
+
+  private static String print(Message message) {
+    try {
+      return PRINTER.print(message);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("only messages with fields of type Any can fail to print", e);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.quorate.store.rpc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Message;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.quorate.net.http.HttpExchange;
+import io.quorate.net.http.HttpServer;
+import io.quorate.store.status.Code;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Finds what serves a request: a method, by its gRPC or its JSON path, or a page. */
+public final class RpcRoutes implements HttpServer.Handler {
+
+  /** A method with what serves it. */
+  record Method<Q extends Message>(
+      MethodDescriptor descriptor, Q prototype, Function<RpcCall, RpcCall.Listener<Q>> service) {
+
+    @SuppressWarnings("unchecked") // Requests are parsed by the prototype.
+    RpcCall.Listener<Message> open(RpcCall call) {
+      return (RpcCall.Listener<Message>) service.apply(call);
+    }
+  }
+
+  private static final Pattern OLD_PREFIX = Pattern.compile("^/v3(?:beta|alpha)/");
+
+  private final Map<String, Method<?>> byGrpcPath = new HashMap<>();
+  private final Map<String, Method<?>> byJsonPath = new HashMap<>();
+  private final Map<String, Consumer<HttpExchange>> pages = new HashMap<>();
+  private final Consumer<RpcCall> admission;
+
+  /**
+   * Starts without routes; all must be added before the first request.
+   *
+   * @param admission sees each call first, and may throw the status that refuses it
+   */
+  public RpcRoutes(Consumer<RpcCall> admission) {
+    this.admission = admission;
+  }
+
+  /**
+   * Serves a method.
+   *
+   * @param paths for JSON, relative to {@code /v3/}
+   */
+  public <Q extends Message> void add(
+      MethodDescriptor descriptor,
+      Q request,
+      Function<RpcCall, RpcCall.Listener<Q>> service,
+      String... paths) {
+    assert descriptor.getInputType().equals(request.getDescriptorForType());
+    Method<Q> method = new Method<>(descriptor, request, service);
+    byGrpcPath.put(
+        "/" + descriptor.getService().getFullName() + "/" + descriptor.getName(), method);
+    for (String path : paths) {
+      byJsonPath.put("/v3/" + path, method);
+    }
+  }
+
+  /** Serves GET and HEAD at a path. */
+  public void page(String path, Consumer<HttpExchange> page) {
+    pages.put(path, page);
+  }
+
+  @Override
+  public HttpExchange.Listener open(HttpExchange exchange) {
+    String type = exchange.header(HttpHeaderNames.CONTENT_TYPE);
+    if (exchange.isHttp2()
+        && type != null
+        && type.startsWith(GrpcFraming.CONTENT_TYPE.toString())) {
+      return openGrpc(exchange);
+    }
+    String path = exchange.uri().split("\\?", 2)[0];
+    Method<?> method = byJsonPath.get(OLD_PREFIX.matcher(path).replaceFirst("/v3/"));
+    Consumer<HttpExchange> page = pages.get(path);
+    if (method != null && exchange.method().equals("POST")) {
+      return openJson(exchange, method);
+    }
+    if (page != null && (exchange.method().equals("GET") || exchange.method().equals("HEAD"))) {
+      page.accept(exchange);
+    } else if (method != null || page != null) {
+      String allowed = method != null ? "POST" : "GET";
+      exchange.respond(405, HttpHeaderValues.TEXT_PLAIN, ("use " + allowed + "\n").getBytes(UTF_8));
+    } else {
+      new JsonFraming(exchange, false).end(Code.NOT_FOUND.with("Not Found"));
+    }
+    return HttpExchange.Listener.NONE;
+  }
+
+  private HttpExchange.Listener openGrpc(HttpExchange exchange) {
+    Framing framing = new GrpcFraming(exchange);
+    Method<?> method = byGrpcPath.get(exchange.uri());
+    if (method == null) {
+      framing.end(Code.UNIMPLEMENTED.with("unknown method " + exchange.uri()));
+      return HttpExchange.Listener.NONE;
+    }
+    return new RpcCall(exchange, framing, method).start(admission);
+  }
+
+  /** Browsers name an origin, and any page that one shows could otherwise reach a local store. */
+  private HttpExchange.Listener openJson(HttpExchange exchange, Method<?> method) {
+    Framing framing = new JsonFraming(exchange, method.descriptor().isServerStreaming());
+    if (exchange.header(HttpHeaderNames.ORIGIN) != null) {
+      framing.end(Code.PERMISSION_DENIED.with("requests from web pages are not accepted"));
+      return HttpExchange.Listener.NONE;
+    }
+    return new RpcCall(exchange, framing, method).start(admission);
+  }
+}
