@@ -40,6 +40,9 @@ public final class Election {
   /** True if a lease kept this node from starting a pre-vote at its last election timeout. */
   private boolean wasBound;
 
+  /** Ticks for which this node has followed a leader without a heartbeat. */
+  private int ticksWithoutHeartbeat;
+
   /** This node's pre-vote; null while there is none. */
   private @Nullable PreVote preVote;
 
@@ -74,6 +77,7 @@ public final class Election {
     member.window().raise(trust.watermark());
     acceptor.promiseAndStore(ballot, out);
     leadership.follow(ballot, out);
+    ticksWithoutHeartbeat = 0;
     // A heartbeat from below the forgotten votes may come from a leader that was deposed long ago.
     long round = acceptor.hasForgotten(trust.chosenBelow()) ? 0 : trust.round();
     boolean granted = round == 0 || leadership.leaseGrant().give(ballot);
@@ -99,6 +103,7 @@ public final class Election {
     if (leadership.trusted() != 0) {
       preVote = null; // There is a leader, so the pre-vote ends.
     }
+    remindLeader(out);
     if (detector.tick()) {
       onTimeout(mayElect, out);
     } else if (candidate != null && --repeatIn <= 0) {
@@ -109,9 +114,27 @@ public final class Election {
     }
   }
 
+  /**
+   * Proposals show that a leader is alive, but not that its timers run. Say its clock has nearly
+   * stopped, and a LEARN is lost: this node then waits at that slot for a heartbeat that tells it
+   * what is chosen. So it asks for one, by a pre-vote that goes to the leader alone.
+   */
+  private void remindLeader(EffectSink out) {
+    ticksWithoutHeartbeat = leadership.trusted() == 0 ? 0 : ticksWithoutHeartbeat + 1;
+    if (ticksWithoutHeartbeat > config.timing().electionTicksMax()) {
+      ticksWithoutHeartbeat = 0;
+      if (detector.hasJustHeard() && hasNextBallot()) {
+        Canvass request = new Canvass(nextBallot(), member.rulesHash());
+        out.add(new Effect.Send(leadership.trusted(), request));
+      }
+    }
+  }
+
   /** The number of coming ticks that have no effect, unless a message arrives. */
   public int quietTicks() {
-    return leadership.candidate() == null && preVote == null ? detector.quietTicks() : 0;
+    int toReminder = config.timing().electionTicksMax() - ticksWithoutHeartbeat;
+    boolean isQuiet = leadership.candidate() == null && preVote == null;
+    return isQuiet ? Math.min(toReminder, detector.quietTicks()) : 0;
   }
 
   // ---------------------------------------------------------------- the pre-vote
@@ -179,7 +202,7 @@ public final class Election {
       leadership.onJoin(sender, out);
     } else if (acceptor.promised().compareTo(request.ballot()) >= 0) {
       acceptor.refuse(sender, out);
-    } else if (!leadership.hasJustFailed(sender) && mayBeFollowed(sender)) {
+    } else if (leadership.admitPreVote(sender) && mayBeFollowed(sender)) {
       out.add(new Effect.Send(sender, new Support(request.ballot())));
     }
   }

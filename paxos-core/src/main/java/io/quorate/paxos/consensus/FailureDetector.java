@@ -84,6 +84,11 @@ public final class FailureDetector {
     return silentTicks < Math.max(timing.electionTicksMin(), usualTicks());
   }
 
+  /** True if a leader was heard within the shortest election timeout. */
+  boolean hasJustHeard() {
+    return silentTicks < timing.electionTicksMin();
+  }
+
   /** Starts a new wait, of a newly drawn length. */
   void rearm() {
     silentTicks = 0;

@@ -2,6 +2,7 @@ package io.quorate.paxos.consensus;
 
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Timing;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -15,6 +16,10 @@ public final class Leader {
   private final PendingRequests pendingRequests = new PendingRequests();
   private final Followers followers;
   private final Rounds rounds;
+
+  /** The members whose pre-votes have come in this interval of retransmission. */
+  private final BitSet askers = new BitSet();
+
   private long nextSlot;
   private long repeatBelow;
   private long repeatEnd;
@@ -180,6 +185,14 @@ public final class Leader {
   void startRepeatInterval() {
     repeatEnd = repeatBelow;
     repeatBelow = nextSlot;
+    askers.clear();
+  }
+
+  /** Notes a member's pre-vote; true if it is not its first in this interval. */
+  boolean asksAgain(int member) {
+    boolean hasAsked = askers.get(member);
+    askers.set(member);
+    return hasAsked;
   }
 
   /** One more than the last slot that may be repeated in this interval. */

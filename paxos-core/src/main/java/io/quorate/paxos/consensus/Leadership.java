@@ -111,13 +111,13 @@ public final class Leadership {
     return true;
   }
 
-  /** Notes a node's pre-vote. True if the node is among the {@link FailedLeaders}. */
-  boolean hasJustFailed(int node) {
+  /** Notes a node's pre-vote. True unless the node is among the {@link FailedLeaders}. */
+  boolean admitPreVote(int node) {
     int index = members.indexOf(node);
     if (trusted == node) {
       failedLeaders.add(index);
     }
-    return failedLeaders.contains(index);
+    return !failedLeaders.contains(index);
   }
 
   public void tick() {

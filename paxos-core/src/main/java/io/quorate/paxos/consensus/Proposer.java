@@ -126,6 +126,18 @@ public final class Proposer {
     }
   }
 
+  /**
+   * Takes the pre-vote of the member with this index. Its second before this leader's timer has
+   * fired shows that the leader's clock is the slower one, so all open slots are repeated now.
+   */
+  public void onPreVote(Leader leader, int member, EffectSink out) {
+    if (leader.asksAgain(member)) {
+      leader.startRepeatInterval();
+      leader.startRepeatInterval(); // Else the latest slots would wait for a third pre-vote.
+      repeatAccepts(leader, out);
+    }
+  }
+
   /** Proposes again what was proposed at least one interval ago and is not chosen yet: a batch. */
   private void repeatAccepts(Leader leader, EffectSink out) {
     int left = REPEAT_SLOTS;

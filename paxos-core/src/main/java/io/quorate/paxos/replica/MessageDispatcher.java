@@ -3,6 +3,7 @@ package io.quorate.paxos.replica;
 import io.quorate.paxos.catchup.CatchUp;
 import io.quorate.paxos.consensus.Candidate;
 import io.quorate.paxos.consensus.Election;
+import io.quorate.paxos.consensus.Leader;
 import io.quorate.paxos.consensus.Leadership;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
@@ -73,7 +74,12 @@ final class MessageDispatcher {
       }
       case Piece piece -> catchUp.onPiece(sender, piece, out);
       case Fetch fetch -> catchUp.server().onFetch(sender, fetch, out);
-      case Canvass request -> election.onPreVote(sender, request, out);
+      case Canvass request -> {
+        election.onPreVote(sender, request, out);
+        if (leadership.leader() instanceof Leader leader) {
+          parts.proposer.onPreVote(leader, index, out);
+        }
+      }
       case Support support -> election.onSupport(index, support, out);
       case Message.HandOver turn -> election.onHandOver(sender, turn, out);
       case Message.Recover recover ->
