@@ -128,7 +128,9 @@ final class DeterminismBansTest {
   void aNodeReachesClocksThreadsAndRandomnessOnlyThroughItsEnvironment() {
     noClasses()
         .that()
-        .resideInAPackage("io.quorate.node")
+        .resideInAPackage("io.quorate.node..")
+        .and()
+        .resideOutsideOfPackages("..node.log", "..node.link", "..node.spi")
         .and()
         .haveNameNotMatching(".*[.](Node|SystemEnvironment|TrunkTransport|WorkerPool)")
         .and() // An operator's tools run beside the engine.

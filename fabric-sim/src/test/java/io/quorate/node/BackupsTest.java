@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.node.backups.BackupFormat;
+import io.quorate.node.backups.Founding;
+import io.quorate.node.backups.StoredMember;
+import io.quorate.node.engine.Formats;
+import io.quorate.node.engine.GroupName;
 import io.quorate.node.log.MemoryDisk;
 import io.quorate.node.log.SharedLog;
 import io.quorate.node.log.SnapshotFiles;

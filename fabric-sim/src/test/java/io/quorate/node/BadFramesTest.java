@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorate.node.commands.Batch;
+import io.quorate.node.commands.Command;
+import io.quorate.node.engine.Formats;
+import io.quorate.node.peers.NodeFrame;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,10 @@ import static io.quorate.node.VirtualCluster.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.node.engine.ByteWriter;
+import io.quorate.node.engine.GroupName;
+import io.quorate.node.peers.FrameCodec;
+import io.quorate.node.peers.NodeFrame;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;

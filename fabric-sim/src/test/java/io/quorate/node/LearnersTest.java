@@ -4,6 +4,7 @@ import static io.quorate.node.VirtualCluster.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.node.peers.NodeFrame;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import java.time.Duration;

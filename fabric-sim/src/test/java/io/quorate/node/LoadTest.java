@@ -2,6 +2,8 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.engine.EmptyMachine;
+import io.quorate.node.peers.NodeFrame;
 import io.quorate.paxos.message.Message;
 import java.time.Duration;
 import java.util.ArrayList;

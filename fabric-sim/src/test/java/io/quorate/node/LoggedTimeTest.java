@@ -3,6 +3,10 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.build.Rounds;
+import io.quorate.node.commands.Batch;
+import io.quorate.node.commands.Command;
+import io.quorate.node.commands.ReplicatedState;
+import io.quorate.node.membership.GroupIdentity;
 import io.quorate.paxos.Value;
 import java.time.Duration;
 import java.util.List;

@@ -5,6 +5,10 @@ import static io.quorate.node.Journal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.node.commands.Batch;
+import io.quorate.node.commands.ExecutedCommands;
+import io.quorate.node.engine.ByteReader;
+import io.quorate.node.peers.NodeFrame;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

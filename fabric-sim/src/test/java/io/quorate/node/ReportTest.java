@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorate.node.GroupReport.Member;
 import io.quorate.node.GroupReport.Role;
+import io.quorate.node.peers.NodeFrame;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.trunk.config.Address;

@@ -4,6 +4,7 @@ import static io.quorate.node.VirtualCluster.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.build.Rounds;
+import io.quorate.node.peers.NodeFrame;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.node.engine.GroupName;
 import io.quorate.node.log.SharedLog;
 import io.quorate.node.log.SnapshotFiles;
+import io.quorate.node.peers.NodeFrame;
+import io.quorate.node.snapshots.SnapshotFile;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.StateMachine;
 import java.io.DataInputStream;

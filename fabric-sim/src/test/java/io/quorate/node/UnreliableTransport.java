@@ -2,6 +2,9 @@ package io.quorate.node;
 
 import io.quorate.fabric.nodes.SimulatedLoop;
 import io.quorate.fabric.nodes.SimulatedTransport;
+import io.quorate.node.engine.Formats;
+import io.quorate.node.peers.FrameCodec;
+import io.quorate.node.peers.NodeFrame;
 import io.quorate.node.spi.Parcel;
 import io.quorate.node.spi.Transport;
 import io.quorate.trunk.config.Address;

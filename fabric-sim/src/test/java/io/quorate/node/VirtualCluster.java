@@ -11,6 +11,7 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.node.log.MemoryDisk;
+import io.quorate.node.peers.NodeFrame;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.trunk.config.Address;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.RefusedException.Reason;
+import io.quorate.node.peers.NodeFrame;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

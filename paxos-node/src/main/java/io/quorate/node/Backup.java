@@ -1,5 +1,12 @@
 package io.quorate.node;
 
+import io.quorate.node.backups.BackupFormat;
+import io.quorate.node.backups.BackupWriter;
+import io.quorate.node.backups.Restoration;
+import io.quorate.node.commands.ExecutedCommands;
+import io.quorate.node.engine.GroupContext;
+import io.quorate.node.engine.GroupName;
+import io.quorate.node.snapshots.MachineSnapshots;
 import io.quorate.paxos.machine.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,15 @@
 package io.quorate.node;
 
+import io.quorate.node.backups.BackupJob;
+import io.quorate.node.commands.Command;
+import io.quorate.node.commands.GroupOperation;
+import io.quorate.node.commands.Request;
+import io.quorate.node.engine.ByteReader;
+import io.quorate.node.engine.Formats;
+import io.quorate.node.engine.GroupHost;
+import io.quorate.node.engine.NodeEngine;
+import io.quorate.node.membership.Roster;
+import io.quorate.node.peers.PeerAddress;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
@@ -203,7 +213,7 @@ public final class Group {
     BackupJob job = new BackupJob(Objects.requireNonNull(out));
     return barrier()
         .thenCompose(_ -> snapshot())
-        .thenCompose(_ -> change(job, NodeConfig.TIMEOUT_MAX))
+        .thenCompose(_ -> change(new GroupOperation.WriteBackup(job), NodeConfig.TIMEOUT_MAX))
         .thenApply(_ -> job.result());
   }
 

@@ -2,7 +2,6 @@ package io.quorate.node;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one node knows of a group. It may be out of date, so it cannot serve as a lock.
@@ -31,9 +30,5 @@ public record GroupStatus(
   /** True if this node believes that it leads. */
   public boolean isLeader() {
     return leader == self;
-  }
-
-  static GroupStatus inactive(int self, @Nullable String problem) {
-    return new GroupStatus(self, 0, List.of(), List.of(), 0, Optional.ofNullable(problem));
   }
 }

@@ -2,7 +2,16 @@ package io.quorate.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.quorate.node.engine.GroupContext;
+import io.quorate.node.engine.GroupHost;
+import io.quorate.node.engine.GroupName;
+import io.quorate.node.engine.LoopFuture;
+import io.quorate.node.engine.NodeEngine;
+import io.quorate.node.engine.SystemEnvironment;
+import io.quorate.node.membership.Roster;
+import io.quorate.node.snapshots.SnapshotOutput;
 import io.quorate.node.spi.Environment;
+import io.quorate.node.status.NodeMeters;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.trunk.config.Address;
 import java.time.Duration;

@@ -1,6 +1,9 @@
 package io.quorate.node;
 
 import io.quorate.base.unit.RateUnits;
+import io.quorate.node.engine.Formats;
+import io.quorate.node.engine.Ticks;
+import io.quorate.node.membership.Roster;
 import io.quorate.paxos.ReplicaConfig;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;

@@ -2,6 +2,10 @@ package io.quorate.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.node.engine.NodeEngine;
+import io.quorate.node.engine.WorkerPool;
+import io.quorate.node.status.OwnerSocket;
+import io.quorate.node.status.StatusCodec;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

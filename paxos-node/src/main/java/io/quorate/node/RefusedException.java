@@ -29,12 +29,12 @@ public final class RefusedException extends RuntimeException {
 
   private final Reason reason;
 
-  RefusedException(Reason reason, String message) {
+  public RefusedException(Reason reason, String message) {
     this(reason, message, null);
   }
 
   /** Has no stack trace: it would show only the event loop, and refusals must be cheap. */
-  RefusedException(Reason reason, String message, @Nullable Throwable cause) {
+  public RefusedException(Reason reason, String message, @Nullable Throwable cause) {
     super(message, cause, true, false);
     this.reason = reason;
   }

@@ -9,9 +9,4 @@ import java.io.Serializable;
  * @param openedAt the slot that this node had reached when it drew the session
  * @param sequence the command's number in the session, from 0
  */
-public record RequestId(long session, long openedAt, long sequence) implements Serializable {
-
-  RequestId plus(int commands) {
-    return new RequestId(session, openedAt, sequence + commands);
-  }
-}
+public record RequestId(long session, long openedAt, long sequence) implements Serializable {}

@@ -13,7 +13,7 @@ public final class UnknownOutcomeException extends RuntimeException {
 
   private final @Nullable RequestId requestId;
 
-  UnknownOutcomeException(String message, @Nullable RequestId requestId) {
+  public UnknownOutcomeException(String message, @Nullable RequestId requestId) {
     super(message, null, true, false);
     this.requestId = requestId;
   }

@@ -3,6 +3,7 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.node.snapshots.SnapshotFile;
 import io.quorate.paxos.machine.KeyValueMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

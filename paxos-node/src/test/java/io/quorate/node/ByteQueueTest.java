@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.engine.ByteQueue;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.TreeMap;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.file.BadFile;
+import io.quorate.node.engine.Formats;
+import io.quorate.node.engine.GroupName;
+import io.quorate.node.status.OwnerSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

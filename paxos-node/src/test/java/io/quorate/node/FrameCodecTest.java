@@ -3,6 +3,16 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.node.commands.Batch;
+import io.quorate.node.commands.Command;
+import io.quorate.node.engine.ByteReader;
+import io.quorate.node.engine.ByteWriter;
+import io.quorate.node.engine.Formats;
+import io.quorate.node.engine.GroupName;
+import io.quorate.node.membership.GroupIdentity;
+import io.quorate.node.peers.FrameCodec;
+import io.quorate.node.peers.NodeFrame;
+import io.quorate.node.peers.PeerAddress;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.engine.SystemEnvironment;
 import io.quorate.node.log.FileDisk;
 import io.quorate.node.log.PowerSupply;
 import io.quorate.node.spi.Environment;

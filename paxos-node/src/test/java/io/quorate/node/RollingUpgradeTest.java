@@ -3,6 +3,7 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Verdict;
+import io.quorate.node.engine.Formats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

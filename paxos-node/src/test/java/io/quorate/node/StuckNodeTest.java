@@ -4,6 +4,8 @@ import static io.quorate.node.Journal.bytes;
 import static io.quorate.node.Journal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.engine.GroupName;
+import io.quorate.node.engine.SystemEnvironment;
 import io.quorate.node.log.PowerSupply;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.TrunkConfig;

@@ -29,7 +29,7 @@ final class EtcdBugs {
           inNodes(
               3,
               named("answered-before-stored", "A member answers before its own vote is on disk.")
-                  .in("node/ReplicaDriver", "return vote.ticket();", "return 0;")),
+                  .in("node/engine/ReplicaDriver", "return vote.ticket();", "return 0;")),
           inSwitches(
               17,
               named(
@@ -128,7 +128,7 @@ final class EtcdBugs {
               named(
                       "time-of-an-earlier-term",
                       "A new leader also counts time from before its term.")
-                  .in("node/LeaderClock", "startNs = loop.nanoTime();", "")),
+                  .in("node/commands/LeaderClock", "startNs = loop.nanoTime();", "")),
           inNodes(
               2,
               named(

@@ -1,0 +1,10 @@
+/**
+ * Backups, and groups that begin with one. {@code BackupJob} backs up a running member and {@code
+ * StoredMember} a stopped one; {@code Founding} begins a new group with either.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.node.backups;
+
+import org.jspecify.annotations.NullMarked;

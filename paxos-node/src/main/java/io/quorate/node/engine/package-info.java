@@ -1,0 +1,13 @@
+/**
+ * The deterministic engine of a node. It runs on one thread, and reaches clock, network and disk
+ * only through {@link io.quorate.node.spi.Environment}. Start at {@code NodeEngine}, which has a
+ * {@code GroupHost} for each group. That starts a {@code RunningMember}, which joins the parts of
+ * the other packages. {@code ReplicaDriver} steps the replica, and holds its effects until its
+ * records are durable.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.node.engine;
+
+import org.jspecify.annotations.NullMarked;
