@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
@@ -13,10 +12,5 @@ final class RunVersions {
   /** The version that made a run, simulated or live. */
   static String of(Path run) {
     return LiveRunDirectory.isOne(run) ? LiveRunDirectory.version(run) : RunDirectory.version(run);
-  }
-
-  /** The exit code where a run differs from what another version recorded. */
-  static int differs(String version) {
-    return ExitCode.of(RunOutcome.ofDifference(version));
   }
 }

@@ -20,11 +20,6 @@ public final class Addressing {
     return mac >>> 32 == PREFIX >>> 32 ? (int) (mac & 0xffff) : -1;
   }
 
-  /** The group of a Paxos address; -1 for any other address. */
-  public static int groupOf(long mac) {
-    return nodeOf(mac) < 0 ? -1 : (int) (mac >>> 16 & 0xffff);
-  }
-
   /** The address to which clients and ingress switches send, whichever member leads. */
   public static long ofLeader(int group) {
     return ofNode(group, 0);

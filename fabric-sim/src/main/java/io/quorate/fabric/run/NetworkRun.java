@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.controller.Controller;
@@ -12,24 +13,23 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.ControllerListener.Message;
 import io.quorate.fabric.sim.FaultInjection;
 import io.quorate.fabric.sim.SimulatedSampling;
+import io.quorate.fabric.sim.Simulator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a plain network: faults, healing, and the {@link NetworkChecks} around them. */
-final class NetworkRun {
+final class NetworkRun implements Simulation {
   private final Scenario scenario;
-  private final Progress progress;
   private final Network network;
   private final NetworkRecorder recorder;
   private final FaultInjection faults;
   private final @Nullable SimulatedSampling sampling;
   private final NetworkChecks checks;
 
-  NetworkRun(Scenario scenario, Outputs outputs, Progress progress) {
+  NetworkRun(Scenario scenario, Outputs outputs) {
     this.scenario = scenario;
-    this.progress = progress;
     this.network = new Network(scenario.fabric(), scenario.seed());
     this.recorder =
         new NetworkRecorder(network.simulator(), network.fabric(), network.channels(), outputs);
@@ -55,25 +55,52 @@ final class NetworkRun {
                 outputs.samples());
   }
 
-  RunResult execute() {
+  @Override
+  public Simulator simulator() {
+    return network.simulator();
+  }
+
+  @Override
+  public void start() {
     network.powerOn();
     faults.schedule(scenario.faults());
-    while (isFine() && checks.roundDueNs() < scenario.durationNs()) {
-      network.runFor(checks.roundDueNs() - nowNs());
-      progress.show(
-          new Progress.Status(
-              nowNs(), scenario.durationNs(), checks.answered(), 0, 0, faults.active().size()));
+  }
+
+  @Override
+  public boolean load(RunLoop loop, long untilNs) {
+    loop.runUntil(Math.min(untilNs, checks.roundDueNs()));
+    if (checks.roundDueNs() < untilNs) {
       checks.startRound();
     }
-    network.runFor(scenario.durationNs() - nowNs());
-    if (isFine()) {
+    return true;
+  }
+
+  @Override
+  public void recover(RunLoop loop) {
+    if (loop.goesOn()) {
       faults.healAll();
       checks.checkRecovery();
     }
-    return result();
   }
 
-  private RunResult result() {
+  @Override
+  public boolean isViolated() {
+    return !network.violations().isEmpty();
+  }
+
+  @Override
+  public void violated(String invariant, String what) {
+    network.violated(invariant, what);
+  }
+
+  @Override
+  public Progress.Status status() {
+    return new Progress.Status(
+        nowNs(), scenario.durationNs(), checks.answered(), 0, 0, faults.active().size());
+  }
+
+  @Override
+  public RunResult result(Budget budget) {
     List<Violation> violations =
         network.violations().stream().limit(RunResult.VIOLATIONS_MAX).toList();
     violations.forEach(recorder::violated);
@@ -103,10 +130,6 @@ final class NetworkRun {
     figures.put(Figure.EVENTS, network.simulator().eventCount());
     figures.put(Figure.END_NS, nowNs());
     return figures;
-  }
-
-  private boolean isFine() {
-    return network.violations().isEmpty();
   }
 
   private long nowNs() {

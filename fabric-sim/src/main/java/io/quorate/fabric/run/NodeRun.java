@@ -36,12 +36,10 @@ import org.jspecify.annotations.Nullable;
  * One run of a state machine in nodes on the fabric's hosts: load and faults until the scenario's
  * duration, then healing and the cluster's recovery.
  */
-public final class NodeRun implements ClusterWatcher, FaultWatcher {
+public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
 
   private final Scenario scenario;
   private final Outputs outputs;
-  private final Progress progress;
-  private final long endNs;
   private final Simulator simulator = new Simulator();
   private final HistoryRecorder history = new HistoryRecorder();
   private final Histogram latencies = new Histogram(2);
@@ -53,17 +51,9 @@ public final class NodeRun implements ClusterWatcher, FaultWatcher {
   private final FaultInjection faults;
   private long elections;
 
-  NodeRun(
-      Scenario scenario,
-      OwnMachine machine,
-      @Nullable NodeProgram program,
-      Outputs outputs,
-      Progress progress,
-      long endNs) {
+  NodeRun(Scenario scenario, OwnMachine machine, @Nullable NodeProgram program, Outputs outputs) {
     this.scenario = scenario;
     this.outputs = outputs;
-    this.progress = progress;
-    this.endNs = endNs;
     SeededRandom random = new SeededRandom(scenario.seed());
     this.network = new NodeNetwork(simulator, random, scenario.fabric());
     this.recorder = new NetworkRecorder(simulator, network.fabric(), network.controller(), outputs);
@@ -101,11 +91,12 @@ public final class NodeRun implements ClusterWatcher, FaultWatcher {
       Budget budget,
       long endNs) {
     OwnMachine machine = (OwnMachine) scenario.application();
-    return new NodeRun(scenario, machine, program, outputs, progress, endNs).execute(budget);
+    return new RunLoop(new NodeRun(scenario, machine, program, outputs), progress, endNs)
+        .execute(scenario.durationNs(), budget);
   }
 
-  RunResult execute(Budget budget) {
-    Run.reportingExceptions(this::simulate, this::violated);
+  @Override
+  public RunResult result(Budget budget) {
     History recorded = history.history();
     Verdict verdict = Checker.check(recorded, cluster.model(), budget);
     int group = scenario.fabric().group().id();
@@ -125,51 +116,70 @@ public final class NodeRun implements ClusterWatcher, FaultWatcher {
 
   /** Runs the scenario only to learn its requests. */
   List<ListedRequest> requests() {
-    Run.reportingExceptions(this::simulate, this::violated);
+    new RunLoop(this, Progress.NONE, Long.MAX_VALUE).run(scenario.durationNs());
     return cluster.requests();
   }
 
-  private void simulate() {
+  @Override
+  public Simulator simulator() {
+    return simulator;
+  }
+
+  @Override
+  public void start() {
     network.fabric().powerOn();
     faults.schedule(scenario.faults());
     cluster.start();
-    runUntil(() -> false, scenario.durationNs());
-    if (goesOn()) {
+  }
+
+  @Override
+  public boolean load(RunLoop loop, long untilNs) {
+    runOneTick(loop, untilNs);
+    return true;
+  }
+
+  private void runOneTick(RunLoop loop, long limitNs) {
+    loop.runUntil(Math.min(limitNs, nowNs() + scenario.fabric().group().tickNs()));
+  }
+
+  @Override
+  public void recover(RunLoop loop) {
+    if (loop.goesOn()) {
       faults.healAll();
       outputs.timeline().log(TraceEvent.at(nowNs(), "", TraceEvent.Kind.FAULT, "healed"));
-      cluster.requireRecovery(this::await);
+      cluster.requireRecovery((condition, otherwise) -> await(loop, condition, otherwise));
     }
   }
 
-  private boolean await(BooleanSupplier condition, Supplier<String> otherwise) {
+  private boolean await(RunLoop loop, BooleanSupplier condition, Supplier<String> otherwise) {
     long patienceNs = scenario.patienceNs();
-    runUntil(condition, nowNs() + patienceNs);
-    if (goesOn() && !condition.getAsBoolean()) {
+    long limitNs = nowNs() + patienceNs;
+    while (loop.goesOn() && nowNs() < limitNs && !condition.getAsBoolean()) {
+      runOneTick(loop, limitNs);
+    }
+    if (loop.goesOn() && !condition.getAsBoolean()) {
       violated(
           "liveness",
           "%s, within %s:%s"
               .formatted(otherwise.get(), Units.time(patienceNs), cluster.describe()));
     }
-    return goesOn();
+    return loop.goesOn();
   }
 
-  /** Tests the condition once a tick. */
-  private void runUntil(BooleanSupplier condition, long limitNs) {
-    while (goesOn() && nowNs() < limitNs && !condition.getAsBoolean()) {
-      simulator.runUntil(Math.min(limitNs, nowNs() + scenario.fabric().group().tickNs()));
-    }
-    progress.show(
-        new Progress.Status(
-            nowNs(),
-            scenario.durationNs(),
-            cluster.answered(),
-            cluster.commands(),
-            (int) elections,
-            faults.active().size()));
+  @Override
+  public Progress.Status status() {
+    return new Progress.Status(
+        nowNs(),
+        scenario.durationNs(),
+        cluster.answered(),
+        cluster.commands(),
+        (int) elections,
+        faults.active().size());
   }
 
-  private boolean goesOn() {
-    return violations.isEmpty() && nowNs() < endNs;
+  @Override
+  public boolean isViolated() {
+    return !violations.isEmpty();
   }
 
   private long nowNs() {

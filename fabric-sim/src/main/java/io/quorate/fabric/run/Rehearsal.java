@@ -30,7 +30,7 @@ public final class Rehearsal {
         new StepRecorder(
             scenario.fabric().group().members().size(), scenario.application().protocol() != null);
     context.serviceRuns.getFirst().watch.steps = steps;
-    Run.reportingExceptions(context::start, context::violated);
+    RunLoop.reportingExceptions(context::start, context::violated);
   }
 
   /** Observers learn from the schedule whether hand-overs are allowed; this one never comes. */
@@ -58,7 +58,7 @@ public final class Rehearsal {
   /** Runs until a member has taken a step; null if that time comes first, or the run is over. */
   public @Nullable MemberStep next(long untilNs) {
     if (!isOver()) {
-      Run.reportingExceptions(
+      RunLoop.reportingExceptions(
           () ->
               context.simulator.runUntil(
                   () -> steps.hasFinished() || !context.violations.isEmpty(),

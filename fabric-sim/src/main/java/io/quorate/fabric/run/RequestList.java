@@ -21,8 +21,7 @@ public final class RequestList {
     // The history of nodes has neither the member that was called nor the deadline.
     List<ListedRequest> requests =
         scenario.application() instanceof OwnMachine machine
-            ? new NodeRun(scenario, machine, null, Outputs.NONE, Progress.NONE, Long.MAX_VALUE)
-                .requests()
+            ? new NodeRun(scenario, machine, null, Outputs.NONE).requests()
             : fromHistories(scenario, result);
     return requests.stream().sorted(Comparator.comparingLong(ListedRequest::atNs)).toList();
   }

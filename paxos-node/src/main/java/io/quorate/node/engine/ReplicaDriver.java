@@ -119,10 +119,6 @@ public final class ReplicaDriver {
     return !unsyncedVotes.isEmpty();
   }
 
-  boolean holdsMessages() {
-    return !messages.isEmpty();
-  }
-
   /** Gives the replica the ticks that it has slept through. */
   void tick() {
     for (; ticks < group.now(); ticks++) {

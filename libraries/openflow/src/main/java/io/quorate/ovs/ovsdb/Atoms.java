@@ -84,9 +84,4 @@ final class Atoms {
           throw new OvsdbException("the server sent '" + value + "' where a value should be");
     };
   }
-
-  /** A uuid of a result. */
-  static String uuidOf(@Nullable Object value) {
-    return String.valueOf(atom(value));
-  }
 }

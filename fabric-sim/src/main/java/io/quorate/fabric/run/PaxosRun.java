@@ -1,0 +1,188 @@
+package io.quorate.fabric.run;
+
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.sim.Simulator;
+import java.util.stream.Stream;
+
+/**
+ * A run of Paxos in switches. After healing, clients send nothing new, every pending request must
+ * be answered, and every replica must catch up.
+ */
+final class PaxosRun implements Simulation {
+
+  private static final long SLICE_NS = 20_000_000;
+
+  /** The quiet period that ends a run. */
+  private static final long CALM_NS = 200_000_000;
+
+  /** How long members of a user's protocol may lag before the clients repeat a request. */
+  private static final long REPEAT_NS = 500_000_000;
+
+  private final RunContext context;
+  private final long patienceNs;
+  private long drainedNs;
+  private long caughtUpNs;
+  private long repeatedNs;
+
+  PaxosRun(Scenario scenario, Outputs outputs) {
+    this.context = new RunContext(scenario, outputs);
+    this.patienceNs = scenario.patienceNs();
+  }
+
+  @Override
+  public Simulator simulator() {
+    return context.simulator;
+  }
+
+  @Override
+  public void start() {
+    context.start();
+  }
+
+  @Override
+  public boolean load(RunLoop loop, long untilNs) {
+    if (isDone()) {
+      return false;
+    }
+    loop.runUntil(Math.min(untilNs, loop.nowNs() + SLICE_NS));
+    if (loop.goesOn()) {
+      context.serviceRuns.forEach(each -> each.served.check());
+    }
+    NetworkChecks network = context.networkChecks;
+    if (network != null && network.roundDueNs() <= context.simulator.nowNs()) {
+      network.startRound();
+    }
+    return true;
+  }
+
+  @Override
+  public void recover(RunLoop loop) {
+    context.faults.healAll();
+    clients().forEach(ClientProcesses::drain);
+    while (loop.goesOn() && pending() > 0) {
+      if (context.simulator.nowNs() >= context.scenario.durationNs() + patienceNs) {
+        context.violated("liveness", "not answered after healing: " + firstPending());
+      } else {
+        loop.runUntil(loop.nowNs() + SLICE_NS);
+      }
+    }
+    drainedNs = context.simulator.nowNs();
+    clients().forEach(ClientProcesses::hush); // Stops retries that cannot succeed.
+    awaitCalm(loop);
+    context.serviceRuns.forEach(ServiceRun::demandReports);
+    context.serviceRuns.forEach(ServiceRun::demandWholeSnapshots);
+    if (loop.goesOn()) {
+      context.serviceRuns.forEach(each -> each.hosts.demandEqualHosts());
+    }
+    if (context.networkChecks != null && loop.goesOn()) {
+      context.networkChecks.checkRecovery();
+    }
+  }
+
+  /**
+   * Waits until all replicas have caught up and frames in flight have arrived. The loss of a whole
+   * group's state may show only at the liveness bound.
+   */
+  private void awaitCalm(RunLoop loop) {
+    caughtUpNs = drainedNs;
+    boolean calm = caughtUp();
+    long before = slots();
+    while (loop.goesOn() && !(calm && context.simulator.nowNs() - caughtUpNs >= CALM_NS)) {
+      long graceNs = calm ? CALM_NS : 0;
+      if (context.simulator.nowNs() >= drainedNs + patienceNs + graceNs) {
+        context.violated("convergence", "replicas have not caught up: " + positions());
+        return;
+      }
+      if (!calm && context.scenario.application().protocol() != null) {
+        repeatRequestsIfDue();
+      }
+      loop.runUntil(loop.nowNs() + SLICE_NS);
+      boolean was = calm;
+      calm = caughtUp();
+      if (!was || !calm || slots() != before) {
+        caughtUpNs = context.simulator.nowNs();
+        before = slots();
+      }
+    }
+  }
+
+  /**
+   * A new leader may need a request to learn what is decided, as in a Raft that appends no entry
+   * when it wins.
+   */
+  private void repeatRequestsIfDue() {
+    if (context.simulator.nowNs() >= Math.max(drainedNs, repeatedNs) + REPEAT_NS) {
+      repeatedNs = context.simulator.nowNs();
+      clients().forEach(ClientProcesses::repeat);
+    }
+  }
+
+  /**
+   * True if clients have finished and no fault is due. Faults whose trigger has not fired do not
+   * count.
+   */
+  private boolean isDone() {
+    return context.faults.active().isEmpty()
+        && context.scenario.faults().faults().stream()
+            .allMatch(each -> !each.isTimed() || each.atNs() < context.simulator.nowNs())
+        && !context.faults.isAnyDue()
+        && clients().allMatch(ClientProcesses::isDone);
+  }
+
+  private long slots() {
+    return context.counted(each -> each.tally().slots());
+  }
+
+  @Override
+  public boolean isViolated() {
+    return !context.violations.isEmpty();
+  }
+
+  @Override
+  public void violated(String invariant, String what) {
+    context.violated(invariant, what);
+  }
+
+  @Override
+  public Progress.Status status() {
+    return new Progress.Status(
+        context.simulator.nowNs(),
+        context.scenario.durationNs(),
+        context.counts().answered(),
+        slots(),
+        (int) context.counted(each -> each.leaders().elections()),
+        context.faults.active().size());
+  }
+
+  @Override
+  public RunResult result(Budget budget) {
+    return new RunEvaluator(context, drainedNs, caughtUpNs).judge(budget);
+  }
+
+  /** Requests that must be answered. */
+  private int pending() {
+    return context.serviceRuns.stream().mapToInt(ServiceRun::pending).sum();
+  }
+
+  private String firstPending() {
+    return context.serviceRuns.stream()
+        .flatMap(ServiceRun::pendingInWords)
+        .findFirst()
+        .orElse("nothing");
+  }
+
+  private Stream<ClientProcesses> clients() {
+    return context.serviceRuns.stream().flatMap(each -> each.clients.stream());
+  }
+
+  private boolean caughtUp() {
+    return context.serviceRuns.stream().allMatch(ServiceRun::hasCaughtUp);
+  }
+
+  private String positions() {
+    StringBuilder text = new StringBuilder();
+    context.serviceRuns.forEach(each -> text.append(each.positions()));
+    return text.substring(0, text.length() - 2);
+  }
+}

@@ -1,0 +1,32 @@
+package io.quorate.fabric.run;
+
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.sim.Simulator;
+
+/** What a {@link RunLoop} runs: switches with Paxos, nodes, or a plain network. */
+interface Simulation {
+
+  Simulator simulator();
+
+  /** Powers everything on, and schedules the faults. */
+  void start();
+
+  /**
+   * Runs one step under load and faults, at most until this time, and checks what is due then.
+   *
+   * @return false if the load is over early
+   */
+  boolean load(RunLoop loop, long untilNs);
+
+  /** Heals all faults, and requires that all is well again. Also called after a violation. */
+  void recover(RunLoop loop);
+
+  boolean isViolated();
+
+  void violated(String invariant, String what);
+
+  Progress.Status status();
+
+  /** Checks the history, and collects the counters. */
+  RunResult result(Budget budget);
+}
