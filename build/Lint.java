@@ -63,7 +63,9 @@ public final class Lint {
       return true;
     }
     List<String> arguments = new ArrayList<>(OPTIONS);
-    arguments.addAll(List.of("-cp", classPath));
+    // Error Prone looks for NullAway only on a processor path.
+    arguments.addAll(
+        List.of("-cp", classPath, "-processorpath", System.getProperty("java.class.path")));
     try (Stream<Path> files = Files.walk(sources)) {
       files.map(Path::toString).filter(each -> each.endsWith(".java")).forEach(arguments::add);
     }

@@ -10,6 +10,7 @@ import io.quorate.ovs.lab.LabHost;
 import io.quorate.ovs.lab.LabSwitch;
 import io.quorate.ovs.lab.SwitchLab;
 import io.quorate.ovs.process.JavaCommand;
+import io.quorate.ovs.topology.ProcessPriority;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -184,7 +186,9 @@ final class ControlClusterTest {
   }
 
   private void start(String name) {
-    List<String> command = JavaCommand.quick(Main.class, "-Xmx256m");
+    // Else the switches of other tests starve them for seconds.
+    List<String> command = new ArrayList<>(ProcessPriority.PREFIX);
+    command.addAll(JavaCommand.quick(Main.class, "-Xmx256m"));
     command.addAll(
         List.of(
             name.startsWith("m") ? "store" : "control", root.resolve(name + ".yaml").toString()));

@@ -116,7 +116,7 @@ final class HostFeed {
     }
     long read = registers.get(READ);
     long unanswered = registers.get(UNANSWERED);
-    boolean isNear = unanswered >= Math.max(log.start(), read - REREAD_BYTES_MAX);
+    boolean isNear = unanswered >= rereadFrom();
     for (long at = isNear ? Math.min(unanswered, read) : read; at < sent(); ) {
       LogEntry entry = log.entryAt(at);
       if (entry == null) {
@@ -131,6 +131,11 @@ final class HostFeed {
     advance();
     doubt();
     return true;
+  }
+
+  /** The oldest offset that a restart reads again. */
+  private long rereadFrom() {
+    return Math.max(log.start(), registers.get(READ) - REREAD_BYTES_MAX);
   }
 
   /** The unread requests may have been lost in the switch, so the next must not overtake them. */
@@ -361,7 +366,7 @@ final class HostFeed {
         each.activeNs = each.isRead ? each.activeNs : site.nowNs();
         each.isRead = true;
       }
-      registers.set(UNANSWERED, matcher.oldestUnanswered());
+      registers.set(UNANSWERED, matcher.oldestUnanswered(rereadFrom()));
       advance();
       return Finding.NOTHING;
     }

@@ -244,8 +244,10 @@ final class HostSupervisor {
     }
     seen = look;
     seenNs = askedNs;
-    staleNs = askedNs + 2 * (LOOK_NS + lookTookNs); // A keeper that is always slow stops nothing.
-    lookTookNs = site.nowNs() - askedNs;
+    // One slow look may have been a pause. A keeper that is always slow must not stop the feed.
+    long tookNs = site.nowNs() - askedNs;
+    staleNs = askedNs + 2 * (LOOK_NS + Math.min(tookNs, lookTookNs));
+    lookTookNs = tookNs;
   }
 
   private void check(HostFeed.Finding finding) {

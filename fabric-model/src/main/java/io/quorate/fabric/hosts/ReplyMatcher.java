@@ -124,12 +124,13 @@ final class ReplyMatcher {
     }
   }
 
-  /** The offset of the oldest request that was read lately and has no reply; or the longest. */
-  long oldestUnanswered() {
+  /** From this offset on, the first request whose reply may still come; or the longest. */
+  long oldestUnanswered(long from) {
     long offset = Long.MAX_VALUE;
     for (ArrayDeque<Sent> requests : List.of(forgotten, skipped, open)) {
       for (Sent each : requests) {
-        offset = isRecent(each) ? Math.min(offset, each.request.offset()) : offset;
+        boolean counts = isRecent(each) && each.request.offset() >= from;
+        offset = counts ? Math.min(offset, each.request.offset()) : offset;
       }
     }
     return offset;

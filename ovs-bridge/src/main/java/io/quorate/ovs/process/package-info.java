@@ -1,6 +1,5 @@
 /**
- * Starts this program again as another process, and sends it requests over a control socket. It
- * knows nothing of what those processes do.
+ * Starts this program again as another process. It knows nothing of what those processes do.
  *
  * <p>Internal: may change in any version.
  */

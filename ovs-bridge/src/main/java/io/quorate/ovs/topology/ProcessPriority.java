@@ -9,12 +9,12 @@ import java.util.List;
  * Raises the priority of latency-critical processes. With sched_autogroup (sched(7)) a nice value
  * counts only within a session, so each gets its own session with the same value.
  */
-final class ProcessPriority {
+public final class ProcessPriority {
 
   private static final String NICE = "-15";
 
   /** Command prefix that does so. */
-  static final List<String> PREFIX =
+  public static final List<String> PREFIX =
       List.of(
           "setsid",
           "--wait", // setsid(1) forks if it leads a process group, and would return at once.

@@ -13,7 +13,7 @@ public sealed interface Command extends GroupOperation {
   /** Applies the bytes unless the original has been applied; has the original's result. */
   record Retry(RequestId original, byte[] bytes) implements Command {}
 
-  /** A change of the {@link Roster}. The result is empty, or the reason for a refusal. */
+  /** A change of the {@code Roster}. The result is empty, or the reason for a refusal. */
   sealed interface Change extends Command {
     int node();
   }

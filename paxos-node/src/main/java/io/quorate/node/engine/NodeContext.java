@@ -29,7 +29,7 @@ public final class NodeContext {
   /** The number of joined groups. */
   public int groups;
 
-  /** The memory that the {@link RecentValues} of all groups take. */
+  /** The memory that the {@code RecentValues} of all groups take. */
   public long recentBytes;
 
   /** True if something has begun to wait for the log since the last sync was started. */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * other peers have said that they do not have the group, or the program has declared it new. No
  * time-out replaces an answer: a silent peer may hold every write.
  *
- * <p>Only peers that {@link PeerChecks} has verified take part; others may be of another cluster.
+ * <p>Only peers that {@code PeerChecks} has verified take part; others may be of another cluster.
  */
 public final class Discovery {
 

@@ -29,7 +29,7 @@ public record GroupIdentity(int clusterId, int format, List<Integer> founders, L
   private static final int WINDOW_SLOTS = 256;
 
   /**
-   * Only leaders have sessions in the replica; those of callers are in {@link ExecutedCommands}.
+   * Only leaders have sessions in the replica; those of callers are in {@code ExecutedCommands}.
    */
   private static final int SESSIONS = 8;
 

@@ -12,7 +12,7 @@ public sealed interface NodeFrame {
   /** A message between replicas. */
   record Paxos(Envelope envelope) implements NodeFrame {}
 
-  /** Asks the leader to put an encoded {@link Batch} into the log. */
+  /** Asks the leader to put an encoded {@code Batch} into the log. */
   record Forward(byte[] batch) implements NodeFrame {}
 
   /** Asks the leader how far a member must be to answer a linearizable read. */

@@ -32,7 +32,7 @@ public final class SnapshotFile {
    *
    * @param slot the first slot that the snapshot does not cover
    * @param replicaState the state in the replica's checkpoint at that slot
-   * @param groupState from {@link ReplicatedState#save}
+   * @param groupState from {@code ReplicatedState.save}
    */
   @SuppressWarnings("ArrayRecordComponent") // Headers are never compared.
   public record Header(int clusterId, long slot, byte[] replicaState, byte[] groupState) {

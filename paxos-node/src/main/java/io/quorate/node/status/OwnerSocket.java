@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The Unix socket in a data directory, through which the node's owner reaches a {@link
+ * The Unix socket in a data directory, through which the node's owner reaches a {@code
  * OwnerServer}. A connection carries one request, a line such as {@code 1 backup stock} that begins
  * with the version. The answer is {@link #DONE} and the result, or {@link #FAILED} and a message.
  */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RecordedAnswersTest {
 
   private static final Path CASES =
-      Path.of(System.getProperty("quorate.root", "..")).resolve("../shared/etcd-cases");
+      Path.of(System.getProperty("quorate.root", "../..")).resolve("../shared/etcd-cases");
 
   /** The player mostly waits, so both play at once. */
   @Test

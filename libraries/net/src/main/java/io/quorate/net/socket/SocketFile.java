@@ -40,7 +40,7 @@ public final class SocketFile {
    */
   public void bind(ServerSocketChannel channel) throws IOException {
     if (!file.getFileSystem().equals(FileSystems.getDefault())) {
-      throw new IOException("the data directory is not on the default file system");
+      throw new IOException("its directory is not on the default file system");
     }
     if (Files.exists(file, NOFOLLOW_LINKS) && !attributes().isOther()) {
       throw new FileAlreadyExistsException(file.toString(), null, "it is not a socket");

@@ -28,7 +28,7 @@ class FabricPlansTest {
 
   /** Plain networks have no leader; {@code NetworkAgreementTest} compares their entries. */
   private static List<Path> fabrics() throws IOException {
-    Path folder = Path.of(System.getProperty("quorate.root", "..")).resolve("fabrics");
+    Path folder = Path.of(System.getProperty("quorate.root", "../..")).resolve("fabrics");
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> file.toString().endsWith(".yaml"))

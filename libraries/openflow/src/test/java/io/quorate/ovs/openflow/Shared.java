@@ -18,7 +18,7 @@ public final class Shared {
   private Shared() {}
 
   private static Path file(String name) {
-    Path root = Path.of(System.getProperty("quorate.root", ".."));
+    Path root = Path.of(System.getProperty("quorate.root", "../.."));
     Path path = root.resolve("../shared").resolve(name);
     assumeTrue(Files.isRegularFile(path), "no recordings of Open vSwitch at " + path);
     return path;

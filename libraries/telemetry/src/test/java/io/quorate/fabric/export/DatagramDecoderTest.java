@@ -72,7 +72,8 @@ final class DatagramDecoderTest {
   void everyRecordOfOpenVSwitchIsDecoded(
       String name, int flows, int counters, int records, int lost) {
     Path file =
-        Path.of(System.getProperty("quorate.root", ".."), "../shared/captures/" + name + ".pcap");
+        Path.of(
+            System.getProperty("quorate.root", "../.."), "../shared/captures/" + name + ".pcap");
     assumeTrue(Files.exists(file), "no recordings of Open vSwitch at " + file);
     CaptureReader.read(file, (_, _, datagram) -> decode(datagram));
 
