@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -91,7 +90,7 @@ final class LibrariesTest {
   @ParameterizedTest
   @MethodSource("libraries")
   void aLibraryHasJavadocIfItOffersTypes(String library) throws IOException {
-    Path folder = Objects.requireNonNull(ModulesTest.modules().get(library));
+    Path folder = ModulesTest.folder(library);
 
     assertThat(Sources.of(ROOT).offered().stream().anyMatch(each -> each.startsWith(folder)))
         .isNotEqualTo(read(folder.resolve("pom.xml")).contains("maven.javadoc.skip"));

@@ -79,7 +79,7 @@ final class LibraryAloneTest {
   private static Set<String> artifacts(String library) throws IOException {
     Set<String> all = new TreeSet<>(Set.of(library));
     if (isOurs(library)) {
-      String pom = Files.readString(ModulesTest.modules().get(library).resolve("pom.xml"));
+      String pom = Files.readString(ModulesTest.folder(library).resolve("pom.xml"));
       String unconditional = pom.substring(0, pom.indexOf("<build>"));
       for (MatchResult each : DEPENDENCY.matcher(unconditional).results().toList()) {
         if (!NOT_PASSED_ON.matcher(each.group(2)).find()) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,7 +48,7 @@ final class ModulesTest {
     for (Map.Entry<String, List<String>> module : arrows.entrySet()) {
       List<String> declared =
           OWN_DEPENDENCY
-              .matcher(Files.readString(modules().get(module.getKey()).resolve("pom.xml")))
+              .matcher(Files.readString(folder(module.getKey()).resolve("pom.xml")))
               .results()
               .filter(each -> !each.group(2).contains("<scope>test</scope>"))
               .filter(each -> !each.group(2).contains("<optional>true</optional>"))
@@ -61,6 +62,10 @@ final class ModulesTest {
   private static Stream<String> below(String module, Map<String, List<String>> arrows) {
     return arrows.getOrDefault(module, List.of()).stream()
         .flatMap(next -> Stream.concat(Stream.of(next), below(next, arrows)));
+  }
+
+  static Path folder(String artifact) throws IOException {
+    return Objects.requireNonNull(modules().get(artifact), artifact);
   }
 
   /** The folders by artifact id. */

@@ -76,7 +76,8 @@ final class MessageDispatcher {
       case Fetch fetch -> catchUp.server().onFetch(sender, fetch, out);
       case Canvass request -> {
         election.onPreVote(sender, request, out);
-        if (leadership.leader() instanceof Leader leader) {
+        Leader leader = leadership.leader();
+        if (leader != null) {
           parts.proposer.onPreVote(leader, index, out);
         }
       }

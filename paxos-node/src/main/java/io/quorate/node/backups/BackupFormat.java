@@ -32,6 +32,8 @@ import java.util.zip.CRC32C;
 public final class BackupFormat {
 
   /**
+   * What a backup says of itself before the state.
+   *
    * @param slot the first slot that the backup does not cover
    * @param hasState false if the commands begin with the machine's initial state
    * @param sessions the {@link ExecutedCommands}, so that no retry runs a command again
