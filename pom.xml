@@ -679,7 +679,7 @@
               <sourceFileIncludes>${offered.sources}</sourceFileIncludes>
               <!-- Given single files, the plugin does not say where the others are. -->
               <additionalOptions>
-                <additionalOption>-sourcepath '${project.build.sourceDirectory}'</additionalOption>
+                <additionalOption>-sourcepath '${project.build.sourceDirectory}${path.separator}${project.build.directory}/generated-sources/protobuf'</additionalOption>
               </additionalOptions>
               <!-- Some dependencies are modules that hide what we use; as in our builds, there are none here. -->
               <legacyMode>true</legacyMode>
