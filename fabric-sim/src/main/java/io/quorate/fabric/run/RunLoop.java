@@ -28,9 +28,9 @@ final class RunLoop {
     reportingExceptions(
         () -> {
           simulation.start();
-          boolean isLoaded = true;
-          while (isLoaded && goesOn() && nowNs() < durationNs) {
-            isLoaded = simulation.load(this, durationNs);
+          boolean hasMoreLoad = true;
+          while (hasMoreLoad && goesOn() && nowNs() < durationNs) {
+            hasMoreLoad = simulation.load(this, durationNs);
           }
           simulation.recover(this);
         },

@@ -51,7 +51,7 @@ public final class HttpServer implements AutoCloseable {
   private final @Nullable ServerTls tls;
   private final AtomicInteger connections = new AtomicInteger();
   private final Channel listener;
-  private final Thread renewals;
+  private final @Nullable Thread renewals;
   private volatile Handler handler = _ -> HttpExchange.Listener.NONE;
 
   /**
@@ -67,7 +67,7 @@ public final class HttpServer implements AutoCloseable {
     this.capacity = capacity;
     this.tls = tls;
     this.renewals =
-        Thread.ofPlatform().daemon().name(name + "-tls").start(tls == null ? () -> {} : tls::watch);
+        tls == null ? null : Thread.ofPlatform().daemon().name(name + "-tls").start(tls::watch);
     this.loops =
         new MultiThreadIoEventLoopGroup(
             threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
@@ -85,10 +85,7 @@ public final class HttpServer implements AutoCloseable {
       close();
       throw new IllegalStateException(
           "cannot listen on %s: %s"
-              .formatted(
-                  NetUtil.toSocketAddressString(
-                      NetUtil.toAddressString(address.getAddress()), address.getPort()),
-                  bound.cause().getMessage()),
+              .formatted(NetUtil.toSocketAddressString(address), bound.cause().getMessage()),
           bound.cause());
     }
   }
@@ -120,7 +117,9 @@ public final class HttpServer implements AutoCloseable {
   /** Frees the port, and ends all connections. */
   @Override
   public void close() {
-    renewals.interrupt();
+    if (renewals != null) {
+      renewals.interrupt();
+    }
     loops
         .shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
         .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
