@@ -17,11 +17,13 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Listens on one port, and tells HTTP/2 from HTTP/1 by the first bytes of each connection. */
+/** Listens on some ports, and tells HTTP/2 from HTTP/1 by the first bytes of each connection. */
 public final class HttpServer implements AutoCloseable {
 
   /** Serves requests. It is called on an event loop, and must not block. */
@@ -50,6 +52,7 @@ public final class HttpServer implements AutoCloseable {
   private final Capacity capacity;
   private final @Nullable ServerTls tls;
   private final AtomicInteger connections = new AtomicInteger();
+  private final List<Channel> listeners = new CopyOnWriteArrayList<>();
   private final Channel listener;
   private final @Nullable Thread renewals;
   private volatile Handler handler = _ -> HttpExchange.Listener.NONE;
@@ -71,36 +74,57 @@ public final class HttpServer implements AutoCloseable {
     this.loops =
         new MultiThreadIoEventLoopGroup(
             threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+    try {
+      this.listener = bind(address, tls);
+    } catch (IllegalStateException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /**
+   * Takes a further port, before {@link #serve}. All ports share the threads and the capacity.
+   *
+   * @param isSecure whether it has the server's TLS, or is plain
+   * @return the address with the actual port
+   * @throws IllegalStateException if the address cannot be used
+   */
+  public InetSocketAddress listen(InetSocketAddress address, boolean isSecure) {
+    return (InetSocketAddress)
+        bind(address, isSecure ? Objects.requireNonNull(tls) : null).localAddress();
+  }
+
+  private Channel bind(InetSocketAddress address, @Nullable ServerTls security) {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(new Acceptor())
+            .childHandler(new Acceptor(security))
             .bind(address)
             .awaitUninterruptibly();
-    this.listener = bound.channel();
     if (!bound.isSuccess()) {
-      close();
       throw new IllegalStateException(
           "cannot listen on %s: %s"
               .formatted(NetUtil.toSocketAddressString(address), bound.cause().getMessage()),
           bound.cause());
     }
+    listeners.add(bound.channel());
+    return bound.channel();
   }
 
   public void serve(Handler handler) {
     this.handler = handler;
-    listener.config().setAutoRead(true);
+    listeners.forEach(each -> each.config().setAutoRead(true));
   }
 
-  /** Frees the port without serving; the threads stay. */
+  /** Frees the ports without serving; the threads stay. */
   public void stopListening() {
-    listener.close().awaitUninterruptibly();
+    listeners.forEach(each -> each.close().awaitUninterruptibly());
   }
 
-  /** With the actual port, if port 0 was asked for. */
+  /** The first address; with the actual port, if port 0 was asked for. */
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.localAddress();
   }
@@ -126,6 +150,12 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private final class Acceptor extends ChannelInitializer<Channel> {
+    private final @Nullable ServerTls security;
+
+    Acceptor(@Nullable ServerTls security) {
+      this.security = security;
+    }
+
     @Override
     protected void initChannel(Channel channel) {
       channel.closeFuture().addListener(_ -> connections.decrementAndGet());
@@ -133,8 +163,8 @@ public final class HttpServer implements AutoCloseable {
         var _ = channel.close();
         return;
       }
-      if (tls != null) {
-        tls.secure(channel);
+      if (security != null) {
+        security.secure(channel);
       }
       channel.pipeline().addLast(new VersionDetector(channel));
     }

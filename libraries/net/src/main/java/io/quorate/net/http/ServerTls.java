@@ -36,6 +36,7 @@ public final class ServerTls {
           ApplicationProtocolNames.HTTP_1_1);
 
   private final RenewedTls<SslContext> files;
+  private final boolean namesClients;
 
   /**
    * Loads PEM files; throws IllegalArgumentException if one of them is wrong.
@@ -43,7 +44,17 @@ public final class ServerTls {
    * @param trust null if clients need no certificate
    */
   public ServerTls(Path certificate, Path key, @Nullable Path trust) {
-    this.files = new RenewedTls<>(certificate, key, trust, ServerTls::context);
+    this(new RenewedTls<>(certificate, key, trust, ServerTls::context), true);
+  }
+
+  private ServerTls(RenewedTls<SslContext> files, boolean namesClients) {
+    this.files = files;
+    this.namesClients = namesClients;
+  }
+
+  /** Checks certificates as this does, but no client has a {@linkplain #clientName name}. */
+  public ServerTls withoutClientNames() {
+    return new ServerTls(files, false);
   }
 
   private static SslContext context(Credentials of) {
@@ -68,6 +79,9 @@ public final class ServerTls {
   }
 
   void secure(Channel channel) {
+    if (!namesClients) {
+      channel.attr(CLIENT_NAME).set("");
+    }
     channel.pipeline().addFirst(files.context().newHandler(channel.alloc()));
   }
 
