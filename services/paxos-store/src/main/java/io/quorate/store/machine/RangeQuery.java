@@ -129,10 +129,14 @@ public final class RangeQuery {
     return request.getSortTarget() != SortTarget.KEY || request.getSortOrder() == SortOrder.DESCEND;
   }
 
-  /** Keys that compare as equal stay in ascending order. */
+  /**
+   * Keys that compare as equal stay in ascending order. Without an order or a filter, etcd sorts
+   * only the keys up to the limit, and one more.
+   */
   private List<KeyVersion> sorted() {
     List<KeyVersion> all = new ArrayList<>();
-    matching().forEach(all::add);
+    boolean cutsFirst = request.getSortOrder() == SortOrder.NONE && !isFiltered() && limit < count;
+    (cutsFirst ? matching().limit(limit + 1) : matching()).forEach(all::add);
     all.sort(request.getSortOrder() == SortOrder.DESCEND ? target().reversed() : target());
     return all;
   }

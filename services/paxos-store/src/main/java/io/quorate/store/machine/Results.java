@@ -51,7 +51,7 @@ public final class Results {
       throw Code.of(result[0]).with(new String(result, 1, result.length - 1, UTF_8));
     }
     try {
-      return (R) prototype.getParserForType().parseFrom(result, 1, result.length - 1);
+      return (R) Nesting.parse(prototype.getParserForType(), result, 1);
     } catch (IOException e) {
       throw Code.INTERNAL.with("the result cannot be read: " + e.getMessage());
     }

@@ -109,7 +109,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
 
   private static byte[] answer(byte[] bytes, Function<StoreCommand, Message> action) {
     try {
-      return Results.of(action.apply(StoreCommand.parseFrom(bytes)));
+      return Results.of(action.apply(Nesting.decode(bytes)));
     } catch (InvalidProtocolBufferException _) {
       return Results.of(
           Code.INVALID_ARGUMENT.with("the command is malformed or nested too deeply"));

@@ -114,6 +114,9 @@ public final class Transaction {
 
   /** It sees the earlier writes, but cannot name their revision. */
   RangeResponse range(RangeRequest request) {
+    if (request.getRevision() == NegativeRevisions.REFUSED) {
+      throw EtcdError.COMPACTED.exception();
+    }
     RangeQuery.readable(before, request.getRevision());
     RangeQuery query = new RangeQuery(keys, request);
     visit(query.cost());

@@ -11,6 +11,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import io.quorate.net.http.HttpExchange;
+import io.quorate.store.machine.Nesting;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class GrpcFraming implements Framing {
     byte[] bytes = ByteBufUtil.getBytes(body, start + PREFIX_BYTES, (int) length);
     body.skipBytes(PREFIX_BYTES + bytes.length);
     try {
-      return prototype.getParserForType().parseFrom(bytes);
+      return Nesting.parse(prototype.getParserForType(), bytes, 0);
     } catch (InvalidProtocolBufferException e) {
       throw Code.INTERNAL.with("grpc: error unmarshalling request: " + e.getMessage());
     }

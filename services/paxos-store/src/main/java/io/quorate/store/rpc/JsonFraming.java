@@ -12,8 +12,10 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.util.AsciiString;
 import io.quorate.net.http.HttpExchange;
+import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
+import java.io.IOException;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
@@ -74,11 +76,15 @@ final class JsonFraming implements Framing {
     return length == 0 ? prototype : parse(body.readString(length, UTF_8), prototype);
   }
 
-  private static Message parse(String json, Message prototype) {
+  private Message parse(String json, Message prototype) {
     Message.Builder builder = prototype.newBuilderForType();
     try {
-      PARSER.merge(json, builder);
-    } catch (InvalidProtocolBufferException e) {
+      if (builder instanceof TxnRequest.Builder txn && objects.deepest() > DeepJson.DEPTH_MIN) {
+        new DeepJson(PARSER).merge(json, txn);
+      } else {
+        PARSER.merge(json, builder);
+      }
+    } catch (IOException e) {
       String cause = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       throw Code.INVALID_ARGUMENT.with(
           cause.substring(0, Math.min(cause.length(), CAUSE_CHARACTERS_MAX)));

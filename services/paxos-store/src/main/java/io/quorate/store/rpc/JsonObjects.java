@@ -1,16 +1,18 @@
 package io.quorate.store.rpc;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.store.machine.Nesting;
 import io.quorate.store.status.Code;
 
 /** Finds where each JSON object of a sequence ends, looking at every byte only once. */
 final class JsonObjects {
 
-  /** Deeper than any request that Protocol Buffers would parse. */
-  private static final int DEPTH_MAX = 200;
+  /** A level of a transaction is an object, a list, and an operation's object. */
+  private static final int DEPTH_MAX = 3 * Nesting.LEVELS_MAX;
 
   private int scanned;
   private int depth;
+  private int deepest;
   private boolean isInString;
   private boolean isEscaped;
 
@@ -34,6 +36,11 @@ final class JsonObjects {
     return scanned;
   }
 
+  /** The greatest depth of any object so far. */
+  int deepest() {
+    return deepest;
+  }
+
   boolean isInside() {
     return depth > 0;
   }
@@ -51,6 +58,7 @@ final class JsonObjects {
     if ((next == '{' || next == '[') && ++depth > DEPTH_MAX) {
       throw Code.INVALID_ARGUMENT.with("the request's JSON is nested too deeply");
     }
+    deepest = Math.max(deepest, depth);
     return (next == '}' || next == ']') && --depth == 0;
   }
 }

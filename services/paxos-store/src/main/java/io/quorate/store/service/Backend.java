@@ -9,6 +9,7 @@ import io.quorate.node.RefusedException;
 import io.quorate.store.access.Access;
 import io.quorate.store.access.Rights;
 import io.quorate.store.keys.Keyspace;
+import io.quorate.store.machine.Nesting;
 import io.quorate.store.machine.Results;
 import io.quorate.store.machine.StoreMachine;
 import io.quorate.store.proto.EmptyRequest;
@@ -203,7 +204,7 @@ public final class Backend {
   }
 
   private static byte[] encode(Origin from, StoreCommand.Builder command) {
-    return command.setCaller(from.caller()).build().toByteArray();
+    return Nesting.encode(command.setCaller(from.caller()).build());
   }
 
   private <R extends Message> CompletableFuture<R> response(

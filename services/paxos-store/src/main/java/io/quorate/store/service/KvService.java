@@ -1,6 +1,7 @@
 package io.quorate.store.service;
 
 import io.quorate.store.keys.Keyspace;
+import io.quorate.store.machine.NegativeRevisions;
 import io.quorate.store.machine.RangeQuery;
 import io.quorate.store.machine.Requests;
 import io.quorate.store.machine.Transaction;
@@ -87,8 +88,9 @@ public final class KvService {
         DeleteRangeResponse.getDefaultInstance());
   }
 
-  public CompletableFuture<TxnResponse> txn(Origin from, TxnRequest request) {
-    Requests.check(request, backend.limits().txnOperations());
+  public CompletableFuture<TxnResponse> txn(Origin from, TxnRequest given) {
+    Requests.check(given, backend.limits().txnOperations());
+    TxnRequest request = NegativeRevisions.marked(given, backend.machine().keys().compacted());
     if (Requests.isReadOnly(request)) {
       return backend
           .keys(from, Requests.isSerializable(request))
