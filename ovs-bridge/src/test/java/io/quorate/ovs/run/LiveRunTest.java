@@ -1,5 +1,7 @@
 package io.quorate.ovs.run;
 
+import static io.quorate.fabric.hosts.HostEvent.Kind.CONTRADICTED;
+import static io.quorate.fabric.hosts.HostEvent.Kind.RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +10,6 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.switchprogram.PaxosFrame;
@@ -59,7 +60,8 @@ final class LiveRunTest {
 
       assertFine(result);
       assertThat(result.services().getFirst().said().notes().events())
-          .filteredOn(each -> each.kind() == HostEvent.Kind.RESTARTED)
+          .as("a host that answers before its restart is noticed contradicts the others")
+          .filteredOn(each -> each.kind() == RESTARTED || each.kind() == CONTRADICTED)
           .map(HostNotes.Event::host)
           .containsOnly("h4", "h7");
       assertThat(standing.processes.isUsed()).as("clients and values are known").isTrue();
