@@ -130,7 +130,9 @@ public final class Controller {
             installed.flows().stream()
                 .filter(flow -> isAppEntry(flow) || own.flows().contains(flow))
                 .toList(),
-            installed.meters().stream().filter(own.meters()::contains).toList()));
+            installed.meters().stream()
+                .filter(meter -> Table.isAppMeter(meter.id()) || own.meters().contains(meter))
+                .toList()));
   }
 
   /** Gives a whole frame to the app whose table sent it. */
@@ -215,7 +217,7 @@ public final class Controller {
 
   /** Reports the apps that fail, and commits the tables of the others. */
   private void replan() {
-    plan.commit(plan.compute((_, failure) -> problems.add(failure.getMessage())));
+    plan.commit(plan.compute(failure -> problems.add(failure.cause().getMessage())));
   }
 
   private void expire(long nowNs) {
@@ -279,7 +281,7 @@ public final class Controller {
     } catch (BadFile | UncheckedIOException e) {
       stored.restore(before);
       newValues.forEach(key -> plan.snapshot().storeChanged(app, key));
-      plan.commit(plan.compute((_, _) -> {}));
+      plan.commit(plan.compute(_ -> {}));
       throw e;
     }
     emit(app, reaction, nowNs);
@@ -289,11 +291,11 @@ public final class Controller {
   private List<AppTable> computeAfterWrite(App writer, List<String> keys) {
     keys.forEach(key -> plan.snapshot().storeChanged(writer, key));
     return plan.compute(
-        (app, failure) -> {
-          if (app == null || app.name().equals(writer.name())) {
-            throw failure;
+        failure -> {
+          if (failure.app() == null || failure.app().name().equals(writer.name())) {
+            throw failure.cause();
           }
-          problems.add(failure.getMessage());
+          problems.add(failure.cause().getMessage());
         });
   }
 

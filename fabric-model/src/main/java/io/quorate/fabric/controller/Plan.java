@@ -3,6 +3,7 @@ package io.quorate.fabric.controller;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowBook.Entries;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,44 +29,79 @@ import org.jspecify.annotations.Nullable;
  */
 final class Plan {
 
+  /**
+   * An app's code has failed, or its table does not go with the others.
+   *
+   * @param app null if the tables do not fit together
+   * @param switchName null if the app's facts have failed, which all switches use
+   */
+  record Failure(@Nullable App app, @Nullable String switchName, BadFile cause) {}
+
+  private final List<App> apps;
   private final Snapshot snapshot;
   private final Map<String, DesiredSwitch> switches = new LinkedHashMap<>();
 
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  /** Those that may have an update, in the order of the fabric file. */
+  /** Those that may have an update, in the order in which they were added. */
   private final SortedSet<DesiredSwitch> changed =
       new TreeSet<>(Comparator.comparingInt(DesiredSwitch::position));
 
+  private int added;
+
+  /** Without switches. */
+  Plan(AppPipeline pipeline, Snapshot snapshot) {
+    this.apps = pipeline.apps();
+    this.snapshot = snapshot;
+  }
+
   /**
-   * Computes all tables from nothing, and throws {@link BadFile} if an app fails.
+   * Computes all tables of a fabric from nothing, and throws {@link BadFile} if an app fails.
    *
    * @param previous the plan from which the first updates lead to this one; it is left unchanged
    */
   Plan(AppPipeline pipeline, NetworkState state, boolean samplerEntries, @Nullable Plan previous) {
+    this(pipeline, Snapshot.of(pipeline, state.fabric(), state));
     Fabric fabric = state.fabric();
     FlowBook book = FlowBook.besideController(fabric, pipeline);
-    snapshot = Snapshot.of(pipeline, fabric, state);
     if (previous != null) {
       previous.switches.values().forEach(each -> each.tables().forEach(snapshot::reuseParsed));
     }
     for (Switch each : fabric.switches()) {
       DesiredSwitch desired =
-          new DesiredSwitch(
+          add(
               each.name(),
-              switches.size(),
               book.names(each),
               fabric.hasPaxos() ? Entries.NONE : book.written(each),
               samplerEntries ? book.appSamplers(each) : SamplerTables.NONE);
-      desired.fill(snapshot, pipeline.apps());
-      warnings.addAll(desired.takeWarnings());
-      switches.put(each.name(), desired);
       if (previous != null) {
         desired.succeed(previous.switches.get(each.name()));
         changed.add(desired);
       }
     }
     snapshot.forgetParsed();
+  }
+
+  /** Computes a switch's tables, without an update. Throws {@link BadFile} if an app fails. */
+  DesiredSwitch add(String name, Names names, Entries written, SamplerTables samplers) {
+    DesiredSwitch desired = new DesiredSwitch(name, added++, names, written, samplers);
+    try {
+      desired.fill(snapshot, apps);
+    } catch (BadFile e) {
+      desired.tables().forEach(AppTable::release);
+      throw e;
+    }
+    warnings.addAll(desired.takeWarnings());
+    switches.put(name, desired);
+    return desired;
+  }
+
+  void remove(String name) {
+    DesiredSwitch removed = switches.remove(name);
+    if (removed != null) {
+      removed.tables().forEach(AppTable::release);
+      changed.remove(removed);
+    }
   }
 
   Snapshot snapshot() {
@@ -88,19 +124,18 @@ final class Plan {
    * Runs the code of the apps whose inputs have changed. An app that fails keeps its facts and its
    * table.
    *
-   * @param failed gets null for the app if the tables of a switch do not fit together
    * @return the tables to commit
    */
-  List<AppTable> compute(BiConsumer<@Nullable App, BadFile> failed) {
+  List<AppTable> compute(Consumer<Failure> failed) {
     List<AppTable> tables = snapshot.refresh();
-    snapshot.forEachFailedFacts(failed);
+    snapshot.forEachFailedFacts((app, e) -> failed.accept(new Failure(app, null, e)));
     List<AppTable> good = new ArrayList<>();
     for (AppTable table : tables) {
       try {
         table.check();
         good.add(table);
       } catch (BadFile e) {
-        failed.accept(table.app(), e);
+        failed.accept(new Failure(table.app(), table.switchName(), e));
       }
     }
     snapshot.forgetParsed();
@@ -110,7 +145,7 @@ final class Plan {
         switchNamed(table.switchName()).requireFit(table);
         fitting.add(table);
       } catch (BadFile e) {
-        failed.accept(null, e);
+        failed.accept(new Failure(null, table.switchName(), e));
       }
     }
     return fitting;

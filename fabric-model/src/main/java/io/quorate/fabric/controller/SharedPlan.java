@@ -9,7 +9,6 @@ import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.switchapp.AppPipeline;
-import io.quorate.fabric.switchapp.AppTable;
 import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.Snapshot;
@@ -17,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -37,15 +35,15 @@ public final class SharedPlan {
   private final Snapshot snapshot;
   private final Consumer<String> problems;
   private final Map<String, ExpiringMap> timers = new LinkedHashMap<>();
-  private final Map<String, DesiredSwitch> switches = new LinkedHashMap<>();
-  private Set<String> failingSwitches = new LinkedHashSet<>();
+  private final Plan plan;
+  private final Set<String> failingSwitches = new LinkedHashSet<>();
   private Set<String> reported = new LinkedHashSet<>();
 
   /**
    * Starts without switches; throws {@link BadFile} if an app cannot tell its facts.
    *
    * @param store a view; tell {@link #changed} of each change
-   * @param problems is told once when an app begins to fail
+   * @param problems is told the apps' warnings, and once when an app begins to fail
    */
   public SharedPlan(
       AppPipeline pipeline, SortedMap<String, String> store, Consumer<String> problems) {
@@ -91,6 +89,7 @@ public final class SharedPlan {
                 return timersOf(app).values();
               }
             });
+    this.plan = new Plan(pipeline, snapshot);
   }
 
   private ExpiringMap timersOf(String app) {
@@ -105,81 +104,55 @@ public final class SharedPlan {
   public void add(String switchName) {
     remove(switchName);
     var _ = snapshot.refresh();
-    switches.put(switchName, fill(switchName));
-  }
-
-  private DesiredSwitch fill(String switchName) {
-    DesiredSwitch desired =
-        new DesiredSwitch(switchName, 0, Names.NONE, Entries.NONE, SamplerTables.NONE);
     try {
-      desired.fill(snapshot, apps);
-      return desired;
-    } catch (BadFile e) {
-      desired.tables().forEach(AppTable::release);
-      throw e;
+      var _ = plan.add(switchName, Names.NONE, Entries.NONE, SamplerTables.NONE);
     } finally {
       snapshot.forgetParsed();
     }
   }
 
   public void remove(String switchName) {
-    DesiredSwitch removed = switches.remove(switchName);
-    if (removed != null) {
-      removed.tables().forEach(AppTable::release);
-    }
+    plan.remove(switchName);
   }
 
   /** What any switch should hold. One that was not added is computed from nothing. */
   public Entries desired(String switchName) {
-    DesiredSwitch kept = switches.get(switchName);
-    if (kept != null) {
-      return kept.entries();
+    if (plan.switchNames().contains(switchName)) {
+      return plan.switchNamed(switchName).entries();
     }
-    var _ = snapshot.refresh();
-    DesiredSwitch computed = fill(switchName);
-    Entries entries = computed.entries();
-    computed.tables().forEach(AppTable::release);
+    plan.takeWarnings().forEach(problems);
+    add(switchName);
+    var _ = plan.takeWarnings(); // The switch's owner reports them.
+    Entries entries = desired(switchName);
+    remove(switchName);
     return entries;
   }
 
   /** The update from what an added switch holds to its tables as of the last {@link #refresh}. */
   public Update since(String switchName, Entries installed) {
-    return Objects.requireNonNull(switches.get(switchName)).since(installed);
+    return plan.switchNamed(switchName).since(installed);
   }
 
   /** Runs the code whose inputs have changed. An app that fails keeps its table. */
   public List<Update> refresh() {
     Set<String> failures = new LinkedHashSet<>();
-    Set<DesiredSwitch> changed = new LinkedHashSet<>();
-    List<AppTable> tables = snapshot.refresh();
-    snapshot.forEachFailedFacts((_, failure) -> failures.add(failure.getMessage()));
-    failingSwitches = new LinkedHashSet<>(failures.isEmpty() ? List.of() : switches.keySet());
-    for (AppTable table : tables) {
-      DesiredSwitch desired = Objects.requireNonNull(switches.get(table.switchName()));
-      try {
-        table.check();
-        desired.requireFit(table);
-        desired.take(table);
-        changed.add(desired);
-      } catch (BadFile e) {
-        failures.add(e.getMessage());
-        failingSwitches.add(table.switchName());
-      }
-    }
-    snapshot.forgetParsed();
+    failingSwitches.clear();
+    plan.commit(
+        plan.compute(
+            failure -> {
+              failures.add(failure.cause().getMessage());
+              String name = failure.switchName();
+              failingSwitches.addAll(name == null ? plan.switchNames() : Set.of(name));
+            }));
     failures.stream().filter(line -> !reported.contains(line)).forEach(problems);
     reported = failures;
-    return changed.stream().map(DesiredSwitch::takeUpdate).filter(each -> !each.isEmpty()).toList();
+    plan.takeWarnings().forEach(problems);
+    return plan.takeUpdates();
   }
 
   /** What an added switch must send after the updates so far; each frame is returned once. */
   public List<PacketOut> takeAnnouncements(String switchName) {
-    return Objects.requireNonNull(switches.get(switchName)).takeAnnouncements();
-  }
-
-  /** The warnings that a switch's tables have added since the last call. */
-  public List<String> takeWarnings(String switchName) {
-    return Objects.requireNonNull(switches.get(switchName)).takeWarnings();
+    return plan.switchNamed(switchName).takeAnnouncements();
   }
 
   /** How many inputs the apps have read: a measure of their work that needs no clock. */

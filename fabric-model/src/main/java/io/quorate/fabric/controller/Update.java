@@ -62,6 +62,12 @@ public record Update(String switchName, Entries add, Entries remove, List<Long> 
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
+  int size() {
+    return Stream.of(add, remove)
+        .mapToInt(each -> each.flows().size() + each.groups().size() + each.meters().size())
+        .sum();
+  }
+
   public boolean isEmpty() {
     return add.equals(Entries.NONE) && remove.equals(Entries.NONE) && staleCookies.isEmpty();
   }

@@ -3,8 +3,7 @@
  * out. It has no thread, clock or socket, so the simulator and the bridge to Open vSwitch drive the
  * same class. Only its {@link io.quorate.fabric.controller.Store} may do I/O.
  *
- * <p>Offered to programs, except for {@code UpdateOrder} and {@code SharedPlan}. See {@code
- * docs/switch-apps.md}.
+ * <p>Offered to programs, except for the types marked as internal. See {@code docs/switch-apps.md}.
  */
 @NullMarked
 package io.quorate.fabric.controller;

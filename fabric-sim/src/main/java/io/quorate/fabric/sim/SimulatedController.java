@@ -4,10 +4,12 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Latency;
 import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.Controller;
+import io.quorate.fabric.controller.EventLoop;
+import io.quorate.fabric.controller.ManagedSwitches;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.PacketOut;
+import io.quorate.fabric.controller.TableConnection;
 import io.quorate.fabric.controller.Update;
-import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.PacketText;
@@ -16,42 +18,33 @@ import io.quorate.fabric.link.LatencyDraw;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.ControllerListener.Message;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Drives a {@link Controller} in virtual time, over one {@link ControllerChannel} per switch. */
 public final class SimulatedController implements SwitchControl {
 
-  /** From the end of a cut, a restart or the loss of all entries to a new connection. */
+  /** From the end of a cut or a restart to a new connection. */
   private static final long RECONNECT_NS = 50_000_000;
 
   private static final int WARNINGS_MAX = 10;
 
-  private static final class Session {
-    final SwitchNode node;
-    final ControllerChannel channel;
-    int cuts;
-
-    /** True once the controller has read the switch's tables on the current connection. */
-    boolean synced;
-
-    Session(SwitchNode node, ControllerChannel channel) {
-      this.node = node;
-      this.channel = channel;
-    }
-  }
+  /** Nobody adds a flow to a simulated switch by hand, so audits are rarer than on real ones. */
+  private static final Duration AUDIT_INTERVAL = Duration.ofSeconds(30);
 
   private final Simulator simulator;
   private final SeededRandom random;
   private final Latency latency;
   private final Controller controller;
-  private final UpdateOrder order;
+  private final ManagedSwitches switches;
   private final Consumer<String> problems;
   private final Map<String, Session> sessions = new LinkedHashMap<>();
   private final Set<String> warnings = new LinkedHashSet<>();
@@ -74,8 +67,7 @@ public final class SimulatedController implements SwitchControl {
     this.latency = latency;
     this.controller = controller;
     this.problems = problems;
-    this.order = new UpdateOrder(controller);
-    controller.enableCommands();
+    this.switches = new ManagedSwitches(controller, new Loop(), AUDIT_INTERVAL);
   }
 
   public void watch(ControllerListener watcher) {
@@ -85,7 +77,9 @@ public final class SimulatedController implements SwitchControl {
   @Override
   public void manage(SwitchNode node) {
     LatencyDraw draw = LatencyDraw.of(latency, random.split("controller/" + node.name()));
-    sessions.put(node.name(), new Session(node, new ControllerChannel(simulator, node, draw)));
+    Session session = new Session(node, new ControllerChannel(simulator, node, draw));
+    sessions.put(node.name(), session);
+    switches.add(node.name(), session);
   }
 
   /** Switches are connected and have their entries at time 0, as in a Paxos fabric. */
@@ -93,8 +87,8 @@ public final class SimulatedController implements SwitchControl {
   public void installAll() {
     for (Session session : sessions.values()) {
       session.channel.open();
-      session.synced = true;
-      installAtOnce(order.sync(session.node.name(), Entries.of(session.node.pipeline())));
+      switches.connectedAtOnce(
+          session.node.name(), Entries.of(session.node.pipeline()), this::install);
     }
     setTimer();
   }
@@ -123,6 +117,7 @@ public final class SimulatedController implements SwitchControl {
   /** Forgets a switch that was removed. */
   void release(SwitchNode node) {
     Session session = Objects.requireNonNull(sessions.remove(node.name()));
+    switches.remove(node.name());
     session.cuts++;
     session.channel.close();
     node.pipeline().clear();
@@ -133,9 +128,10 @@ public final class SimulatedController implements SwitchControl {
     return List.copyOf(warnings);
   }
 
-  /** True if all switches are connected and no message is in flight. */
+  /** True if all switches are connected and up to date, and no message is in flight. */
   public boolean isIdle() {
-    return sessions.values().stream().allMatch(session -> session.channel.isIdle());
+    return sessions.values().stream()
+        .allMatch(each -> each.channel.isIdle() && switches.isInStep(each.node.name()));
   }
 
   @Override
@@ -163,7 +159,7 @@ public final class SimulatedController implements SwitchControl {
         controller.packetIn(
             node.name(), about.inPort(), about.tunnel(), about.table(), frame, simulator.nowNs());
     collectMessages(output);
-    order.submit(output.updates()).forEach(this::installAtOnce);
+    switches.installAtOnce(output, this::install);
     setTimer();
     return output;
   }
@@ -188,8 +184,13 @@ public final class SimulatedController implements SwitchControl {
 
   @Override
   public void wiped(SwitchNode node) {
-    cut(node, true);
-    cut(node, false);
+    session(node.name())
+        .channel
+        .toController(
+            () -> {
+              listener.arrived(node.name(), Message.FLOW_REMOVED, () -> "all entries");
+              switches.flowLost(node.name());
+            });
   }
 
   @Override
@@ -214,8 +215,7 @@ public final class SimulatedController implements SwitchControl {
     session.cuts += on ? 1 : -1;
     if (on) {
       session.channel.close();
-      session.synced = false;
-      order.disconnected(node.name()).forEach(this::send);
+      switches.disconnected(node.name());
     } else {
       connectSoon(node);
     }
@@ -226,7 +226,7 @@ public final class SimulatedController implements SwitchControl {
     session(node.name()).channel.delay(changeNs);
   }
 
-  /** The switch reports its ports and tables, and the controller sends what differs. */
+  /** The switch reports its ports; then the controller reads its tables. */
   private void connect(Session session) {
     if (session.cuts > 0 || session.channel.isOpen()) {
       return;
@@ -236,16 +236,14 @@ public final class SimulatedController implements SwitchControl {
     node.description()
         .ports()
         .forEach(port -> ports.put(port.number(), node.isLive(port.number())));
-    Entries installed = Entries.of(node.pipeline());
+    int entries = node.pipeline().entries().size();
     session.channel.open();
     session.channel.toController(
         () -> {
-          listener.arrived(
-              node.name(), Message.CONNECT, () -> installed.flows().size() + " entries");
+          listener.arrived(node.name(), Message.CONNECT, () -> entries + " entries");
           ports.forEach(
               (port, up) -> send(controller.portStatus(node.name(), port, up, simulator.nowNs())));
-          session.synced = true;
-          send(order.sync(node.name(), installed));
+          switches.connected(node.name());
         });
   }
 
@@ -267,47 +265,8 @@ public final class SimulatedController implements SwitchControl {
 
   private void send(Output output) {
     collectMessages(output);
-    order.submit(output.updates()).forEach(this::send);
-    controller.takeCommands().forEach(this::send);
-    output.packetOuts().forEach(this::send);
+    switches.send(output);
     setTimer();
-  }
-
-  private void send(UpdateOrder.Step step) {
-    Session session = session(step.update().switchName());
-    if (session.synced && (step.awaited() || !step.update().isEmpty())) {
-      session.channel.toSwitch(
-          () -> {
-            install(session, step.update());
-            if (step.awaited()) {
-              session.channel.toController(() -> order.confirmed(step).forEach(this::send));
-            }
-          });
-    }
-  }
-
-  private void installAtOnce(UpdateOrder.Step step) {
-    install(session(step.update().switchName()), step.update());
-    order.confirmed(step).forEach(this::installAtOnce);
-  }
-
-  private void send(PacketOut out) {
-    Session session = session(out.switchName());
-    if (session.synced && session.node.lane(out.port()) != null) {
-      session.channel.toSwitch(
-          () -> {
-            listener.arrived(
-                out.switchName(), Message.PACKET_OUT, () -> PacketText.of(out.frame()));
-            session.node.output(out.port(), out.frame());
-          });
-    }
-  }
-
-  private void send(Command command) {
-    Session session = session(command.switchName());
-    if (session.synced) {
-      session.channel.toSwitch(() -> carryOut(session.node, command));
-    }
   }
 
   private void carryOut(SwitchNode node, Command command) {
@@ -321,16 +280,19 @@ public final class SimulatedController implements SwitchControl {
     }
   }
 
-  private void install(Session session, Update update) {
+  /** False if the switch is full. */
+  private boolean install(Update update) {
     listener.arrived(
         update.switchName(),
         Message.BUNDLE,
         () ->
             "+" + update.add().flows().size() + " -" + update.remove().flows().size() + " entries");
     try {
-      update.applyTo(session.node.pipeline(), simulator.nowNs());
+      update.applyTo(session(update.switchName()).node.pipeline(), simulator.nowNs());
+      return true;
     } catch (IllegalStateException full) {
       problems.accept(update.switchName() + ": " + full.getMessage());
+      return false;
     }
   }
 
@@ -351,5 +313,80 @@ public final class SimulatedController implements SwitchControl {
 
   private Session session(String switchName) {
     return Objects.requireNonNull(sessions.get(switchName), switchName);
+  }
+
+  /** The calls of the controller to one switch. A cut leaves them unanswered. */
+  private final class Session implements TableConnection {
+    final SwitchNode node;
+    final ControllerChannel channel;
+    int cuts;
+
+    Session(SwitchNode node, ControllerChannel channel) {
+      this.node = node;
+      this.channel = channel;
+    }
+
+    @Override
+    public CompletableFuture<Entries> read(Entries expected) {
+      return call(() -> Entries.of(node.pipeline()));
+    }
+
+    @Override
+    public CompletableFuture<Void> apply(Update update) {
+      return call(() -> install(update))
+          .thenAccept(
+              isInstalled -> {
+                if (!isInstalled) {
+                  throw new IllegalStateException("the switch is full");
+                }
+              });
+    }
+
+    @Override
+    public void send(PacketOut out) {
+      if (node.lane(out.port()) != null) {
+        channel.toSwitch(
+            () -> {
+              listener.arrived(node.name(), Message.PACKET_OUT, () -> PacketText.of(out.frame()));
+              node.output(out.port(), out.frame());
+            });
+      }
+    }
+
+    @Override
+    public void run(Command command) {
+      channel.toSwitch(() -> carryOut(node, command));
+    }
+
+    private <T> CompletableFuture<T> call(Supplier<T> request) {
+      CompletableFuture<T> answer = new CompletableFuture<>();
+      channel.toSwitch(
+          () -> {
+            T value = request.get();
+            channel.toController(() -> answer.complete(value));
+          });
+      return answer;
+    }
+  }
+
+  private final class Loop implements EventLoop {
+    @Override
+    public void execute(Runnable task) {
+      simulator.after(0, task);
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+      simulator.after(delay.toNanos(), task);
+    }
+
+    @Override
+    public long nowNs() {
+      return simulator.nowNs();
+    }
+
+    /** The listener sees the messages that these lines would sum up. */
+    @Override
+    public void report(String line) {}
   }
 }

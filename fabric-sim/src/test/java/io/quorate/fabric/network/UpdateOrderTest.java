@@ -8,6 +8,8 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
@@ -105,9 +107,17 @@ final class UpdateOrderTest {
     network.switchNode("C").wipeFlows();
     runWithoutLoop(200 * MS);
     network.switchNode("B").cutController(false);
-    runWithoutLoop(500 * MS);
+    runWithoutLoop(700 * MS);
     network.cable("A-B").takeDown();
     assertThat(reaches("hc", "hd")).isTrue();
+  }
+
+  @Test
+  void anAuditDeletesAFlowThatWasAddedBehindTheControllersBack() {
+    network.switchNode("A").pipeline().add(new Flow(0, 65_535, 0, 0, 0, Match.ANY, List.of()), 0);
+    assertThat(reaches("ha", "hb")).isFalse();
+    network.runFor(31_000 * MS);
+    assertAllReached();
   }
 
   @Test

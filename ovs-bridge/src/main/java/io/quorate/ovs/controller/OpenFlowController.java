@@ -3,21 +3,21 @@ package io.quorate.ovs.controller;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
+import io.quorate.fabric.controller.EventLoop;
+import io.quorate.fabric.controller.ManagedSwitches;
 import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.link.LinkPorts;
-import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.switchapp.Table;
-import io.quorate.ovs.openflow.ChangeRefusedException;
-import io.quorate.ovs.openflow.InexpressibleException;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.Scope;
 import io.quorate.ovs.openflow.SwitchPort;
 import io.quorate.ovs.openflow.SwitchTables;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,9 +27,9 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -50,23 +50,23 @@ public final class OpenFlowController implements AutoCloseable {
   private static final long TICK_MS = 20;
   private static final int PROBLEMS_MAX = 20;
 
-  /**
-   * What a switch should hold, and what may be deleted from it.
-   *
-   * @param sync the step that this stands for, if the switch was not in step before
-   */
-  record Target(Entries entries, Scope scope, UpdateOrder.@Nullable Step sync) {}
+  private static final Duration AUDIT_INTERVAL = Duration.ofSeconds(2);
 
-  /** A step on its way; the future gives the number of changes. */
-  private record Sent(String switchName, CompletableFuture<Integer> changes) {}
+  /** A new switch is read, gets its tables, and then what the {@link UpdateOrder} withheld. */
+  private static final int RECONFIGURATION_ROUNDS = 3;
+
+  /** Used only under the lock. */
+  final ManagedSwitches switches;
+
+  /** While a reconfiguration waits, why switches have refused its updates. */
+  volatile @Nullable Queue<String> refusals;
 
   private final Controller apps;
-  private final UpdateOrder order;
   private final Consumer<String> logger;
   private final Function<String, OpenFlowSwitch> dial;
 
   /** Replaced, never changed, so that it can be read without the lock. */
-  private volatile Map<String, ManagedSwitch> switches = Map.of();
+  private volatile Map<String, RealSwitch> byName = Map.of();
 
   private final Set<String> problems = new LinkedHashSet<>();
   private final ScheduledExecutorService timer =
@@ -78,9 +78,6 @@ public final class OpenFlowController implements AutoCloseable {
 
   private volatile Fabric fabric;
   private volatile LinkPorts plugs;
-
-  /** While a reconfiguration waits, the steps that it has yet to wait for. */
-  private @Nullable Queue<Sent> reconfiguring;
 
   /**
    * Loads the apps and starts to manage the switches.
@@ -95,57 +92,65 @@ public final class OpenFlowController implements AutoCloseable {
     this.dial = dial;
     this.logger = logger;
     this.apps = Controller.withSamplerEntries(fabric, store, nowNs());
-    this.order = new UpdateOrder(apps);
-    apps.enableCommands();
-    manage(fabric);
-    learnPorts();
-    switches.values().forEach(ManagedSwitch::start);
+    this.switches = new ManagedSwitches(apps, new Loop(), AUDIT_INTERVAL);
+    List<RealSwitch> all = manage(fabric);
+    awaitConnected(all);
+    all.forEach(this::learnPorts);
+    all.forEach(this::start);
     var _ = timer.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
   }
 
   /** Dials the switches that are new, and closes those that have gone; returns the new ones. */
-  private List<ManagedSwitch> manage(Fabric wanted) {
-    Map<String, ManagedSwitch> gone = new LinkedHashMap<>(switches);
-    Map<String, ManagedSwitch> next = new LinkedHashMap<>();
-    List<ManagedSwitch> added = new ArrayList<>();
+  private List<RealSwitch> manage(Fabric wanted) {
+    Map<String, RealSwitch> gone = new LinkedHashMap<>(byName);
+    Map<String, RealSwitch> next = new LinkedHashMap<>();
+    List<RealSwitch> added = new ArrayList<>();
     for (Switch each : wanted.switches()) {
-      ManagedSwitch managed = gone.remove(each.name());
-      if (managed == null) {
-        managed = new ManagedSwitch(each, this, dial.apply(each.name()));
-        added.add(managed);
+      RealSwitch real = gone.remove(each.name());
+      if (real == null) {
+        real = new RealSwitch(each, this, dial.apply(each.name()), wanted.hasPaxos());
+        switches.add(each.name(), real);
+        added.add(real);
       }
-      managed.describeAs(each);
-      next.put(each.name(), managed);
+      real.of = each;
+      next.put(each.name(), real);
     }
-    switches = next;
+    byName = next;
     plugs = new LinkPorts(wanted);
-    gone.values().forEach(each -> each.channel().close());
+    gone.keySet().forEach(switches::remove);
+    gone.values().forEach(each -> each.channel.close());
     return added;
   }
 
-  /**
-   * Tells the apps the state of all ports before any switch is changed. Otherwise a restarted
-   * controller would first install the entries for a network in which every link is up. The first
-   * audits install the result.
-   */
-  private void learnPorts() {
-    for (ManagedSwitch each : switches.values()) {
-      if (!each.awaitConnected()) {
-        break; // The others have had as long to connect.
-      }
+  private static void awaitConnected(List<RealSwitch> dialled) {
+    try {
+      dialled.forEach(each -> each.bridge.awaitConnected());
+    } catch (OpenFlowException _) {
+      // The others have had as long to connect. Each catches up when it does.
     }
-    switches.forEach(
-        (name, each) -> {
-          try {
-            each.readPorts((port, up) -> report(apps.portStatus(name, port, up, nowNs())));
-            order.expect(name);
-          } catch (OpenFlowException unreachable) {
-            log(
-                name
-                    + ": its ports are assumed to be up until it connects: "
-                    + unreachable.getMessage());
-          }
-        });
+  }
+
+  /**
+   * Tells the apps the state of the ports before any switch is changed. Otherwise a restarted
+   * controller would first install the entries for a network in which every link is up.
+   */
+  private void learnPorts(RealSwitch real) {
+    String name = real.of.name();
+    try {
+      real.readPorts((port, up) -> report(apps.portStatus(name, port, up, nowNs())));
+      switches.expect(name);
+    } catch (OpenFlowException e) {
+      log(name + ": its ports are assumed to be up until it connects: " + e.getMessage());
+    }
+  }
+
+  private synchronized void start(RealSwitch real) {
+    real.bridge.listen(real);
+    if (real.bridge.isConnected()) {
+      switches.connected(real.of.name());
+    } else {
+      switches.disconnected(real.of.name());
+    }
   }
 
   /** Throws {@link BadFile} unless the apps load and OpenFlow 1.3 can encode their entries. */
@@ -182,48 +187,64 @@ public final class OpenFlowController implements AutoCloseable {
   }
 
   private List<String> install(Fabric wanted, Map<String, Integer> counts) {
-    Queue<Sent> sent = new ConcurrentLinkedQueue<>();
+    Queue<String> refused = new ConcurrentLinkedQueue<>();
+    Map<String, Long> before = new LinkedHashMap<>();
+    List<RealSwitch> added;
     synchronized (this) {
       Output output = apps.reconfigure(wanted, nowNs());
-      manage(wanted).forEach(ManagedSwitch::start);
-      sent.addAll(dispatch(output));
-      reconfiguring = sent;
+      refusals = refused;
+      added = manage(wanted);
+      byName.keySet().forEach(name -> before.put(name, switches.changes(name)));
+      handle((_, _) -> output);
     }
-    switches.keySet().forEach(name -> counts.put(name, 0));
-    List<String> rejections = new ArrayList<>();
-    for (Sent next = sent.poll(); next != null; next = sent.poll()) {
-      try {
-        int changes = next.changes().join();
-        counts.computeIfPresent(next.switchName(), (_, before) -> before + changes);
-      } catch (CompletionException e) {
-        counts.remove(next.switchName());
-        Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-        if (isRejection(cause)) {
-          rejections.add(next.switchName() + ": " + cause.getMessage());
-        }
-      }
+    awaitConnected(added);
+    added.forEach(this::start);
+    for (int round = 0; round < RECONFIGURATION_ROUNDS && (round == 0 || !isInStep()); round++) {
+      awaitAnswers();
     }
     synchronized (this) {
-      reconfiguring = null;
+      refusals = null;
+      before.keySet().removeIf(name -> !named(name).bridge.isConnected());
+      before.forEach((name, then) -> counts.put(name, (int) (switches.changes(name) - then)));
     }
-    return rejections;
+    return List.copyOf(refused);
   }
 
-  static boolean isRejection(Throwable failure) {
-    return failure instanceof ChangeRefusedException || failure instanceof InexpressibleException;
+  private boolean isInStep() {
+    return status().stream().allMatch(each -> each.synced() || !each.connected());
+  }
+
+  /** Waits until the switches have answered all calls so far, and the answers were handled. */
+  private void awaitAnswers() {
+    CompletableFuture.allOf(
+            byName.values().stream()
+                .map(each -> each.channel.inTurn(() -> {}))
+                .toArray(CompletableFuture<?>[]::new))
+        .handleAsync((_, _) -> true, timer)
+        .join();
   }
 
   /** Cuts the channel to a switch, or delays each of its messages. */
   public void impair(String switchName, boolean cut, long delayNs) {
-    named(switchName).channel().impair(cut, delayNs);
+    named(switchName).channel.delay(delayNs);
+    named(switchName).bridge.cut(cut);
   }
 
-  public List<SwitchStatus> status() {
-    return switches.values().stream().map(ManagedSwitch::status).toList();
+  public synchronized List<SwitchStatus> status() {
+    return byName.values().stream().map(this::status).toList();
   }
 
-  synchronized boolean withholdsFrom(String switchName) {
-    return !order.withheldKeys(switchName).isEmpty();
+  private SwitchStatus status(RealSwitch real) {
+    String name = real.of.name();
+    boolean connected = real.bridge.isConnected();
+    boolean synced = connected && switches.isInStep(name);
+    return new SwitchStatus(
+        name,
+        connected,
+        synced,
+        real.packetIns.get(),
+        switches.changes(name),
+        synced ? "" : real.error);
   }
 
   /** The first failures of apps since the last call. */
@@ -233,51 +254,26 @@ public final class OpenFlowController implements AutoCloseable {
     return taken;
   }
 
-  synchronized void handle(BiFunction<Controller, Long, Output> event) {
-    dispatch(event.apply(apps, nowNs()));
-  }
-
-  synchronized Target target(String switchName, Entries installed, boolean synced) {
-    UpdateOrder.Step sync =
-        synced && !order.needsSync(switchName) ? null : order.sync(switchName, installed);
-    Scope scope =
-        UpdateTranslator.scope(
-            apps.sync(switchName, installed), order.withheldKeys(switchName), fabric.hasPaxos());
-    return new Target(order.wanted(switchName), scope, sync);
-  }
-
-  synchronized void confirmed(UpdateOrder.Step step) {
-    release(order.confirmed(step));
-  }
-
-  /** The switch may have missed steps. */
-  synchronized void outOfStep(String switchName) {
-    release(order.disconnected(switchName));
-  }
-
-  private void release(List<UpdateOrder.Step> steps) {
-    List<Sent> sent = send(steps);
-    if (reconfiguring != null) {
-      reconfiguring.addAll(sent);
-    }
-  }
-
   /** Runs under the lock, so that every switch gets its updates in the controller's order. */
-  private List<Sent> dispatch(Output output) {
-    List<Sent> sent = send(order.submit(output.updates()));
-    apps.takeCommands().forEach(each -> named(each.switchName()).send(each));
-    output.packetOuts().forEach(each -> named(each.switchName()).send(each));
+  synchronized void handle(BiFunction<Controller, Long, Output> event) {
+    Output output = event.apply(apps, nowNs());
+    switches.send(output);
     report(output);
-    return sent;
   }
 
-  private List<Sent> send(List<UpdateOrder.Step> steps) {
-    List<Sent> sent = new ArrayList<>();
-    for (UpdateOrder.Step step : steps) {
-      String name = step.update().switchName();
-      sent.add(new Sent(name, named(name).install(step)));
+  /** Handles an event of a switch, unless that has been removed meanwhile. */
+  synchronized void runFor(RealSwitch real, Runnable event) {
+    if (real.equals(byName.get(real.of.name()))) {
+      runLocked(event);
     }
-    return sent;
+  }
+
+  private synchronized void runLocked(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException e) {
+      log("the controller has failed to handle an event: " + e);
+    }
   }
 
   private void report(Output output) {
@@ -294,9 +290,8 @@ public final class OpenFlowController implements AutoCloseable {
 
   private synchronized void tick() {
     if (apps.nextDeadlineNs() <= nowNs()) {
-      handle(Controller::advance);
+      runLocked(() -> handle(Controller::advance));
     }
-    switches.values().forEach(ManagedSwitch::auditIfDue);
   }
 
   boolean isLive(Switch of, SwitchPort port) {
@@ -311,13 +306,39 @@ public final class OpenFlowController implements AutoCloseable {
     return epochOffsetNs + System.nanoTime();
   }
 
-  private ManagedSwitch named(String switchName) {
-    return Objects.requireNonNull(switches.get(switchName), switchName);
+  private RealSwitch named(String switchName) {
+    return Objects.requireNonNull(byName.get(switchName), switchName);
   }
 
   @Override
   public void close() {
     timer.shutdownNow();
-    switches.values().forEach(each -> each.channel().close());
+    byName.values().forEach(each -> each.channel.close());
+  }
+
+  private final class Loop implements EventLoop {
+    @Override
+    public void execute(Runnable task) {
+      after(Duration.ZERO, task);
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+      try {
+        var _ = timer.schedule(() -> runLocked(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (RejectedExecutionException _) {
+        // The controller is closed.
+      }
+    }
+
+    @Override
+    public long nowNs() {
+      return OpenFlowController.this.nowNs();
+    }
+
+    @Override
+    public void report(String line) {
+      log(line);
+    }
   }
 }

@@ -31,9 +31,13 @@ public final class FlowSync {
   public static List<Change> diff(
       SwitchTables have, SwitchTables want, Scope scope, OpenFlowVersion version) {
     if (version != OpenFlowVersion.V10) {
-      want.flows().forEach(flow -> flow.actions().forEach(each -> requireHeader(each, flow)));
+      requireHeaders(want);
     }
     return new FlowSync(scope).changes(have, new NormalForm(version).of(want));
+  }
+
+  static void requireHeaders(SwitchTables of) {
+    of.flows().forEach(flow -> flow.actions().forEach(each -> requireHeader(each, flow)));
   }
 
   /** Unlike 1.0, OpenFlow 1.3 requires the match to imply every header that an action writes. */

@@ -13,6 +13,7 @@ import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.run.Figure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ final class BridgeSession implements SwitchConnection {
   private final List<CompletableFuture<?>> unanswered = new ArrayList<>();
   private OpenFlowRole role = OpenFlowRole.EQUAL;
   private long roleGeneration;
+
+  /** The next read is the first in this role, and no audit. */
+  private boolean isRoleNew;
 
   /** The bridge's count of changes when its tables were read, until the next update. */
   private long interfaceChangesAtRead = NO_READ;
@@ -102,6 +106,7 @@ final class BridgeSession implements SwitchConnection {
     if (isGranted) {
       role = OpenFlowRole.MASTER;
       roleGeneration = generation;
+      isRoleNew = true;
     } else {
       scope.count(Figure.FENCED);
     }
@@ -110,11 +115,15 @@ final class BridgeSession implements SwitchConnection {
     return isGranted;
   }
 
-  private Entries dump() {
+  /** Empty for a controller that has lost its role. */
+  private Optional<Entries> dump() {
     Entries entries = Entries.of(bridge.datapath.pipeline);
-    scope.count(Figure.RESYNCS, entries.flows().isEmpty() ? 0 : 1);
-    interfaceChangesAtRead = bridge.interfaceChanges();
-    return entries;
+    if (isRoleNew) {
+      isRoleNew = false;
+      scope.count(Figure.RESYNCS, entries.flows().isEmpty() ? 0 : 1);
+      interfaceChangesAtRead = bridge.interfaceChanges();
+    }
+    return Optional.of(entries).filter(_ -> role == OpenFlowRole.MASTER);
   }
 
   private boolean install(Update update) {
@@ -158,8 +167,11 @@ final class BridgeSession implements SwitchConnection {
   }
 
   @Override
-  public CompletableFuture<Entries> read() {
-    return call(this::dump);
+  public CompletableFuture<Entries> read(Entries expected) {
+    return call(this::dump)
+        .thenApply(
+            entries ->
+                entries.orElseThrow(() -> new IllegalStateException("it has another master")));
   }
 
   @Override

@@ -68,14 +68,14 @@ final class ControllerBugs {
               named("emptied-first", "A new owner empties the tables before it fills them.")
                   .in(
                       SESSION,
-                      "send(parts.tables().since(name, installed));",
-                      "send(new Update(name, Entries.NONE, installed, java.util.List.of()));"
-                          + " send(parts.tables().since(name, Entries.NONE));"),
+                      "tables.send(lacking(installed));",
+                      "tables.send(new Update(name, Entries.NONE, installed, java.util.List.of()));"
+                          + " tables.send(lacking(Entries.NONE));"),
               ControlInvariant.FLOWS_KEPT,
               0),
           new Case(
               named("leftovers-stay", "A new owner adds its flows, and deletes none.")
-                  .in(SESSION, "since(name, installed)", "since(name, Entries.NONE)"),
+                  .in(SESSION, "send(lacking(installed))", "send(lacking(Entries.NONE))"),
               ControlInvariant.FLOWS_MATCH,
               4),
           new Case(

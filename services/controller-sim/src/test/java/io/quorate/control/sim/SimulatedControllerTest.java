@@ -67,7 +67,7 @@ final class SimulatedControllerTest {
   void aSeedHasItsDigest() {
     RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(result.digestText()).isEqualTo("76a29aa7ec459028");
+    assertThat(result.digestText()).isEqualTo("34cf4a475403756e");
   }
 
   @Test

@@ -103,7 +103,6 @@ final class AppRunner {
   }
 
   List<PacketOut> takeAnnouncements(String switchName) {
-    plan().takeWarnings(switchName).forEach(loop::report);
     return plan().takeAnnouncements(switchName);
   }
 

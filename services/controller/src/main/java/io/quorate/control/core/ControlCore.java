@@ -249,9 +249,9 @@ public final class ControlCore {
         .ifPresent(each -> switches.tables().packetIn(each.name(), inPort, tunnel, table, frame));
   }
 
-  /** Somebody else has changed the switch's tables, or has taken its master role. */
+  /** Somebody else may have changed the switch's tables, or taken its master role. */
   public void tablesChanged(SwitchConnection connection) {
-    switches.of(connection).ifPresent(SwitchSession::resync);
+    switches.of(connection).ifPresent(each -> each.tables().auditSoon());
   }
 
   /** Either connection has ended. */

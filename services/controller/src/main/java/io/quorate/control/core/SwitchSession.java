@@ -7,6 +7,7 @@ import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordMap;
 import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.controller.TableSession;
 import io.quorate.fabric.controller.Update;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.plan.FlowBook.Entries;
@@ -24,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to a switch. The controller claims a switch that has no owner, takes the master
- * role, reads the tables, sends the difference, and from then on each change.
+ * role, and then keeps its tables with a {@link TableSession}.
  */
-final class SwitchSession {
+final class SwitchSession implements TableSession.Owner {
 
   /** The parts of the controller that all sessions use. */
   record Parts(
@@ -38,6 +39,8 @@ final class SwitchSession {
       Runnable refresh) {}
 
   private static final Duration RETRY = Duration.ofSeconds(1);
+
+  private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(1);
 
   private enum Phase {
     STANDING_BY,
@@ -52,6 +55,7 @@ final class SwitchSession {
   private final Parts parts;
   private final String name;
   private final SwitchConnection connection;
+  private final TableSession tables;
   private final SwitchReport report;
 
   /** Ports whose binding or interface has changed since the last update. */
@@ -68,7 +72,6 @@ final class SwitchSession {
   /** That of the role that this session has asked for. */
   private long generation;
 
-  private CompletableFuture<Void> lastUpdate = CompletableFuture.completedFuture(null);
   private boolean isSynced;
   private long waitSent;
   private long waitConfirmed;
@@ -83,6 +86,7 @@ final class SwitchSession {
     this.parts = parts;
     this.name = described.name();
     this.connection = connection;
+    this.tables = new TableSession(connection, parts.loop(), AUDIT_INTERVAL, this);
     this.report = new SwitchReport(described, interfaces);
   }
 
@@ -92,6 +96,10 @@ final class SwitchSession {
 
   SwitchConnection connection() {
     return connection;
+  }
+
+  TableSession tables() {
+    return tables;
   }
 
   boolean isDriving() {
@@ -144,7 +152,7 @@ final class SwitchSession {
           if (isMaster) {
             read();
           } else {
-            tryAgain("it has seen a later controller");
+            failed("it has seen a later controller");
           }
         });
   }
@@ -154,29 +162,32 @@ final class SwitchSession {
     RecordMap view = parts.tables().view();
     report.keysWith(view).forEach(key -> view.set(key, report.json(key)));
     // The switch dumps its tables while the apps run.
-    await(connection.read(), this::sync);
+    tables.start(Entries.NONE);
     try {
       parts.tables().add(name);
     } catch (BadFile e) {
-      tryAgain(e.getMessage());
+      failed(e.getMessage());
     }
   }
 
-  private void sync(Entries installed) {
+  @Override
+  public Entries wanted() {
+    return parts.tables().desired(name);
+  }
+
+  @Override
+  public Update lacking(Entries installed) {
+    return parts.tables().since(name, installed);
+  }
+
+  @Override
+  public void sync(Entries installed) {
     parts.refresh().run();
     phase = Phase.DRIVING;
     touchedPorts.addAll(parts.stored().ids(Binding.BY_SWITCH, name));
-    send(parts.tables().since(name, installed));
-    await(lastUpdate, _ -> parts.loop().report("switch " + name + " is up to date"));
+    tables.send(lacking(installed));
+    tables.whenConfirmed(() -> parts.loop().report("switch " + name + " is up to date"));
     confirmLater();
-  }
-
-  /** Sends an update. One that comes before the tables were read is part of the first. */
-  void send(Update update) {
-    if (isDriving() && !update.isEmpty()) {
-      lastUpdate = connection.apply(update);
-      await(lastUpdate, _ -> {});
-    }
   }
 
   void touch(String portId) {
@@ -192,7 +203,7 @@ final class SwitchSession {
     }
     parts.tables().takeAnnouncements(name).forEach(connection::send);
     if (parts.tables().isFailing(name)) {
-      await(lastUpdate, _ -> setSynced(false));
+      tables.whenConfirmed(() -> setSynced(false));
       return;
     }
     long waited = Counter.read(parts.stored(), Counter.WAIT);
@@ -208,9 +219,8 @@ final class SwitchSession {
     }
     touchedPorts.clear();
     waitSent = waited;
-    await(
-        lastUpdate,
-        _ -> {
+    tables.whenConfirmed(
+        () -> {
           report.confirm(bindings);
           waitConfirmed = waited;
           setSynced(true);
@@ -241,12 +251,12 @@ final class SwitchSession {
         && report.doubt(key, parts.stored());
   }
 
-  /** Somebody else has changed the tables, or has taken the master role. */
-  void resync() {
-    if (overridesInterfaces()) {
-      askForRole(generation);
-      write();
-    }
+  /** The role is asked for again, since whoever changed the tables may have taken it. */
+  @Override
+  public void differs() {
+    parts.loop().report("somebody else has changed the flows of switch " + name);
+    askForRole(generation);
+    write();
   }
 
   /** Brings the store up to date, with at most one transaction at a time. */
@@ -304,13 +314,14 @@ final class SwitchSession {
     return true;
   }
 
-  private void tryAgain(String reason) {
+  @Override
+  public void failed(String reason) {
     parts.loop().report("switch " + name + " is out of date: " + reason);
     standBy();
     phase = Phase.RESTING;
     write();
-    int failed = attempt;
-    parts.loop().after(RETRY, () -> during(failed, this::start));
+    int rested = attempt;
+    parts.loop().after(RETRY, () -> during(rested, this::start));
   }
 
   private void standBy() {
@@ -323,7 +334,7 @@ final class SwitchSession {
     phase = Phase.STANDING_BY;
     generation = 0;
     isSynced = false;
-    lastUpdate = CompletableFuture.completedFuture(null);
+    tables.stop();
     touchedPorts.clear();
   }
 
@@ -339,7 +350,7 @@ final class SwitchSession {
         .await(
             answer,
             value -> during(asked, () -> next.accept(value)),
-            reason -> during(asked, () -> tryAgain(reason)));
+            reason -> during(asked, () -> failed(reason)));
   }
 
   private void during(int started, Runnable step) {

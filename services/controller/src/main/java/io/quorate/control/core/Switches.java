@@ -144,7 +144,7 @@ final class Switches implements AppRunner.Effects {
   private void refresh() {
     isRefreshScheduled = false;
     for (Update update : tables().refresh()) {
-      driving(update.switchName()).ifPresent(session -> session.send(update));
+      driving(update.switchName()).ifPresent(session -> session.tables().send(update));
     }
     byName.values().forEach(SwitchSession::confirmLater);
   }

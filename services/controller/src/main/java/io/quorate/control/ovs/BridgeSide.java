@@ -4,6 +4,7 @@ import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.SwitchListener;
 import io.quorate.ovs.openflow.SwitchPort;
+import io.quorate.ovs.openflow.TableChannel;
 import io.quorate.ovs.peer.Sockets;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -42,7 +43,7 @@ final class BridgeSide implements SwitchListener {
     this.bridge = bridge;
     this.host = Sockets.host(bridge.peer());
     this.datapathId = HexFormat.of().toHexDigits(bridge.features().datapathId());
-    this.tables = new TableChannel(bridge, "switch " + datapathId);
+    this.tables = new TableChannel(bridge, "switch " + datapathId, _ -> true);
     this.loop = loop;
   }
 
@@ -75,7 +76,6 @@ final class BridgeSide implements SwitchListener {
 
   void close() {
     tables.close();
-    bridge.close();
   }
 
   @Override
@@ -108,7 +108,7 @@ final class BridgeSide implements SwitchListener {
       loop.execute(
           () -> {
             if (joined != null) {
-              joined.auditSoon();
+              joined.flowLost();
             }
           });
     }

@@ -1,7 +1,6 @@
 package io.quorate.control.ovs;
 
 import io.quorate.control.core.ControlCore;
-import io.quorate.control.core.ControlLoop;
 import io.quorate.control.core.SwitchConnection;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.Ownership;
@@ -10,7 +9,6 @@ import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.PacketOut;
 import io.quorate.fabric.controller.Update;
-import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.Ports;
@@ -27,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** The two connections of a switch, for as long as both last. */
 final class JoinedSwitch implements SwitchConnection {
 
-  /** No message tells of a flow that somebody has added or modified, so tables are compared. */
-  private static final int AUDIT_TICKS = 60;
-
   /** Far less than the 15 minutes for which a switch remembers a neighbour. */
   private static final int GREETING_TICKS = 60;
 
@@ -37,7 +32,6 @@ final class JoinedSwitch implements SwitchConnection {
 
   private final String controller;
   private final ControlCore core;
-  private final ControlLoop loop;
   private final DatabaseSide database;
   private final BridgeSide bridge;
   private final SwitchIdentity identity;
@@ -47,18 +41,11 @@ final class JoinedSwitch implements SwitchConnection {
   private final Map<String, Long> greeted = new HashMap<>();
 
   private long ticks;
-  private long auditTick = AUDIT_TICKS;
   private boolean isOpen = true;
 
-  JoinedSwitch(
-      String controller,
-      ControlCore core,
-      ControlLoop loop,
-      DatabaseSide database,
-      BridgeSide bridge) {
+  JoinedSwitch(String controller, ControlCore core, DatabaseSide database, BridgeSide bridge) {
     this.controller = controller;
     this.core = core;
-    this.loop = loop;
     this.database = database;
     this.bridge = bridge;
     this.identity = database.identity();
@@ -106,9 +93,6 @@ final class JoinedSwitch implements SwitchConnection {
     ticks++;
     if (isInCharge()) {
       greetPeers();
-      if (ticks >= auditTick) {
-        audit();
-      }
     }
   }
 
@@ -120,31 +104,8 @@ final class JoinedSwitch implements SwitchConnection {
             .isPresent();
   }
 
-  /** Audits at once, or at most once a second if somebody keeps deleting flows. */
-  void auditSoon() {
-    if (auditTick - AUDIT_TICKS < ticks && isInCharge()) {
-      audit();
-    } else {
-      auditTick = ticks;
-    }
-  }
-
-  /** The core is told only of a real difference, because its ports are not active meanwhile. */
-  private void audit() {
-    auditTick = ticks + AUDIT_TICKS;
-    try {
-      loop.await(
-          bridge.tables.holds(core.desired(name())),
-          holds -> {
-            if (!holds && isOpen) {
-              loop.report("somebody else has changed the flows of switch " + name());
-              core.tablesChanged(this);
-            }
-          },
-          _ -> core.tablesChanged(this));
-    } catch (BadFile _) {
-      // The core reports an app that fails.
-    }
+  void flowLost() {
+    core.tablesChanged(this);
   }
 
   /**
@@ -182,8 +143,8 @@ final class JoinedSwitch implements SwitchConnection {
   }
 
   @Override
-  public CompletableFuture<Entries> read() {
-    return bridge.tables.read();
+  public CompletableFuture<Entries> read(Entries expected) {
+    return bridge.tables.read(expected);
   }
 
   @Override
@@ -193,16 +154,12 @@ final class JoinedSwitch implements SwitchConnection {
 
   @Override
   public void send(PacketOut packet) {
-    bridge.tables.send(Ports.NONE, List.of(new Action.Output(packet.port())), packet.frame());
+    bridge.tables.send(packet);
   }
 
   @Override
   public void run(Command command) {
-    switch (command) {
-      case Command.Resubmit again ->
-          bridge.tables.send(again.inPort(), again.actions(), again.frame());
-      case Command.FlushZone flush -> bridge.tables.flush(flush.zone());
-    }
+    bridge.tables.run(command);
   }
 
   @Override

@@ -75,8 +75,7 @@ final class SwitchPairs {
     for (DatabaseSide database : databases) {
       if (isOpen && database.joined == null && obstacle(database).isEmpty()) {
         bridgeOf(database)
-            .ifPresent(
-                bridge -> new JoinedSwitch(controller, core, loop, database, bridge).start());
+            .ifPresent(bridge -> new JoinedSwitch(controller, core, database, bridge).start());
       }
     }
   }

@@ -38,7 +38,7 @@ final class FakeSwitch implements SwitchConnection {
   }
 
   @Override
-  public CompletableFuture<Entries> read() {
+  public CompletableFuture<Entries> read(Entries expected) {
     return completedFuture(Entries.NONE);
   }
 

@@ -92,7 +92,7 @@ final class RigSwitch {
     }
 
     @Override
-    public CompletableFuture<Entries> read() {
+    public CompletableFuture<Entries> read(Entries expected) {
       return completedFuture(new Entries(List.of(), List.copyOf(flows.values())));
     }
 
