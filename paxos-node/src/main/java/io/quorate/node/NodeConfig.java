@@ -32,6 +32,7 @@ public final class NodeConfig {
           "election-timeout",
           "queue-requests",
           "queue-bytes",
+          "buffer-bytes",
           "snapshot-after",
           "snapshot-rate",
           "compare-interval",
@@ -54,6 +55,7 @@ public final class NodeConfig {
     Duration electionTimeout = Duration.ofSeconds(1);
     int queueRequests = 1 << 16;
     long queueBytes = 64 << 20;
+    long bufferBytes = Long.MAX_VALUE;
     long snapshotAfterBytes = 64 << 20;
     long snapshotBytesPerSecond = 64 << 20;
     Duration compareInterval = Duration.ofMinutes(10);
@@ -68,6 +70,7 @@ public final class NodeConfig {
       copy.electionTimeout = electionTimeout;
       copy.queueRequests = queueRequests;
       copy.queueBytes = queueBytes;
+      copy.bufferBytes = bufferBytes;
       copy.snapshotAfterBytes = snapshotAfterBytes;
       copy.snapshotBytesPerSecond = snapshotBytesPerSecond;
       copy.compareInterval = compareInterval;
@@ -142,6 +145,7 @@ public final class NodeConfig {
       case "election-timeout" -> withElectionTimeout(value.duration());
       case "queue-requests" -> withQueueRequests(value.integer(1, Integer.MAX_VALUE));
       case "queue-bytes" -> withQueueBytes(value.bytes(1, Long.MAX_VALUE));
+      case "buffer-bytes" -> withBufferBytes(value.bytes(1, Long.MAX_VALUE));
       case "snapshot-after" -> withSnapshotAfterBytes(value.bytes(1, Long.MAX_VALUE));
       case "snapshot-rate" -> withSnapshotBytesPerSecond(readRate(value));
       case "compare-interval" -> withCompareInterval(value.duration());
@@ -234,6 +238,23 @@ public final class NodeConfig {
   public NodeConfig withQueueBytes(long bytes) {
     requirePositive("queue-bytes", bytes);
     return with(next -> next.queueBytes = bytes);
+  }
+
+  /**
+   * For a small heap, a limit on each of a group's buffers of commands: those kept for members that
+   * lag, those that wait for a slot or for the disk, and those that a start holds while it reads
+   * the log. By default there is none, and each takes up to 128 MiB or a snapshot's size.
+   */
+  public long bufferBytes() {
+    return settings.bufferBytes;
+  }
+
+  /** Takes at least 4 MiB, which is two of the longest commands. */
+  public NodeConfig withBufferBytes(long bytes) {
+    if (bytes < 2L * Formats.COMMAND_BYTES_MAX) {
+      throw new IllegalArgumentException("buffer-bytes must be at least 4MiB, not " + bytes);
+    }
+    return with(next -> next.bufferBytes = bytes);
   }
 
   /**

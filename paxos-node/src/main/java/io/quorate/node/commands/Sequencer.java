@@ -34,6 +34,7 @@ public final class Sequencer {
   private final ReplicaSession session;
   private final LeaderClock clock;
   private final Deque<byte[]> queue = new ArrayDeque<>();
+  private final long queuedBytesMax;
   private long queuedBytes;
   private long proposedNs;
   private int slotsSinceHeartbeat;
@@ -42,6 +43,7 @@ public final class Sequencer {
   public Sequencer(GroupContext group, ReplicaDriver driver, ReplicatedState state) {
     this.loop = group.node().environment().loop();
     this.proposedNs = loop.nanoTime();
+    this.queuedBytesMax = Math.min(QUEUED_BYTES_MAX, group.node().config().bufferBytes());
     this.driver = driver;
     this.replica = driver.replica();
     this.session = new ReplicaSession(group.random());
@@ -55,7 +57,7 @@ public final class Sequencer {
 
   /** Queues a batch or drops it; its sender repeats it until it is executed. */
   public void add(byte[] batch) {
-    if (replica.isLeader() && queuedBytes < QUEUED_BYTES_MAX) {
+    if (replica.isLeader() && queuedBytes < queuedBytesMax) {
       queue.add(batch);
       queuedBytes += batch.length;
     }

@@ -207,7 +207,8 @@ final class RunningMember implements ReplicaDriver.Listener {
         return;
       }
       case Message.Accept _, Message.Chosen _
-          when group.node().log().unsyncedBytes() > UNSYNCED_BYTES_MAX -> {
+          when group.node().log().unsyncedBytes()
+              > Math.min(UNSYNCED_BYTES_MAX, group.node().config().bufferBytes()) -> {
         return;
       }
       case Message.Accept accept -> proposals.onAccept(accept);

@@ -106,7 +106,7 @@ public final class Compaction {
     if (damaged || !requested.isEmpty() || logBytes > Math.max(share, size)) {
       write();
     }
-    if (bytesSinceCheckpoint >= CHECKPOINT_BYTES) {
+    if (bytesSinceCheckpoint >= Math.min(CHECKPOINT_BYTES, group.node().config().bufferBytes())) {
       bytesSinceCheckpoint = 0;
       driver.checkpoint();
     }

@@ -42,7 +42,7 @@ public final class RecentValues {
 
   public RecentValues(NodeContext node) {
     this.node = node;
-    this.budget = node.config().snapshotAfterBytes() / 2;
+    this.budget = Math.min(node.config().snapshotAfterBytes() / 2, node.config().bufferBytes());
   }
 
   /** Roughly what a value takes, in memory and in the log. */
@@ -82,7 +82,7 @@ public final class RecentValues {
 
   /** Keeps this much regardless of the budget, for a member that is fetching a snapshot. */
   void reserve(long wantedBytes, long untilTick) {
-    reservedBytes = wantedBytes;
+    reservedBytes = Math.min(wantedBytes, node.config().bufferBytes());
     reservedUntilTick = untilTick;
   }
 
