@@ -24,6 +24,7 @@ public final class Main {
 
   public static void main(String[] args) {
     endOnFault(Thread.currentThread());
+    Thread.setDefaultUncaughtExceptionHandler(Main::endOnLackOfMemory);
     if (args.length > 0 && DAEMONS.contains(args[0])) {
       HeapKeeper.start();
     }
@@ -37,6 +38,19 @@ public final class Main {
           thrown.printStackTrace();
           Runtime.getRuntime().halt(ExitCode.BROKEN);
         });
+  }
+
+  /** Java's own option for this sees only the heap, and not the buffers of sockets or threads. */
+  private static void endOnLackOfMemory(Thread failed, Throwable thrown) {
+    if (thrown instanceof OutOfMemoryError) {
+      try {
+        System.err.println("quorate: out of memory: " + thrown.getMessage());
+      } finally {
+        Runtime.getRuntime().halt(ExitCode.UNKNOWN);
+      }
+    }
+    System.err.print("Exception in thread \"" + failed.getName() + "\" ");
+    thrown.printStackTrace();
   }
 
   static int run(Console console, String... args) {
