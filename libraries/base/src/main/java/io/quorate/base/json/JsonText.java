@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.PrettyPrinter;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.quorate.base.disk.AtomicFile;
 import java.io.IOException;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class JsonText {
 
   private static final int DEPTH_MAX = 32;
+  private static final int DIGITS_MAX = 64;
+  private static final int NAME_CHARS_MAX = 50_000;
 
   /** The longest document, and the longest string in one. */
   public static final int CHARS_MAX = 16 << 20;
@@ -42,7 +45,8 @@ public final class JsonText {
                   .maxNestingDepth(DEPTH_MAX)
                   .maxDocumentLength(CHARS_MAX)
                   .maxStringLength(CHARS_MAX)
-                  .maxNumberLength(64)
+                  .maxNumberLength(DIGITS_MAX)
+                  .maxNameLength(NAME_CHARS_MAX)
                   .build())
           .build();
 
@@ -63,11 +67,27 @@ public final class JsonText {
         throw new IllegalArgumentException("unexpected text after the JSON document");
       }
       return value;
+    } catch (StreamConstraintsException e) {
+      throw new IllegalArgumentException(exceededLimit(e), e);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Jackson tells its limits apart only by the names of its own methods in the message. */
+  private static String exceededLimit(StreamConstraintsException e) {
+    String message = e.getOriginalMessage();
+    if (message.contains("MaxNestingDepth")) {
+      return "the JSON is nested deeper than " + DEPTH_MAX + " levels";
+    }
+    if (message.contains("MaxNumberLength")) {
+      return "a number has more than " + DIGITS_MAX + " digits";
+    }
+    return message.contains("MaxNameLength")
+        ? "a field's name has more than " + NAME_CHARS_MAX + " characters"
+        : "the JSON has more than " + CHARS_MAX + " characters";
   }
 
   /**
