@@ -5,7 +5,9 @@ import io.quorate.net.http.HttpServer;
 import io.quorate.net.http.ServerTls;
 import io.quorate.node.Node;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.machine.CompactedHistory;
 import io.quorate.store.proto.Member;
+import io.quorate.store.rpc.Backlogs;
 import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.service.Backend;
 import io.quorate.store.service.CallCounts;
@@ -21,6 +23,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -37,6 +40,9 @@ final class RunningStore {
   private static final int WAITING_PASSWORDS_MAX = 256;
   private static final int WAITING_SCRAPES_MAX = 16;
 
+  private static final long BACKLOG_CHECK_MS = 50;
+  private static final Duration CLOSING_TIME = Duration.ofSeconds(5);
+
   private final Deque<Runnable> closing = new ArrayDeque<>();
   private final HttpServer server;
   private final Services services;
@@ -51,10 +57,11 @@ final class RunningStore {
           new HttpServer(
               "quorate-store", config.resolveListen(tls != null), config.capacity(), tls);
       closing.push(server::close);
-      NodeConfig nodeConfig = config.node().orElseGet(this::temporaryNode);
+      NodeConfig nodeConfig = config.budget().limit(config.node().orElseGet(this::temporaryNode));
       Node node = Node.open(nodeConfig);
       closing.push(node::close);
       Backend backend = new Backend(node, limits);
+      backend.machine().compactedHistory().setRoom(config.budget().stateBytes());
       this.services =
           Services.of(
               backend, pool("reader", READERS, WAITING_READS_MAX), config.progressInterval());
@@ -81,7 +88,8 @@ final class RunningStore {
     Backend backend = services.backend();
     CallCounts calls = new CallCounts();
     RpcRoutes routes =
-        new RpcRoutes(calls.andThen(new LeaderGuard(backend, config.electionTimeout())));
+        new RpcRoutes(
+            calls.andThen(new LeaderGuard(backend, config.electionTimeout())), backlogs());
     routes.page(
         "/metrics",
         new MetricsPage(
@@ -95,6 +103,24 @@ final class RunningStore {
     if (servesClients) {
       server.serve(routes);
     }
+    closing.push(this::finishCalls);
+  }
+
+  private Backlogs backlogs() {
+    CompactedHistory history = services.backend().machine().compactedHistory();
+    Backlogs backlogs = new Backlogs(history::mark, history::fits);
+    var _ =
+        server
+            .loops()
+            .scheduleWithFixedDelay(backlogs::check, 0, BACKLOG_CHECK_MS, TimeUnit.MILLISECONDS);
+    return backlogs;
+  }
+
+  /** Sends clients elsewhere while the node still answers what they have asked. */
+  private void finishCalls() {
+    server.dismissClients();
+    services.backend().stopGuard().beginClosing();
+    server.drain(CLOSING_TIME);
   }
 
   private Executor pool(String name, int threads, int waitingMax) {

@@ -204,7 +204,10 @@ public final class Store implements AutoCloseable {
             CALLBACKS);
   }
 
-  /** Hands leadership over, ends all calls, and frees ports, threads and the data directory. */
+  /**
+   * Ends watches and other streams, gives open calls five seconds to finish, hands leadership over,
+   * and frees ports, threads and the data directory.
+   */
   @Override
   public void close() {
     running.close();

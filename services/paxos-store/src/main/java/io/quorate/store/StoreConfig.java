@@ -35,12 +35,14 @@ public final class StoreConfig {
           "txn-operations",
           "connections",
           "streams",
+          "request-rate",
           "watches",
           "progress-interval");
 
   /** Where etcd's clients look by default. */
   public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 2379);
 
+  private static final Duration IDLE = Duration.ofMinutes(10);
   private static final Address ANY_LOCAL_PORT = new Address("127.0.0.1", 0);
 
   /** Changed only before a configuration is made from it. */
@@ -55,6 +57,7 @@ public final class StoreConfig {
     int txnOperations = 128;
     int connections = 10_000;
     int streams = 10_000;
+    int requestRate = 250_000;
     int watches = 100_000;
     Duration progressInterval = Duration.ofMinutes(10);
 
@@ -121,6 +124,7 @@ public final class StoreConfig {
       case "txn-operations" -> withTxnOperations(value.integer(1, Integer.MAX_VALUE));
       case "connections" -> withConnections(value.integer(1, Integer.MAX_VALUE));
       case "streams" -> withStreams(value.integer(1, Integer.MAX_VALUE));
+      case "request-rate" -> withRequestRate(value.integer(1, Integer.MAX_VALUE));
       case "watches" -> withWatches(value.integer(1, Integer.MAX_VALUE));
       case "progress-interval" -> withProgressInterval(value.duration());
       default -> this;
@@ -190,6 +194,11 @@ public final class StoreConfig {
   /** The most open calls on one connection; 10,000 by default. */
   public StoreConfig withStreams(int streams) {
     return with(next -> next.streams = (int) positive("streams", streams));
+  }
+
+  /** The most calls a second, of all clients together; 250,000 by default. */
+  public StoreConfig withRequestRate(int perSecond) {
+    return with(next -> next.requestRate = (int) positive("request-rate", perSecond));
   }
 
   /** The most watches on one connection; 100,000 by default. */
@@ -274,6 +283,11 @@ public final class StoreConfig {
   }
 
   HttpServer.Capacity capacity() {
-    return new HttpServer.Capacity(settings.connections, settings.streams);
+    return new HttpServer.Capacity(
+        settings.connections, settings.streams, budget().clientBytes(), settings.requestRate, IDLE);
+  }
+
+  MemoryBudget budget() {
+    return MemoryBudget.ofThisProcess(settings.memoryBytes);
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.store;
 
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FutureListener;
+import io.quorate.node.Registration;
 import io.quorate.store.proto.Event;
 import io.quorate.store.proto.WatchCreateRequest;
 import io.quorate.store.proto.WatchResponse;
@@ -28,8 +29,9 @@ public final class StoreWatch implements AutoCloseable {
 
   private @Nullable EtcdError ending;
 
-  /** Belongs to the loop. */
+  // These belong to the loop.
   private @Nullable WatchSession session;
+  private Registration untilStop = () -> {};
 
   StoreWatch(WatchService watches, EventExecutor loop, WatchCreateRequest request) {
     this.loop = loop;
@@ -38,6 +40,7 @@ public final class StoreWatch implements AutoCloseable {
         () -> {
           session = watches.open(loop, this::isAsked, this::receive);
           session.current().create(request);
+          untilStop = watches.whenStopped(this::close);
         });
   }
 
@@ -45,7 +48,7 @@ public final class StoreWatch implements AutoCloseable {
    * The next changes: one or more whole revisions, in order, each once. Until the future completes,
    * further calls return the same one; one that is cancelled or times out loses no change. It fails
    * with a {@link StoreException} if the changes are {@linkplain StoreException#isCompacted
-   * compacted}, or if the watch or the store is closed.
+   * compacted}, if the watch or the store is closed, or if the member has failed or was removed.
    */
   public synchronized CompletableFuture<List<StoreEntry>> next() {
     if (!asked.isDone()) {
@@ -101,6 +104,7 @@ public final class StoreWatch implements AutoCloseable {
     loop.terminationFuture().removeListener(onStoreClosed);
     onLoop(
         () -> {
+          untilStop.close();
           if (session != null) {
             session.close();
           }

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.AsciiString;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An exchange over HTTP/1.1 or 1.0, which has its connection to itself. */
@@ -53,6 +54,11 @@ final class Http1Exchange extends HttpExchange {
   }
 
   @Override
+  Iterable<Map.Entry<CharSequence, CharSequence>> headers() {
+    return request.headers()::iteratorCharSequence;
+  }
+
+  @Override
   public boolean isHttp2() {
     return false;
   }
@@ -72,7 +78,7 @@ final class Http1Exchange extends HttpExchange {
   /** A connection that is not kept closes only now, so that no unread body makes it reset. */
   void requestComplete() {
     isRequestComplete = true;
-    if (isClosed() && !keepsConnection) {
+    if (hasEnded() && !keepsConnection) {
       closeAfterWrites();
     }
     listener().onEndOfRequest();
@@ -80,7 +86,7 @@ final class Http1Exchange extends HttpExchange {
 
   /** True if the connection is free for the next request. */
   boolean isOver() {
-    return isClosed() && isRequestComplete && keepsConnection;
+    return hasEnded() && isRequestComplete && keepsConnection;
   }
 
   @Override
@@ -97,6 +103,7 @@ final class Http1Exchange extends HttpExchange {
       HttpUtil.setTransferEncodingChunked(head, knowsChunks);
       keepsConnection &= knowsChunks;
     }
+    keepsConnection &= !connection.isDismissed();
     HttpUtil.setKeepAlive(head.headers(), request.protocolVersion(), keepsConnection);
     channel().write(head);
     if (isEnd) {

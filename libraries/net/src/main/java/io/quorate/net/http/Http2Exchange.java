@@ -57,6 +57,11 @@ final class Http2Exchange extends HttpExchange {
   }
 
   @Override
+  Http2Headers headers() {
+    return request;
+  }
+
+  @Override
   public boolean isHttp2() {
     return true;
   }

@@ -1,8 +1,8 @@
 package io.quorate.net.http;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
@@ -11,16 +11,19 @@ import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the streams of an HTTP/2 connection into exchanges. Clients may ping as they like. */
-final class Http2Handler extends Http2EventAdapter {
+final class Http2Handler extends Http2EventAdapter implements HttpConnection.Protocol {
 
   private static final int WINDOW_BYTES = 1 << 20;
   private static final float REFILL_AT = 0.5f;
@@ -46,10 +49,44 @@ final class Http2Handler extends Http2EventAdapter {
                 streams, new UniformStreamByteDistributor(streams)));
   }
 
-  static void install(ChannelPipeline pipeline, HttpServer.Handler handler, int streamsMax) {
-    Http2Handler listener = new Http2Handler(new HttpConnection(pipeline.channel()), handler);
-    pipeline.addLast(new Codec().of(listener, streamsMax), new CloseOnError());
+  static void install(HttpConnection connection, HttpServer.Handler handler, int streamsMax) {
+    Http2Handler listener = new Http2Handler(connection, handler);
+    connection
+        .channel()
+        .pipeline()
+        .addLast(new Codec(connection).of(listener, streamsMax), new CloseOnError(connection));
+    connection.speak(listener);
     listener.widenWindow();
+  }
+
+  @Override
+  public List<HttpExchange> exchanges() {
+    List<HttpExchange> all = new ArrayList<>();
+    try {
+      streams.forEachActiveStream(
+          stream ->
+              stream.getProperty(exchanges) == null || all.add(stream.getProperty(exchanges)));
+    } catch (Http2Exception e) {
+      throw new IllegalStateException(e);
+    }
+    return all;
+  }
+
+  /** GOAWAY names the last stream that is served, so the client may repeat later ones elsewhere. */
+  @Override
+  public boolean dismiss() {
+    ChannelHandlerContext context =
+        connection.channel().pipeline().context(Http2ConnectionHandler.class);
+    var _ =
+        ((Http2ConnectionHandler) context.handler())
+            .goAway(
+                context,
+                streams.remote().lastStreamCreated(),
+                Http2Error.NO_ERROR.code(),
+                Unpooled.EMPTY_BUFFER,
+                context.newPromise());
+    connection.flushSoon();
+    return true;
   }
 
   /** The settings widen only the streams' windows. */
@@ -68,6 +105,12 @@ final class Http2Handler extends Http2EventAdapter {
   /** Netty lets only a builder's subclass change its limit on resets. */
   private static final class Codec
       extends AbstractHttp2ConnectionHandlerBuilder<Http2ConnectionHandler, Codec> {
+
+    private final HttpConnection client;
+
+    Codec(HttpConnection client) {
+      this.client = client;
+    }
 
     Http2ConnectionHandler of(Http2Handler listener, int streamsMax) {
       Http2Settings settings =
@@ -88,7 +131,19 @@ final class Http2Handler extends Http2EventAdapter {
     @Override
     protected Http2ConnectionHandler build(
         Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
-      return new Http2ConnectionHandler(decoder, encoder, settings) {};
+      return new Http2ConnectionHandler(decoder, encoder, settings) {
+        @Override
+        protected void onConnectionError(
+            ChannelHandlerContext context,
+            boolean isOutbound,
+            Throwable cause,
+            @Nullable Http2Exception error) {
+          if (!isOutbound) {
+            CloseOnError.report(client, cause);
+          }
+          super.onConnectionError(context, isOutbound, cause, error);
+        }
+      };
     }
   }
 
@@ -127,7 +182,7 @@ final class Http2Handler extends Http2EventAdapter {
     if (exchange == null) {
       return bytes;
     }
-    exchange.listener().onData(data);
+    exchange.receive(data);
     if (isEnd) {
       exchange.listener().onEndOfRequest();
     }
@@ -138,7 +193,7 @@ final class Http2Handler extends Http2EventAdapter {
   public void onStreamClosed(Http2Stream stream) {
     Http2Exchange exchange = stream.getProperty(exchanges);
     if (exchange != null) {
-      exchange.closed();
+      exchange.release();
     }
   }
 }

@@ -6,11 +6,18 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
+import io.netty.util.concurrent.Future;
+import io.quorate.net.http.ServerLoad.Drop;
+import java.util.Arrays;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One request and its response, over either version of HTTP. It belongs to the event loop of its
  * {@link #channel}. Once the response has ended or the client has gone, writes are dropped.
+ *
+ * <p>A listener tells it of the memory that it takes for the client, and so learns when all clients
+ * together would take too much. A few KiB are always granted.
  */
 public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
 
@@ -32,17 +39,44 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
     default void onClose() {}
   }
 
-  private static final int UNSENT_BYTES_MAX = 64 << 10;
-  private static final int FEW_BYTES = 2 << 10;
+  /** A writer that has more to send asks for this much {@linkplain #room room} at a time. */
+  public static final int PIECE_BYTES = 64 << 10;
+
+  /** So much may always be held, and written. */
+  public static final int FEW_BYTES = 2 << 10;
+
+  /** About what an exchange takes of the heap, with a short request or piece of its response. */
+  private static final int OWN_BYTES = 2 * FEW_BYTES;
+
+  private static final int HEADER_BYTES = 64;
+
+  /** A client that moves less than this has stalled. */
+  private static final int PROGRESS_BYTES = 16 << 10;
 
   final HttpConnection connection;
+  private final ServerLoad load;
   private Listener listener = Listener.NONE;
+
+  /** Its share of what is open; 0 once it is released. */
+  private long openBytes;
+
+  private long keptBytes;
+  private long heldBytes;
   private long unsentBytes;
+
+  /** What is left to write of a whole response. */
+  private @Nullable ByteBuf rest;
+
+  private long movedBytes;
+  private int stalledSweeps;
+  private boolean isAwaitingRequest;
   private boolean isAwaitingRoom;
+  private boolean isBrokenOff;
   private boolean isClosed;
 
   HttpExchange(HttpConnection connection) {
     this.connection = connection;
+    this.load = connection.load();
   }
 
   public abstract String method();
@@ -59,6 +93,8 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
   /** Stops or continues taking the body from the client. What is on its way still arrives. */
   public abstract void setReading(boolean isReading);
 
+  abstract Iterable<? extends Map.Entry<? extends CharSequence, ? extends CharSequence>> headers();
+
   abstract void sendHead(int status, boolean isEnd, AsciiString... headers);
 
   abstract ChannelFuture sendData(ByteBuf data);
@@ -73,12 +109,65 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
   }
 
   /**
-   * Counts bytes of the request that the listener holds, or with a negative number no longer holds.
+   * Sets how much memory the listener holds for the request. It sets 0 in the end, which may be
+   * after the client has gone.
    *
-   * @return false if the connection's requests hold more than they may
+   * @return false if the server has not so much; the listener should refuse the request then
    */
   public boolean hold(long bytes) {
-    return connection.hold(bytes);
+    long counted = bytes > FEW_BYTES ? bytes : 0;
+    long more = counted - heldBytes;
+    // Requests that have only begun must leave room for those that are complete.
+    return holds(counted, isAwaitingRequest ? load.held.takeForLong(more) : load.held.take(more));
+  }
+
+  /** As {@link #hold}, for an answer that waits. One alone may exceed the limit. */
+  public boolean holdAnswer(long bytes) {
+    long counted = bytes > FEW_BYTES ? bytes : 0;
+    long more = counted - heldBytes;
+    return holds(counted, more > 0 ? load.held.takeIfAnyLeft(more) : load.held.take(more));
+  }
+
+  private boolean holds(long bytes, boolean isGranted) {
+    if (isGranted) {
+      heldBytes = bytes;
+    } else {
+      logShortage("large requests and unread answers", load.held);
+    }
+    return isGranted;
+  }
+
+  /** The most that one request can {@linkplain #hold hold}. */
+  public long holdableBytes() {
+    return load.held.bytesMax();
+  }
+
+  /**
+   * Sets the memory of an exchange that stays open for long, such as that of its subscriptions.
+   *
+   * @return false if the server has not so much
+   */
+  public boolean keep(long bytes) {
+    if (openBytes == 0) {
+      return false;
+    }
+    if (!load.open.takeForLong(bytes - keptBytes)) {
+      logShortage("connections, streams and watches", load.open);
+      return false;
+    }
+    keptBytes = bytes;
+    return true;
+  }
+
+  private void logShortage(String what, Allowance allowance) {
+    load.log(
+        Drop.MEMORY, channel(), what + " may take " + (allowance.bytesMax() >> 10) + " KiB in all");
+  }
+
+  /** While the listener waits for the rest of a request, a client that stalls is dropped. */
+  public void setAwaitingRequest(boolean isAwaiting) {
+    stalledSweeps = isAwaiting == isAwaitingRequest ? stalledSweeps : 0;
+    isAwaitingRequest = isAwaiting;
   }
 
   /** Starts the response. Headers are pairs of name and value. */
@@ -93,12 +182,16 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
   public void write(ByteBuf data) {
     if (isClosed) {
       data.release();
-      return;
+    } else {
+      send(data);
     }
+  }
+
+  private void send(ByteBuf data) {
     int bytes = data.readableBytes();
     unsentBytes += bytes;
     connection.addUnsent(bytes);
-    sendData(data).addListener(_ -> sent(bytes));
+    sendData(data).addListener(write -> sent(bytes, write));
     connection.flushSoon();
   }
 
@@ -120,63 +213,175 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
     }
   }
 
-  /** Sends a whole response. */
-  public void respond(int status, AsciiString contentType, byte[] body) {
-    AsciiString length = AsciiString.of(Integer.toString(body.length));
-    begin(
-        status, HttpHeaderNames.CONTENT_TYPE, contentType, HttpHeaderNames.CONTENT_LENGTH, length);
-    if (!method().equals("HEAD")) {
-      write(Unpooled.wrappedBuffer(body));
-    }
-    end();
-  }
-
-  /** Breaks the response off, in a way that the client cannot take for its end. */
-  public void abort() {
-    if (!isClosed) {
-      reset();
-      connection.flushSoon();
-      closed();
-    }
-  }
-
-  /** False while the client is behind with reading this response, or those of its connection. */
-  public boolean isWritable() {
+  /**
+   * Sends a whole response, as fast as the client reads it. A long one is broken off if there is no
+   * memory for it; {@link #holdAnswer} tells that before.
+   *
+   * @param more pairs of a header's name and value
+   */
+  public void respond(int status, AsciiString contentType, byte[] body, AsciiString... more) {
     if (isClosed) {
-      return false;
+      return;
     }
-    boolean hasRoom = unsentBytes < UNSENT_BYTES_MAX && connection.hasRoomFor(this);
+    AsciiString[] headers = Arrays.copyOf(more, more.length + 4);
+    headers[more.length] = HttpHeaderNames.CONTENT_TYPE;
+    headers[more.length + 1] = contentType;
+    headers[more.length + 2] = HttpHeaderNames.CONTENT_LENGTH;
+    headers[more.length + 3] = AsciiString.of(Integer.toString(body.length));
+    begin(status, headers);
+    if (method().equals("HEAD")) {
+      end();
+    } else if (body.length <= room(Math.min(body.length, 2 * PIECE_BYTES))) {
+      write(Unpooled.wrappedBuffer(body));
+      end();
+    } else {
+      rest = Unpooled.wrappedBuffer(body);
+      closed();
+      if (holdAnswer(body.length)) {
+        sendRest();
+      } else {
+        breakOff();
+      }
+    }
+  }
+
+  private void sendRest() {
+    while (rest != null && hasRoom()) {
+      send(rest.readRetainedSlice(Math.min(rest.readableBytes(), room(PIECE_BYTES))));
+      if (rest != null && !rest.isReadable()) {
+        dropRest();
+        sendEnd();
+      }
+    }
+  }
+
+  private void dropRest() {
+    if (rest != null) {
+      rest = null;
+      hold(0);
+    }
+  }
+
+  /** Breaks the response off, in a way that the client cannot take for its end, and logs why. */
+  public void abort(String reason) {
+    if (!isClosed) {
+      load.log(Drop.STALLED, channel(), reason);
+      breakOff();
+    }
+  }
+
+  private void breakOff() {
+    isBrokenOff = true;
+    stalledSweeps = 0;
+    dropRest();
+    reset();
+    connection.flushSoon();
+    closed();
+  }
+
+  /** False while the client is behind with reading, and once it has gone. */
+  public boolean isWritable() {
+    return !isClosed && hasRoom();
+  }
+
+  /** While the server's memory is full, the next piece waits until the last one has left. */
+  private boolean hasRoom() {
+    boolean hasRoom =
+        unsentBytes < FEW_BYTES
+            || (unsentBytes < PIECE_BYTES && load.unsent.hasRoomFor(PIECE_BYTES));
     isAwaitingRoom |= !hasRoom;
-    return hasRoom;
+    return hasRoom && channel().isActive();
   }
 
-  /** As {@link #isWritable}; but a few bytes never wait for the connection's other responses. */
-  public boolean hasRoomFor(long bytes) {
-    return (!isClosed && unsentBytes + bytes <= FEW_BYTES) || isWritable();
+  /** How much to write next: all that is wanted, or a little if the server's memory is full. */
+  public int room(int wantedBytes) {
+    return wantedBytes <= FEW_BYTES || load.unsent.hasRoomFor(wantedBytes)
+        ? wantedBytes
+        : FEW_BYTES;
   }
 
-  private void sent(int bytes) {
+  /** A write that has failed makes no room: nobody is there to read more. */
+  private void sent(int bytes, Future<?> write) {
     unsentBytes -= bytes;
     connection.addUnsent(-bytes);
-    if (unsentBytes < UNSENT_BYTES_MAX) {
-      offerRoom();
+    if (!write.isSuccess()) {
+      return;
+    }
+    moved(bytes);
+    if (isAwaitingRoom && unsentBytes < PIECE_BYTES) {
+      isAwaitingRoom = false;
+      connection.later(this::onWritable); // The channel is being flushed.
     }
   }
 
-  /** Tells the listener later, because this is called while the channel is being flushed. */
-  void offerRoom() {
-    if (isAwaitingRoom) {
-      isAwaitingRoom = false;
-      connection.later(() -> listener.onWritable());
+  private void onWritable() {
+    sendRest();
+    listener.onWritable();
+  }
+
+  void receive(ByteBuf data) {
+    moved(data.readableBytes());
+    listener.onData(data);
+  }
+
+  private void moved(int bytes) {
+    movedBytes += bytes;
+    if (movedBytes >= PROGRESS_BYTES) {
+      movedBytes = 0;
+      stalledSweeps = 0;
+    }
+  }
+
+  /**
+   * Drops a client that does not finish its request or take the end of its response. A stream may
+   * pause for as long as its client likes, unless others need its memory.
+   */
+  void sweep() {
+    boolean owes = isAwaitingRequest || isClosed;
+    stalledSweeps = owes || unsentBytes > 0 ? stalledSweeps + 1 : 0;
+    if (stalledSweeps <= HttpConnection.STALLED_SWEEPS_IN_SHORTAGE) {
+      return;
+    }
+    String what = isAwaitingRequest ? "sending" : "reading";
+    if (isBrokenOff) {
+      connection.drop(Drop.STALLED, "it reads nothing from its connection");
+    } else if (owes && stalledSweeps > HttpConnection.STALLED_SWEEPS_MAX) {
+      load.log(Drop.STALLED, channel(), "it has stopped " + what);
+      breakOff();
+    } else if (heldBytes > 0 && load.held.isShort()) {
+      load.log(Drop.STALLED, channel(), "it has stopped " + what + ", and others need its memory");
+      breakOff();
     }
   }
 
   void open(HttpServer.Handler handler) {
-    Listener opened = handler.open(this);
-    if (isClosed) {
-      opened.onClose();
+    connection.addExchanges(1);
+    openBytes = OWN_BYTES + uri().length();
+    for (var header : headers()) {
+      openBytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
+    }
+    if (!load.open.take(openBytes)) {
+      load.open.add(openBytes);
+      logShortage("connections and open requests", load.open);
+      refuse(handler);
+    } else if (!load.isWithinRate()) {
+      load.log(Drop.RATE, channel(), method() + " " + uri().split("\\?", 2)[0]);
+      refuse(handler);
     } else {
-      listener = opened;
+      Listener opened = handler.open(this);
+      if (isClosed) {
+        opened.onClose();
+      } else {
+        listener = opened;
+      }
+    }
+  }
+
+  /** Refusals that a client does not read would pile up too. */
+  private void refuse(HttpServer.Handler handler) {
+    handler.refuse(this);
+    if (!channel().isWritable() && !load.open.hasRoomFor(-load.open.bytesMax() / 4)) {
+      connection.drop(Drop.STALLED, "it goes on sending requests, and reads no refusal");
     }
   }
 
@@ -184,17 +389,33 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
     return listener;
   }
 
+  /** True once nothing more will be written. */
+  boolean hasEnded() {
+    return isClosed && rest == null;
+  }
+
   boolean isClosed() {
     return isClosed;
   }
 
-  void closed() {
+  private void closed() {
     if (!isClosed) {
       isClosed = true;
-      connection.forget(this);
+      isAwaitingRequest = false;
       Listener last = listener;
       listener = Listener.NONE;
       last.onClose();
+    }
+  }
+
+  /** Returns its memory, because the connection is done with it or the client has gone. */
+  void release() {
+    if (openBytes > 0) {
+      load.open.add(-openBytes - keptBytes);
+      openBytes = 0;
+      connection.addExchanges(-1);
+      dropRest();
+      closed();
     }
   }
 }

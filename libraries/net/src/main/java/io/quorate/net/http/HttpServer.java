@@ -1,5 +1,7 @@
 package io.quorate.net.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -12,16 +14,18 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Listens on some ports, and tells HTTP/2 from HTTP/1 by the first bytes of each connection. */
 public final class HttpServer implements AutoCloseable {
@@ -30,19 +34,38 @@ public final class HttpServer implements AutoCloseable {
   @FunctionalInterface
   public interface Handler {
     HttpExchange.Listener open(HttpExchange exchange);
+
+    /** Answers a request for which the server has no capacity now. */
+    default void refuse(HttpExchange exchange) {
+      exchange.respond(429, HttpHeaderValues.TEXT_PLAIN, "too many requests\n".getBytes(UTF_8));
+    }
   }
 
   /**
-   * What clients may open.
+   * What all clients together may take.
    *
-   * @param connections further ones are closed at once
+   * @param connections a further one takes the place of an idle one, or else is closed at once
    * @param streams of one HTTP/2 connection; its client waits before it opens another
+   * @param memoryBytes two fifths for what is open, two for large requests and answers that wait,
+   *     and one for bytes that wait for a socket
+   * @param requestsPerSecond on average; five seconds' worth may come at once
+   * @param idle after which a connection without a request is closed. A client may stall within a
+   *     request for as long, but for a minute at most
    */
-  public record Capacity(int connections, int streams) {}
+  public record Capacity(
+      int connections, int streams, long memoryBytes, int requestsPerSecond, Duration idle) {
+
+    /** Leaves room to parse a request of a few MiB. */
+    public static final long MEMORY_BYTES_MIN = 32 << 20;
+
+    /** For a server with little to do. */
+    public Capacity(int connections, int streams) {
+      this(connections, streams, MEMORY_BYTES_MIN, 10_000, Duration.ofMinutes(1));
+    }
+  }
 
   static final int HEADER_BYTES_MAX = 32 << 10;
 
-  private static final int SILENT_SECONDS_MAX = 60;
   private static final int CLOSE_SECONDS = 2;
 
   /** "PRI", which no request of HTTP/1 begins with. */
@@ -51,22 +74,37 @@ public final class HttpServer implements AutoCloseable {
   private final EventLoopGroup loops;
   private final Capacity capacity;
   private final @Nullable ServerTls tls;
-  private final AtomicInteger connections = new AtomicInteger();
+  private final ServerLoad load;
+  private final Connections connections;
   private final List<Channel> listeners = new CopyOnWriteArrayList<>();
   private final Channel listener;
   private final @Nullable Thread renewals;
   private volatile Handler handler = _ -> HttpExchange.Listener.NONE;
+
+  /** As below, with warnings to SLF4J. */
+  public HttpServer(
+      String name, InetSocketAddress address, Capacity capacity, @Nullable ServerTls tls) {
+    this(name, address, capacity, tls, LoggerFactory.getLogger(HttpServer.class)::warn);
+  }
 
   /**
    * Takes the port. Connections wait until {@link #serve}.
    *
    * @param name of its threads
    * @param tls null for plain HTTP
+   * @param log is told of clients that are refused or dropped
    * @throws IllegalStateException if the address cannot be used
    */
   public HttpServer(
-      String name, InetSocketAddress address, Capacity capacity, @Nullable ServerTls tls) {
-    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+      String name,
+      InetSocketAddress address,
+      Capacity capacity,
+      @Nullable ServerTls tls,
+      Consumer<String> log) {
+    // Each thread may be parsing a request of its own, so a small memory allows only a few.
+    long affordable = capacity.memoryBytes() / Capacity.MEMORY_BYTES_MIN;
+    int threads =
+        (int) Math.max(1, Math.min(Runtime.getRuntime().availableProcessors() / 2, affordable));
     this.capacity = capacity;
     this.tls = tls;
     this.renewals =
@@ -74,6 +112,8 @@ public final class HttpServer implements AutoCloseable {
     this.loops =
         new MultiThreadIoEventLoopGroup(
             threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+    this.load = new ServerLoad(capacity, loops.next(), log);
+    this.connections = new Connections(loops, capacity, load);
     try {
       this.listener = bind(address, tls);
     } catch (IllegalStateException e) {
@@ -135,7 +175,33 @@ public final class HttpServer implements AutoCloseable {
   }
 
   public int connections() {
-    return connections.get();
+    return connections.count();
+  }
+
+  /** What its clients take of {@link Capacity#memoryBytes}. */
+  public long memoryBytes() {
+    return load.usedBytes();
+  }
+
+  /** How many connections and requests it has refused or ended. */
+  public long dropped() {
+    return load.dropped();
+  }
+
+  /** Takes no further connections, and tells clients to send no further requests. */
+  public void dismissClients() {
+    if (!loops.isShuttingDown()) {
+      stopListening();
+      connections.dismiss();
+    }
+  }
+
+  /** Dismisses the clients, and waits until their open requests are answered. */
+  public void drain(Duration patience) {
+    if (!loops.isShuttingDown()) {
+      stopListening();
+      connections.drain(patience);
+    }
   }
 
   /** Frees the port, and ends all connections. */
@@ -158,27 +224,22 @@ public final class HttpServer implements AutoCloseable {
 
     @Override
     protected void initChannel(Channel channel) {
-      channel.closeFuture().addListener(_ -> connections.decrementAndGet());
-      if (connections.incrementAndGet() > capacity.connections()) {
-        var _ = channel.close();
+      HttpConnection connection = connections.admit(channel, security != null);
+      if (connection == null) {
         return;
       }
       if (security != null) {
         security.secure(channel);
       }
-      channel.pipeline().addLast(new VersionDetector(channel));
+      channel.pipeline().addLast(new VersionDetector(connection));
     }
   }
 
   private final class VersionDetector extends ByteToMessageDecoder {
-    private final Future<?> deadline;
+    private final HttpConnection connection;
 
-    VersionDetector(Channel channel) {
-      Runnable close =
-          () -> {
-            var _ = channel.close();
-          };
-      this.deadline = channel.eventLoop().schedule(close, SILENT_SECONDS_MAX, TimeUnit.SECONDS);
+    VersionDetector(HttpConnection connection) {
+      this.connection = connection;
     }
 
     @Override
@@ -187,21 +248,16 @@ public final class HttpServer implements AutoCloseable {
         return;
       }
       if (in.getMedium(in.readerIndex()) == HTTP2_START) {
-        Http2Handler.install(context.pipeline(), handler, capacity.streams());
+        Http2Handler.install(connection, handler, capacity.streams());
       } else {
-        Http1Handler.install(context.pipeline(), handler);
+        Http1Handler.install(connection, handler);
       }
       context.pipeline().remove(this);
     }
 
     @Override
-    protected void handlerRemoved0(ChannelHandlerContext context) {
-      deadline.cancel(false);
-    }
-
-    @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      new CloseOnError().exceptionCaught(context, cause);
+      new CloseOnError(connection).exceptionCaught(context, cause);
     }
   }
 }

@@ -70,7 +70,8 @@ public final class ControlServer implements AutoCloseable {
             tls,
             settings.tokens,
             request -> loop.call(() -> api.handle(request)),
-            PageFiles.all());
+            PageFiles.all(),
+            settings.log);
     closers.push(web::close);
     return (tls == null ? "http://" : "https://")
         + new Address(settings.listen.host(), web.address().getPort());

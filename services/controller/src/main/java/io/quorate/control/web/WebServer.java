@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import io.quorate.control.api.ApiRequest;
@@ -18,10 +17,12 @@ import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,24 @@ public final class WebServer implements AutoCloseable {
 
   static final int BODY_BYTES_MAX = 2 << 20;
 
-  private static final HttpServer.Capacity CAPACITY = new HttpServer.Capacity(1_024, 64);
+  private static final HttpServer.Capacity CAPACITY =
+      new HttpServer.Capacity(
+          1_024,
+          64,
+          Math.max(HttpServer.Capacity.MEMORY_BYTES_MIN * 2, Runtime.getRuntime().maxMemory() / 4),
+          2_000,
+          Duration.ofMinutes(1));
+
+  /** The memory of a body, by its length: while it arrives, and as text and a tree of JSON. */
+  private static final int GROWTH_IN_BUFFER = 2;
+
+  private static final int GROWTH_WHEN_PARSED = 5;
+
+  /** A read may give all records, and its answer counts only once it has been made. */
+  private static final int READS_AT_A_TIME = 16;
+
+  private static final int WRITES_AT_A_TIME = 256;
+  private static final Duration CLOSING_TIME = Duration.ofSeconds(5);
   private static final String PAGE = "/index.html";
 
   /** Other origins may not frame, embed or sniff an answer. */
@@ -45,6 +63,8 @@ public final class WebServer implements AutoCloseable {
   private final Function<ApiRequest, CompletableFuture<ApiResponse>> api;
   private final Map<String, byte[]> files;
   private final HttpServer server;
+  private final Turns reads = new Turns(READS_AT_A_TIME);
+  private final Turns writes = new Turns(WRITES_AT_A_TIME);
 
   /**
    * Starts to listen.
@@ -52,6 +72,7 @@ public final class WebServer implements AutoCloseable {
    * @param tokens one of which a request must have; if there are none, it needs none
    * @param api is called on the server's threads, and must not block
    * @param files by path. They need no token, and browsers get {@code /index.html} for {@code /}
+   * @param log is told of clients that are refused or dropped
    * @throws IllegalArgumentException if the address is not loopback, and TLS or tokens are missing
    * @throws IllegalStateException if the address cannot be used
    */
@@ -60,7 +81,8 @@ public final class WebServer implements AutoCloseable {
       @Nullable ServerTls tls,
       List<String> tokens,
       Function<ApiRequest, CompletableFuture<ApiResponse>> api,
-      Map<String, byte[]> files) {
+      Map<String, byte[]> files,
+      Consumer<String> log) {
     boolean isLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
     if (!isLoopback && (tls == null || tokens.isEmpty())) {
       throw new IllegalArgumentException(
@@ -72,8 +94,19 @@ public final class WebServer implements AutoCloseable {
     this.guard = new WebGuard(tls != null, tokens);
     this.api = api;
     this.files = Map.copyOf(files);
-    this.server = new HttpServer("quorate-web", address, CAPACITY, tls);
-    server.serve(this::open);
+    this.server = new HttpServer("quorate-web", address, CAPACITY, tls, log);
+    server.serve(
+        new HttpServer.Handler() {
+          @Override
+          public HttpExchange.Listener open(HttpExchange exchange) {
+            return WebServer.this.open(exchange);
+          }
+
+          @Override
+          public void refuse(HttpExchange exchange) {
+            send(exchange, ApiResponse.of(busy()));
+          }
+        });
   }
 
   /** With the actual port, if port 0 was asked for. */
@@ -81,8 +114,10 @@ public final class WebServer implements AutoCloseable {
     return server.address();
   }
 
+  /** Gives open requests a few seconds to be answered. */
   @Override
   public void close() {
+    server.drain(CLOSING_TIME);
     server.close();
   }
 
@@ -110,41 +145,62 @@ public final class WebServer implements AutoCloseable {
     }
   }
 
+  private static ApiException busy() {
+    return new ApiException(
+        429, "HTTPTooManyRequests", "too many requests; nothing was changed, so try again later");
+  }
+
   private static String method(HttpExchange exchange) {
     return exchange.method().equals("HEAD") ? "GET" : exchange.method();
   }
 
-  /** Collects a request's body, and then passes the request on. */
+  /** Collects a request's body, and passes the request on when it has its turn. */
   private final class Upload implements HttpExchange.Listener {
     private final HttpExchange exchange;
     private final String origin;
-    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-    private long heldBytes;
+    private final boolean isRead;
+    private final Turns turns;
+    private ByteArrayOutputStream body = new ByteArrayOutputStream();
+
+    /** Null until the request is complete. */
+    private @Nullable Runnable start;
+
+    private boolean isClosed;
 
     Upload(HttpExchange exchange, String origin) {
       this.exchange = exchange;
       this.origin = origin;
+      this.isRead = method(exchange).equals("GET");
+      this.turns = isRead ? reads : writes;
+      exchange.setAwaitingRequest(true);
     }
 
     @Override
     public void onData(ByteBuf data) {
-      heldBytes += data.readableBytes();
-      boolean hasRoom = exchange.hold(data.readableBytes());
-      if (hasRoom && heldBytes <= (method(exchange).equals("GET") ? 0 : BODY_BYTES_MAX)) {
-        body.writeBytes(ByteBufUtil.getBytes(data));
-      } else {
+      long bytes = (long) body.size() + data.readableBytes();
+      if (bytes > (isRead ? 0 : BODY_BYTES_MAX)) {
         String message = "a body may have at most " + BODY_BYTES_MAX + " bytes, and none with GET";
         send(exchange, ApiResponse.of(new ApiException(413, "HTTPRequestEntityTooLarge", message)));
+      } else if (exchange.hold(GROWTH_IN_BUFFER * bytes)) {
+        body.writeBytes(ByteBufUtil.getBytes(data));
+      } else {
+        send(exchange, ApiResponse.of(busy()));
       }
     }
 
     @Override
     public void onEndOfRequest() {
+      exchange.setAwaitingRequest(false);
       try {
+        if (!exchange.hold((long) GROWTH_WHEN_PARSED * body.size())) {
+          throw busy();
+        }
         String ifMatch = exchange.header(HttpHeaderNames.IF_MATCH);
-        var _ =
-            api.apply(new ApiRequest(method(exchange), exchange.uri(), text(), ifMatch, origin))
-                .whenCompleteAsync(this::answer, exchange.channel().eventLoop());
+        ApiRequest request =
+            new ApiRequest(method(exchange), exchange.uri(), text(), ifMatch, origin);
+        body = new ByteArrayOutputStream(0);
+        start = () -> passOn(request);
+        turns.await(start);
       } catch (ApiException refusal) {
         send(exchange, ApiResponse.of(refusal));
       }
@@ -161,21 +217,51 @@ public final class WebServer implements AutoCloseable {
       }
     }
 
-    private void answer(@Nullable ApiResponse response, @Nullable Throwable failure) {
-      ApiException stopped = new ApiException(503, "ServiceUnavailable", "no answer: " + failure);
-      send(exchange, response != null ? response : ApiResponse.of(stopped));
+    private void passOn(ApiRequest request) {
+      var _ =
+          CompletableFuture.completedFuture(request)
+              .thenCompose(api)
+              .whenCompleteAsync(this::answer, exchange.channel().eventLoop());
     }
 
+    private void answer(@Nullable ApiResponse response, @Nullable Throwable failure) {
+      start = null;
+      turns.pass();
+      exchange.hold(0);
+      if (isClosed) {
+        return;
+      }
+      if (response == null) {
+        send(exchange, unavailable("no answer: " + failure));
+      } else if (response.body().length() <= HttpExchange.PIECE_BYTES
+          || exchange.holdAnswer(response.body().length())) {
+        send(exchange, response);
+      } else {
+        send(
+            exchange,
+            unavailable("the request was carried out, but there is no memory for its answer"));
+      }
+    }
+
+    /** A request that has been passed on holds its memory until it is answered. */
     @Override
     public void onClose() {
-      exchange.hold(-heldBytes);
+      isClosed = true;
+      if (start == null || turns.withdraw(start)) {
+        exchange.hold(0);
+      }
     }
+  }
+
+  private static ApiResponse unavailable(String message) {
+    return ApiResponse.of(new ApiException(503, "ServiceUnavailable", message));
   }
 
   private static void send(HttpExchange exchange, ApiResponse response) {
     List<String> more =
         switch (response.status()) {
           case 401 -> List.of("www-authenticate", "Bearer");
+          case 429 -> List.of("retry-after", "1");
           case 405 -> List.of("allow", String.join(", ", response.allowed()));
           default -> List.of();
         };
@@ -186,19 +272,12 @@ public final class WebServer implements AutoCloseable {
       HttpExchange exchange, int status, String type, byte[] body, List<String> more) {
     List<String> headers = new ArrayList<>(ALWAYS);
     headers.addAll(more);
-    if (body.length > 0) {
-      headers.addAll(List.of("content-type", type, "content-length", "" + body.length));
-    }
     AsciiString[] pairs = headers.stream().map(AsciiString::of).toArray(AsciiString[]::new);
     if (body.length == 0) {
       exchange.respondEmpty(status, pairs);
-      return;
+    } else {
+      exchange.respond(status, AsciiString.of(type), body, pairs);
     }
-    exchange.begin(status, pairs);
-    if (!exchange.method().equals("HEAD")) {
-      exchange.write(Unpooled.wrappedBuffer(body));
-    }
-    exchange.end();
   }
 
   private static String contentType(String name) {

@@ -55,7 +55,8 @@ final class WebServerTest {
               passed.add(request);
               return CompletableFuture.completedFuture(new ApiResponse(200, "{}", List.of()));
             },
-            Map.of("/index.html", "<p>page".getBytes(UTF_8), "/app.js", "app()".getBytes(UTF_8))));
+            Map.of("/index.html", "<p>page".getBytes(UTF_8), "/app.js", "app()".getBytes(UTF_8)),
+            _ -> {}));
     return servers.getLast();
   }
 

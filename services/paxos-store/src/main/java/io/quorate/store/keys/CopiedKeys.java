@@ -11,6 +11,7 @@ public final class CopiedKeys {
   private final long revision;
   private final List<KeyVersion> versions = new ArrayList<>();
   private long bytes;
+  private long wastedBytes;
   private long digest;
 
   public CopiedKeys(long revision) {
@@ -29,7 +30,7 @@ public final class CopiedKeys {
     KeyVersion version =
         new KeyVersion(
             key,
-            value,
+            KeyVersion.store(value),
             entry.getCreateRevision(),
             entry.getModRevision(),
             entry.getVersion(),
@@ -38,12 +39,14 @@ public final class CopiedKeys {
             KeyVersion.checksum(key, value));
     versions.add(version);
     bytes += version.bytes();
+    wastedBytes += version.wastedBytes();
     digest += version.digest();
   }
 
   /** They are compacted at the next revision, because the deletes of their own are unknown. */
   public Keyspace keyspace() {
     long next = revision + 1;
-    return new Keyspace(KeyTree.EMPTY.with(versions), ChangeLog.EMPTY, next, next, bytes, digest);
+    return new Keyspace(
+        KeyTree.EMPTY.with(versions), ChangeLog.EMPTY, next, next, bytes, wastedBytes, digest);
   }
 }

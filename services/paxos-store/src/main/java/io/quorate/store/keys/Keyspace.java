@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Keyspace {
 
   /** As etcd's, an empty store is at revision 1. */
-  public static final Keyspace EMPTY = new Keyspace(KeyTree.EMPTY, ChangeLog.EMPTY, 1, -1, 0, 0);
+  public static final Keyspace EMPTY = new Keyspace(KeyTree.EMPTY, ChangeLog.EMPTY, 1, -1, 0, 0, 0);
 
   private static final byte[] NO_VALUE = new byte[0];
 
@@ -24,15 +24,23 @@ public final class Keyspace {
   private final long revision;
   private final long compacted;
   private final long bytes;
+  private final long wastedBytes;
   private final long digest;
 
   Keyspace(
-      KeyTree index, ChangeLog history, long revision, long compacted, long bytes, long digest) {
+      KeyTree index,
+      ChangeLog history,
+      long revision,
+      long compacted,
+      long bytes,
+      long wastedBytes,
+      long digest) {
     this.index = index;
     this.history = history;
     this.revision = revision;
     this.compacted = compacted;
     this.bytes = bytes;
+    this.wastedBytes = wastedBytes;
     this.digest = digest;
   }
 
@@ -56,6 +64,11 @@ public final class Keyspace {
   /** The memory that all versions take. */
   public long bytes() {
     return bytes;
+  }
+
+  /** What long keys may take beyond {@link #bytes}, by which stored commands were decided. */
+  public long wastedBytes() {
+    return wastedBytes;
   }
 
   /** A digest of all versions up to a revision that can be read. */
@@ -181,7 +194,7 @@ public final class Keyspace {
     KeyVersion version =
         new KeyVersion(
             replaced == null ? key : replaced.key(),
-            value,
+            KeyVersion.store(value),
             existing == null ? at : existing.createRevision(),
             at,
             existing == null ? 1 : existing.number() + 1,
@@ -218,12 +231,14 @@ public final class Keyspace {
 
   private Keyspace changed(List<KeyVersion> versions, KeyTree newIndex, ChangeLog longer, long at) {
     long newBytes = bytes;
+    long newWaste = wastedBytes;
     long newDigest = digest;
     for (KeyVersion version : versions) {
       newBytes += version.bytes();
+      newWaste += version.wastedBytes();
       newDigest += version.digest();
     }
-    return new Keyspace(newIndex, longer, at, compacted, newBytes, newDigest);
+    return new Keyspace(newIndex, longer, at, compacted, newBytes, newWaste, newDigest);
   }
 
   /**
@@ -233,15 +248,18 @@ public final class Keyspace {
   public Keyspace compact(long at) {
     assert at > compacted;
     long newBytes = bytes;
+    long newWaste = wastedBytes;
     long newDigest = digest;
     for (KeyVersion change : changes(compacted, at)) {
       KeyVersion replaced = replacedBy(change);
       if (replaced != null && !replaced.isTombstone() && replaced.revision() < at) {
         newBytes -= replaced.bytes();
+        newWaste -= replaced.wastedBytes();
         newDigest -= replaced.digest();
       }
       if (change.isTombstone() && change.revision() < at) {
         newBytes -= change.bytes();
+        newWaste -= change.wastedBytes();
         newDigest -= change.digest();
       }
     }
@@ -251,6 +269,7 @@ public final class Keyspace {
         Math.max(revision, at),
         at,
         newBytes,
+        newWaste,
         newDigest);
   }
 }

@@ -38,7 +38,7 @@ public final class KeyspaceCodec {
         out.writeInt64NoTag(version.createRevision());
         out.writeInt64NoTag(version.number());
         out.writeInt64NoTag(version.lease());
-        out.writeByteArrayNoTag(version.value());
+        out.writeBytesNoTag(version.value());
       }
     }
     out.writeInt32NoTag(0);
@@ -65,6 +65,7 @@ public final class KeyspaceCodec {
     List<KeyVersion> latest = new ArrayList<>();
     List<Change> history = new ArrayList<>();
     long bytes = 0;
+    long wastedBytes = 0;
     long digest = 0;
     for (int versions = in.readInt32(); versions > 0; versions = in.readInt32()) {
       byte[] key = in.readByteArray();
@@ -78,6 +79,7 @@ public final class KeyspaceCodec {
           history.add(new Change(version, replaced));
         }
         bytes += version.bytes();
+        wastedBytes += version.wastedBytes();
         digest += version.digest();
         replaced = version;
       }
@@ -85,7 +87,13 @@ public final class KeyspaceCodec {
     }
     require(history.size() == changes);
     return new Keyspace(
-        KeyTree.EMPTY.with(latest), historyOf(history), revision, compacted, bytes, digest);
+        KeyTree.EMPTY.with(latest),
+        historyOf(history),
+        revision,
+        compacted,
+        bytes,
+        wastedBytes,
+        digest);
   }
 
   private record Change(KeyVersion version, @Nullable KeyVersion replaced) {}
@@ -114,7 +122,8 @@ public final class KeyspaceCodec {
     long lease = in.readInt64();
     byte[] value = in.readByteArray();
     int checksum = KeyVersion.checksum(key, value);
-    return new KeyVersion(key, value, created, revision, number, lease, position, checksum);
+    return new KeyVersion(
+        key, KeyVersion.store(value), created, revision, number, lease, position, checksum);
   }
 
   private static void require(boolean isConsistent) throws IOException {

@@ -31,7 +31,7 @@ public final class FirstState {
    * @param timeMs the logged time at which the new group begins
    */
   public static StoreMachine after(StoreMachine old, long revision, long timeMs) {
-    StoreImage image = (StoreImage) old.freeze();
+    StoreImage image = old.image();
     assert revision > image.keys().revision();
     long nowMs = Math.max(timeMs, image.timeMs());
     List<Lease> leases =

@@ -1,5 +1,6 @@
 package io.quorate.store.machine;
 
+import com.google.protobuf.ByteString;
 import io.quorate.store.keys.KeyRange;
 import io.quorate.store.keys.KeyVersion;
 import io.quorate.store.keys.Keyspace;
@@ -86,7 +87,9 @@ public final class RangeQuery {
     if (isSorted()) {
       List<KeyVersion> sorted = sorted();
       head.setMore(sorted.size() > limit);
-      return new Answer(head.build(), messages(sorted::stream));
+      List<KeyVersion> given =
+          sorted.size() > limit ? List.copyOf(sorted.subList(0, (int) limit)) : sorted;
+      return new Answer(head.build(), messages(given::stream));
     }
     head.setMore(count > limit && (!isFiltered() || matching().skip(limit).findAny().isPresent()));
     return new Answer(head.build(), messages(this::matching));
@@ -147,7 +150,8 @@ public final class RangeQuery {
       case VERSION -> Comparator.comparingLong(KeyVersion::number);
       case CREATE -> Comparator.comparingLong(KeyVersion::createRevision);
       case MOD -> Comparator.comparingLong(KeyVersion::revision);
-      case VALUE -> Comparator.comparing(KeyVersion::value, Arrays::compareUnsigned);
+      case VALUE ->
+          Comparator.comparing(KeyVersion::value, ByteString.unsignedLexicographicalComparator());
     };
   }
 }

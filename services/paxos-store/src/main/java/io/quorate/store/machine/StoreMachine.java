@@ -1,8 +1,8 @@
 package io.quorate.store.machine;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.node.Stamp;
 import io.quorate.node.StampedStateMachine;
 import io.quorate.node.StreamingStateMachine;
@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Keys, leases and users, changed by {@code StoreCommand}s and answering with {@link Results}.
@@ -52,6 +53,11 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   /** The rest wait for the next command, so that many leases ending together stall nobody. */
   private static final int EXPIRIES_PER_COMMAND = 2_000;
 
+  /** Thousands of commands may share a slot, whose results are all in memory at once. */
+  private static final int RESULT_BYTES_MAX = 4 << 10;
+
+  private final CompactedHistory compactedHistory = new CompactedHistory(this::storedBytes);
+  private volatile ObjLongConsumer<Message> largeAnswers = (_, _) -> {};
   private volatile Consumer<Keyspace> beforeCompaction = _ -> {};
   private Leases leases = new Leases();
   private long timeMs;
@@ -66,6 +72,18 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
    */
   public void beforeCompaction(Consumer<Keyspace> listener) {
     beforeCompaction = listener;
+  }
+
+  /**
+   * Names who is given the large answers to commands that have a ticket. The result of such a
+   * command only says that its answer is elsewhere. It must not block. Any thread may call this.
+   */
+  public void onLargeAnswer(ObjLongConsumer<Message> receiver) {
+    largeAnswers = receiver;
+  }
+
+  public CompactedHistory compactedHistory() {
+    return compactedHistory;
   }
 
   /** The keys after the last command. Any thread may call this. */
@@ -107,9 +125,15 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     return answer(question, parsed -> read(authorized(parsed)));
   }
 
-  private static byte[] answer(byte[] bytes, Function<StoreCommand, Message> action) {
+  private byte[] answer(byte[] bytes, Function<StoreCommand, Message> action) {
     try {
-      return Results.of(action.apply(Nesting.decode(bytes)));
+      StoreCommand command = Nesting.decode(bytes);
+      Message answer = action.apply(command);
+      if (command.getTicket() == 0 || answer.getSerializedSize() <= RESULT_BYTES_MAX) {
+        return Results.of(answer);
+      }
+      largeAnswers.accept(answer, command.getTicket());
+      return Results.of(EtcdError.ANSWER_LOST.exception());
     } catch (InvalidProtocolBufferException _) {
       return Results.of(
           Code.INVALID_ARGUMENT.with("the command is malformed or nested too deeply"));
@@ -230,8 +254,15 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
       throw EtcdError.FUTURE_REVISION.exception();
     }
     beforeCompaction.accept(keys);
-    keys = keys.compact(revision);
+    Keyspace before = keys;
+    keys = before.compact(revision);
+    compactedHistory.drop(before.bytes() + before.wastedBytes() - storedBytes());
     return change(cluster.withFull(false));
+  }
+
+  private long storedBytes() {
+    Keyspace now = keys;
+    return now.bytes() + now.wastedBytes();
   }
 
   private Message grant(LeaseGrantRequest request, long quota) {
@@ -297,7 +328,9 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
       return response.setTTL(-1).build();
     }
     if (request.getKeys()) {
-      leases.keysOf(lease.id()).forEach(key -> response.addKeys(ByteString.copyFrom(key)));
+      leases
+          .keysOf(lease.id())
+          .forEach(key -> response.addKeys(UnsafeByteOperations.unsafeWrap(key)));
     }
     return response
         .setTTL(Math.max(0, lease.endMs() - timeMs) / 1000)
@@ -324,6 +357,10 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
 
   @Override
   public View freeze() {
+    return compactedHistory.guard(image());
+  }
+
+  StoreImage image() {
     return new StoreImage(timeMs, access, cluster, List.copyOf(leases.all()), keys);
   }
 
@@ -340,6 +377,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
         leases.move(null, version);
       }
     }
+    compactedHistory.drop(storedBytes());
     timeMs = image.timeMs();
     access = image.access();
     cluster = image.cluster();

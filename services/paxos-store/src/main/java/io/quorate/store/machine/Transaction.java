@@ -137,7 +137,7 @@ public final class Transaction {
       throw EtcdError.KEY_NOT_FOUND.exception();
     }
     byte[] value =
-        old != null && request.getIgnoreValue() ? old.value() : request.getValue().toByteArray();
+        (old != null && request.getIgnoreValue() ? old.value() : request.getValue()).toByteArray();
     long lease = old != null && request.getIgnoreLease() ? old.lease() : request.getLease();
     keys = keys.put(key, value, lease, before.revision() + 1);
     hasPut = true;

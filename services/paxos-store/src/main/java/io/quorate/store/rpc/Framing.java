@@ -3,6 +3,7 @@ package io.quorate.store.rpc;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.AsciiString;
+import io.quorate.net.http.HttpExchange;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +14,23 @@ sealed interface Framing permits GrpcFraming, JsonFraming {
   /** The longest request in its binary form, as in etcd. */
   int REQUEST_BYTES_MAX = 2 << 20;
 
-  /** About how much of a long reply is encoded at a time. */
-  int PIECE_BYTES = 64 << 10;
-
   static StatusException tooLarge(long bytes) {
     return Code.RESOURCE_EXHAUSTED.with(
         "grpc: received message larger than max (%d vs. %d)".formatted(bytes, REQUEST_BYTES_MAX));
+  }
+
+  /** A request is held as a command, for which a collector may take twice its length. */
+  static long memoryOf(long length, long objectBytes) {
+    return 2 * length + objectBytes;
+  }
+
+  /** Refuses a request that is short enough, but would become too many objects. */
+  static void requireMemoryToParse(long bytes, HttpExchange exchange) {
+    if (bytes > exchange.holdableBytes()) {
+      throw Code.RESOURCE_EXHAUSTED.with(
+          "parsing the request would take %d MiB, and this member has %d MiB for requests"
+              .formatted(Math.ceilDiv(bytes, 1 << 20), exchange.holdableBytes() >> 20));
+    }
   }
 
   @Nullable String metadata(AsciiString name);
@@ -31,6 +43,12 @@ sealed interface Framing permits GrpcFraming, JsonFraming {
    * @throws StatusException if it is malformed or too large
    */
   @Nullable Message read(ByteBuf body, boolean isEnd, Message prototype);
+
+  /** Whether what {@link #read} has left of the body begins a request. */
+  boolean isInRequest(ByteBuf body);
+
+  /** About what the request that was read last takes of the heap until it is answered. */
+  long requestMemory();
 
   /** Writes the next piece of a reply. Returns true after the last; then another reply may come. */
   boolean writePiece(Reply reply);

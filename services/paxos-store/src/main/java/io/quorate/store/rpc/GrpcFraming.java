@@ -1,42 +1,59 @@
 package io.quorate.store.rpc;
 
+import static io.quorate.store.rpc.GrpcPieces.PREFIX_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.util.AsciiString;
+import io.quorate.base.text.Printable;
 import io.quorate.net.http.HttpExchange;
 import io.quorate.store.machine.Nesting;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** gRPC over HTTP/2: each message follows a flag and its length, and the status is a trailer. */
 final class GrpcFraming implements Framing {
 
-  static final AsciiString CONTENT_TYPE = AsciiString.cached("application/grpc");
-
+  private static final AsciiString CONTENT_TYPE = AsciiString.cached("application/grpc");
+  private static final AsciiString ENCODING = AsciiString.cached("grpc-encoding");
   private static final AsciiString STATUS = AsciiString.cached("grpc-status");
   private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
   private static final AsciiString[] HEADERS = {HttpHeaderNames.CONTENT_TYPE, CONTENT_TYPE};
   private static final AsciiString[] SUCCESS = {STATUS, AsciiString.cached("0")};
-  private static final int PREFIX_BYTES = 5;
+  private static final List<AsciiString> ACCEPTED_ENCODINGS =
+      List.of(AsciiString.cached("grpc-accept-encoding"), HttpHeaderValues.IDENTITY);
+
+  /** Clients may refuse trailers of more than 8 KiB, and then lose the status too. */
+  private static final int MESSAGE_LENGTH_MAX = 4 << 10;
+
+  /** A shorter request is too harmless to count its fields. */
+  private static final int COUNTED_BYTES_MIN = 1 << 10;
 
   private final HttpExchange exchange;
   private boolean hasBegun;
+  private long requestMemory;
 
   /** What is left of the reply that is being written. */
-  private @Nullable Iterator<? extends Message> rest;
+  private @Nullable GrpcPieces rest;
+
+  /** True for gRPC with Protocol Buffers; not for its forms with JSON or for web pages. */
+  static boolean isCall(HttpExchange exchange) {
+    String type = exchange.header(HttpHeaderNames.CONTENT_TYPE);
+    if (!exchange.isHttp2() || type == null || !exchange.method().equals("POST")) {
+      return false;
+    }
+    int parameters = type.indexOf(';');
+    String bare = parameters < 0 ? type : type.substring(0, parameters).strip();
+    return bare.equals("application/grpc") || bare.equals("application/grpc+proto");
+  }
 
   GrpcFraming(HttpExchange exchange) {
     this.exchange = exchange;
@@ -61,10 +78,14 @@ final class GrpcFraming implements Framing {
       return null;
     }
     if (body.getByte(start) != 0) {
-      throw Code.UNIMPLEMENTED.with("grpc: compressed messages are not supported");
+      throw compressed(body.getUnsignedByte(start));
     }
     byte[] bytes = ByteBufUtil.getBytes(body, start + PREFIX_BYTES, (int) length);
     body.skipBytes(PREFIX_BYTES + bytes.length);
+    long objects =
+        length < COUNTED_BYTES_MIN ? 0 : MessageMemory.of(bytes, prototype.getDescriptorForType());
+    requestMemory = Framing.memoryOf(length, objects);
+    Framing.requireMemoryToParse(requestMemory, exchange);
     try {
       return Nesting.parse(prototype.getParserForType(), bytes, 0);
     } catch (InvalidProtocolBufferException e) {
@@ -72,47 +93,47 @@ final class GrpcFraming implements Framing {
     }
   }
 
-  /** The fields of a message may come in any order, so the items simply follow the head. */
+  private StatusException compressed(int flag) {
+    String encoding = exchange.header(ENCODING);
+    if (flag > 1 || encoding == null || HttpHeaderValues.IDENTITY.contentEquals(encoding)) {
+      return Code.INTERNAL.with(
+          "grpc: a message's compressed flag is %d, %s"
+              .formatted(
+                  flag, flag > 1 ? "and not 0 or 1" : "but grpc-encoding names no compression"));
+    }
+    return Code.UNIMPLEMENTED.with(
+        "grpc: compressed messages are not supported; use identity, not "
+            + Printable.quoted(encoding));
+  }
+
+  @Override
+  public boolean isInRequest(ByteBuf body) {
+    return body.isReadable();
+  }
+
+  @Override
+  public long requestMemory() {
+    return requestMemory;
+  }
+
   @Override
   public boolean writePiece(Reply reply) {
     if (reply.bytes() > Integer.MAX_VALUE) {
       throw Code.RESOURCE_EXHAUSTED.with("the answer would exceed 2 GiB; read it in pages");
     }
-    boolean isFirst = rest == null;
-    Iterator<? extends Message> items = rest != null ? rest : reply.items().iterator();
-    List<Message> piece = new ArrayList<>();
-    int itemBytes = 0;
-    while (itemBytes < PIECE_BYTES && items.hasNext()) {
-      piece.add(items.next());
-      itemBytes += CodedOutputStream.computeMessageSize(reply.field(), piece.getLast());
-    }
     if (!hasBegun) {
       hasBegun = true;
       exchange.begin(200, HEADERS);
     }
-    exchange.write(encode(reply, isFirst, piece, itemBytes));
-    rest = items.hasNext() ? items : null;
-    return rest == null;
-  }
-
-  private static ByteBuf encode(Reply reply, boolean isFirst, List<Message> items, int itemBytes) {
-    int prefixBytes = isFirst ? PREFIX_BYTES : 0;
-    int length = (isFirst ? reply.head().getSerializedSize() : 0) + itemBytes;
-    byte[] bytes = new byte[prefixBytes + length];
-    ByteBuf piece = Unpooled.wrappedBuffer(bytes);
-    CodedOutputStream out = CodedOutputStream.newInstance(bytes, prefixBytes, length);
-    try {
-      if (isFirst) {
-        piece.setInt(1, (int) reply.bytes());
-        reply.head().writeTo(out);
-      }
-      for (Message item : items) {
-        out.writeMessage(reply.field(), item);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    int room = exchange.room(HttpExchange.PIECE_BYTES);
+    if (rest == null && reply.bytes() <= room) {
+      exchange.write(GrpcPieces.whole(reply));
+      return true;
     }
-    return piece;
+    GrpcPieces pieces = rest != null ? rest : new GrpcPieces(reply);
+    exchange.write(pieces.next(room));
+    rest = pieces.hasNext() ? pieces : null;
+    return rest == null;
   }
 
   @Override
@@ -130,6 +151,7 @@ final class GrpcFraming implements Framing {
       exchange.end(status);
     } else {
       List<AsciiString> all = new ArrayList<>(List.of(HEADERS));
+      all.addAll(ACCEPTED_ENCODINGS);
       all.addAll(List.of(status));
       exchange.respondEmpty(200, all.toArray(AsciiString[]::new));
     }
@@ -138,12 +160,14 @@ final class GrpcFraming implements Framing {
   private static AsciiString percentEncoded(String text) {
     StringBuilder encoded = new StringBuilder();
     for (byte each : text.getBytes(UTF_8)) {
-      if (each >= ' ' && each <= '~' && each != '%') {
+      if (encoded.length() >= MESSAGE_LENGTH_MAX && (each & 0xC0) != 0x80) {
+        break;
+      } else if (each >= ' ' && each <= '~' && each != '%') {
         encoded.append((char) each);
       } else {
         encoded.append("%%%02X".formatted(each));
       }
     }
-    return AsciiString.of(encoded);
+    return AsciiString.of(encoded).trim();
   }
 }

@@ -1,12 +1,14 @@
 package io.quorate.store.rpc;
 
+import static io.quorate.store.rpc.JsonPieces.print;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.util.JsonFormat;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -16,7 +18,6 @@ import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import java.io.IOException;
-import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,20 +32,22 @@ final class JsonFraming implements Framing {
   /** Some clients parse each chunk of a stream as one message, so these are split late. */
   private static final int STREAM_PIECE_BYTES = 4 << 20;
 
+  /** The parser holds several copies of the text. */
+  private static final int GROWTH_IN_PARSER = 4;
+
   private static final int CAUSE_CHARACTERS_MAX = 200;
   private static final AsciiString METADATA_PREFIX = AsciiString.cached("grpc-metadata-");
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
-  private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
   private final HttpExchange exchange;
   private final boolean isStream;
   private final JsonObjects objects = new JsonObjects();
   private boolean hasRead;
   private boolean hasBegun;
+  private long requestMemory;
 
   /** What is left of the reply that is being written. */
-  private @Nullable Iterator<? extends Message> rest;
+  private @Nullable JsonPieces rest;
 
   JsonFraming(HttpExchange exchange, boolean isStream) {
     this.exchange = exchange;
@@ -73,7 +76,21 @@ final class JsonFraming implements Framing {
       return null;
     }
     hasRead = true;
-    return length == 0 ? prototype : parse(body.readString(length, UTF_8), prototype);
+    long objectBytes = (long) objects.parts() * MessageMemory.OBJECT_BYTES;
+    Framing.requireMemoryToParse((long) GROWTH_IN_PARSER * length + objectBytes, exchange);
+    Message request = length == 0 ? prototype : parse(body.readString(length, UTF_8), prototype);
+    requestMemory = Framing.memoryOf(request.getSerializedSize(), objectBytes / 2);
+    return request;
+  }
+
+  @Override
+  public boolean isInRequest(ByteBuf body) {
+    return objects.isInside();
+  }
+
+  @Override
+  public long requestMemory() {
+    return requestMemory;
   }
 
   private Message parse(String json, Message prototype) {
@@ -99,34 +116,31 @@ final class JsonFraming implements Framing {
   @Override
   public boolean writePiece(Reply reply) {
     boolean isFirst = rest == null;
-    Iterator<? extends Message> items = rest != null ? rest : reply.items().iterator();
-    boolean hasItems = items.hasNext();
-    StringBuilder text = isFirst ? opening(reply, hasItems) : new StringBuilder();
-    while (items.hasNext() && text.length() < (isStream ? STREAM_PIECE_BYTES : PIECE_BYTES)) {
-      text.append(print(items.next())).append(items.hasNext() ? "," : "]");
-    }
-    rest = items.hasNext() ? items : null;
-    if (rest == null) {
-      text.append(isStream ? "}}\n" : "}");
-    }
+    JsonPieces pieces = rest != null ? rest : new JsonPieces(reply, isStream);
+    ByteBuf piece =
+        isStream ? line(reply, pieces) : pieces.next(exchange.room(HttpExchange.PIECE_BYTES));
+    rest = pieces.hasNext() ? pieces : null;
     if (isFirst && rest == null && !isStream) {
-      respond(200, text.toString());
+      exchange.respond(200, HttpHeaderValues.APPLICATION_JSON, ByteBufUtil.getBytes(piece));
     } else {
-      write(text.toString());
+      begin();
+      exchange.write(piece);
     }
     return rest == null;
   }
 
-  /** The reply up to its first item, or else up to its closing brace. */
-  private StringBuilder opening(Reply reply, boolean hasItems) {
-    String head = print(reply.head());
-    StringBuilder text = new StringBuilder(isStream ? "{\"result\":" : "");
-    text.append(head, 0, head.length() - 1);
-    if (hasItems) {
-      String name = reply.head().getDescriptorForType().findFieldByNumber(reply.field()).getName();
-      text.append(head.length() > 2 ? ",\"" : "\"").append(name).append("\":[");
+  /** As much of a stream's reply as there is memory for, in arrays of an ordinary length. */
+  private ByteBuf line(Reply reply, JsonPieces pieces) {
+    int expected = Math.clamp(2 * reply.bytes(), HttpExchange.PIECE_BYTES, STREAM_PIECE_BYTES);
+    int room = exchange.room(expected);
+    if (room < expected) {
+      return pieces.next(room);
     }
-    return text;
+    CompositeByteBuf line = Unpooled.compositeBuffer(Integer.MAX_VALUE);
+    while (pieces.hasNext() && line.readableBytes() < STREAM_PIECE_BYTES) {
+      line.addComponent(true, pieces.next(HttpExchange.PIECE_BYTES));
+    }
+    return line;
   }
 
   /** Clients of etcd's different versions look for the code and the text under different names. */
@@ -166,14 +180,6 @@ final class JsonFraming implements Framing {
     if (!hasBegun) {
       hasBegun = true;
       exchange.begin(200, HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON);
-    }
-  }
-
-  private static String print(Message message) {
-    try {
-      return PRINTER.print(message);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("only messages with fields of type Any can fail to print", e);
     }
   }
 }

@@ -11,6 +11,7 @@ final class JsonObjects {
   private static final int DEPTH_MAX = 3 * Nesting.LEVELS_MAX;
 
   private int scanned;
+  private int parts;
   private int depth;
   private int deepest;
   private boolean isInString;
@@ -21,14 +22,18 @@ final class JsonObjects {
    * complete. The caller consumes a complete one before it calls again.
    */
   int nextLength(ByteBuf text) {
-    while (scanned < text.readableBytes()) {
-      if (endsObject(text.getByte(text.readerIndex() + scanned++))) {
-        int length = scanned;
-        scanned = 0;
-        return length;
-      }
-    }
-    return 0;
+    parts = scanned == 0 ? 0 : parts;
+    int start = text.readerIndex();
+    int last =
+        text.forEachByte(
+            start + scanned, text.readableBytes() - scanned, each -> !endsObject(each));
+    scanned = last < 0 ? text.readableBytes() : 0;
+    return last < 0 ? 0 : last + 1 - start;
+  }
+
+  /** About how many names and values the last object has. */
+  int parts() {
+    return parts;
   }
 
   /** How many bytes the incomplete object has so far. */
@@ -55,6 +60,7 @@ final class JsonObjects {
       throw Code.INVALID_ARGUMENT.with("the request is not a JSON object");
     }
     isInString = next == '"';
+    parts += next == ',' || next == ':' || next == '{' || next == '[' ? 1 : 0;
     if ((next == '{' || next == '[') && ++depth > DEPTH_MAX) {
       throw Code.INVALID_ARGUMENT.with("the request's JSON is nested too deeply");
     }

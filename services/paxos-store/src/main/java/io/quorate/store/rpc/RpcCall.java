@@ -3,13 +3,13 @@ package io.quorate.store.rpc;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.quorate.net.http.HttpExchange;
 import io.quorate.store.status.Code;
+import io.quorate.store.status.EtcdError;
 import io.quorate.store.status.StatusException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,11 +52,21 @@ public final class RpcCall {
   private final HttpExchange exchange;
   private final Framing framing;
   private final RpcRoutes.Method<?> method;
+  private final Backlogs backlogs;
   private final Deque<Reply> replies = new ArrayDeque<>(2);
   private final List<Runnable> closeActions = new ArrayList<>();
   private Listener<Message> listener = _ -> {};
-  private ByteBuf unread = Unpooled.EMPTY_BUFFER;
-  private int heldBytes;
+  private final UnreadBytes unread = new UnreadBytes();
+
+  /** The memory of the only request until it is answered, and that of the replies that wait. */
+  private long requestBytes;
+
+  private long backlogBytes;
+
+  /** No reply that waits is of an older state than this. */
+  private long mark;
+
+  private boolean isInBacklogs;
   private boolean isPaused;
   private boolean isBodyComplete;
   private boolean takesRequests = true;
@@ -66,7 +76,9 @@ public final class RpcCall {
   private @Nullable StatusException failure;
   private @Nullable Future<?> stall;
 
-  RpcCall(HttpExchange exchange, Framing framing, RpcRoutes.Method<?> method) {
+  RpcCall(HttpExchange exchange, Framing framing, RpcRoutes.Method<?> method, Backlogs backlogs) {
+    this.backlogs = backlogs;
+    this.mark = backlogs.mark();
     this.exchange = exchange;
     this.framing = framing;
     this.method = method;
@@ -119,8 +131,8 @@ public final class RpcCall {
 
   public void send(Reply reply) {
     if (!isEnding) {
-      replies.add(reply);
-      writeReplies();
+      mark = backlogBytes == 0 ? backlogs.mark() : mark;
+      add(reply);
     }
   }
 
@@ -132,9 +144,43 @@ public final class RpcCall {
   /** Sends the last reply, and ends the call with success. */
   public void finish(Reply reply) {
     if (!isEnding) {
-      replies.add(reply);
-      finish();
+      isEnding = true;
+      takesRequests = false;
+      add(reply);
     }
+  }
+
+  /** A reply that is not short may have to wait, and needs memory for that. */
+  private void add(Reply reply) {
+    if (reply.bytes() <= HttpExchange.FEW_BYTES || holdInBacklog(reply)) {
+      replies.add(reply);
+    } else {
+      isEnding = true;
+      takesRequests = false;
+      failure = EtcdError.ANSWER_LOST.exception();
+    }
+    writeReplies();
+    if (backlogBytes > 0) {
+      isInBacklogs = true;
+      backlogs.add(this, mark);
+    }
+  }
+
+  private boolean holdInBacklog(Reply reply) {
+    long bytes = backlogBytes + reply.memoryBytes();
+    requestBytes = 0;
+    boolean isHeld = exchange.holdAnswer(unread.memoryBytes() + bytes);
+    backlogBytes = isHeld ? bytes : backlogBytes;
+    return isHeld;
+  }
+
+  /** Sets the memory of a stream's watches; false if the member has not so much. */
+  public boolean keep(long bytes) {
+    return exchange.keep(bytes);
+  }
+
+  void abort(String reason) {
+    exchange.abort(methodName() + ": " + reason);
   }
 
   /** Ends the call with an error, after the replies so far. */
@@ -172,6 +218,7 @@ public final class RpcCall {
     if (isPaused != paused && !isEnding) {
       isPaused = paused;
       exchange.setReading(!paused);
+      exchange.setAwaitingRequest(false);
       if (!paused) {
         executor().execute(() -> guarded(this::readUnread));
       }
@@ -182,9 +229,32 @@ public final class RpcCall {
     guarded(
         () -> {
           admission.accept(this);
+          if (method.descriptor().isServerStreaming() && !keep(0)) {
+            throw EtcdError.TOO_MANY_REQUESTS.exception();
+          }
+          setDeadline();
           listener = method.open(this);
+          exchange.setAwaitingRequest(!method.descriptor().isClientStreaming());
         });
     return new Events();
+  }
+
+  private void setDeadline() {
+    String timeout = exchange.header(GrpcTimeout.HEADER);
+    if (timeout != null) {
+      Future<?> deadline =
+          executor().schedule(this::expire, GrpcTimeout.parseNs(timeout), TimeUnit.NANOSECONDS);
+      whenClosed(() -> deadline.cancel(false));
+    }
+  }
+
+  /** No status can follow half a reply. */
+  private void expire() {
+    if (replies.isEmpty()) {
+      end(Code.DEADLINE_EXCEEDED.with("context deadline exceeded"));
+    } else {
+      abort("its deadline has passed before it has read the answer");
+    }
   }
 
   /** A defect in one call must not take the connection's other calls with it. */
@@ -197,25 +267,32 @@ public final class RpcCall {
   }
 
   private void receive(ByteBuf data) {
-    if (!unread.isReadable()) {
+    if (!unread.bytes().isReadable()) {
       readRequests(data);
     }
     if (takesRequests && data.isReadable()) {
-      unread = (unread.maxCapacity() == 0 ? Unpooled.buffer() : unread).writeBytes(data);
+      unread.add(data);
       readUnread();
     }
   }
 
   private void readUnread() {
-    readRequests(unread);
-    unread =
-        takesRequests && unread.isReadable()
-            ? unread.discardSomeReadBytes()
-            : Unpooled.EMPTY_BUFFER;
-    int more = unread.readableBytes() - heldBytes;
-    heldBytes += more;
-    if (!exchange.hold(more) && more > 0) {
-      throw Code.RESOURCE_EXHAUSTED.with("too many large requests are open on this connection");
+    readRequests(unread.bytes());
+    if (takesRequests) {
+      unread.dropRead();
+      holdRequests();
+    }
+  }
+
+  private void holdRequests() {
+    boolean isIncomplete =
+        method.descriptor().isClientStreaming()
+            ? framing.isInRequest(unread.bytes())
+            : takesRequests;
+    exchange.setAwaitingRequest(isIncomplete && !isPaused);
+    if (!exchange.hold(unread.memoryBytes() + requestBytes + backlogBytes)) {
+      unread.clear();
+      throw EtcdError.TOO_MANY_REQUESTS.exception();
     }
   }
 
@@ -228,6 +305,11 @@ public final class RpcCall {
       boolean isStream = method.descriptor().isClientStreaming();
       takesRequests = request != null && isStream;
       if (request != null) {
+        requestBytes = isStream ? 0 : framing.requestMemory();
+        if (!isStream) {
+          unread.clear();
+          holdRequests();
+        }
         listener.onRequest(request);
       } else if (isStream) {
         listener.onEndOfRequests();
@@ -249,20 +331,44 @@ public final class RpcCall {
   private void writeReplies() {
     cancelStall();
     try {
-      while (!replies.isEmpty() && exchange.hasRoomFor(replies.element().bytes())) {
+      while (!replies.isEmpty() && exchange.isWritable()) {
         if (framing.writePiece(replies.element())) {
-          replies.poll();
+          written(replies.poll());
         }
       }
     } catch (StatusException e) {
       replies.clear();
+      leaveBacklogs();
       isEnding = true;
       failure = e;
     }
     if (replies.isEmpty() && isEnding) {
       framing.end(failure);
     } else if (!replies.isEmpty() && (isEnding || replies.element().bytes() > LONG_BYTES)) {
-      stall = executor().schedule(exchange::abort, STALLED_SECONDS_MAX, TimeUnit.SECONDS);
+      stall =
+          executor()
+              .schedule(
+                  () -> abort("it has stopped reading"), STALLED_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+  }
+
+  /** The reply is null if it has ended the call. */
+  private void written(@Nullable Reply reply) {
+    if (replies.isEmpty()) {
+      leaveBacklogs();
+    } else if (reply != null && reply.bytes() > HttpExchange.FEW_BYTES) {
+      backlogBytes -= reply.memoryBytes();
+    }
+  }
+
+  private void leaveBacklogs() {
+    if (isInBacklogs) {
+      isInBacklogs = false;
+      backlogs.remove(this);
+    }
+    if (backlogBytes > 0) {
+      backlogBytes = 0;
+      exchange.hold(unread.memoryBytes() + requestBytes);
     }
   }
 
@@ -301,7 +407,10 @@ public final class RpcCall {
       takesRequests = false;
       replies.clear();
       cancelStall();
-      readUnread();
+      leaveBacklogs();
+      unread.clear();
+      requestBytes = 0;
+      exchange.hold(0);
       closeActions.forEach(Runnable::run);
     }
   }

@@ -6,9 +6,11 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.quorate.base.text.Printable;
 import io.quorate.net.http.HttpExchange;
 import io.quorate.net.http.HttpServer;
 import io.quorate.store.status.Code;
+import io.quorate.store.status.EtcdError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -34,6 +36,7 @@ public final class RpcRoutes implements HttpServer.Handler {
   private final Map<String, Method<?>> byJsonPath = new HashMap<>();
   private final Map<String, Consumer<HttpExchange>> pages = new HashMap<>();
   private final Consumer<RpcCall> admission;
+  private final Backlogs backlogs;
 
   /**
    * Starts without routes; all must be added before the first request.
@@ -41,7 +44,13 @@ public final class RpcRoutes implements HttpServer.Handler {
    * @param admission sees each call first, and may throw the status that refuses it
    */
   public RpcRoutes(Consumer<RpcCall> admission) {
+    this(admission, new Backlogs(() -> 0, _ -> true));
+  }
+
+  /** As above, for replies that are read from a state which may be compacted. */
+  public RpcRoutes(Consumer<RpcCall> admission, Backlogs backlogs) {
     this.admission = admission;
+    this.backlogs = backlogs;
   }
 
   /**
@@ -70,10 +79,7 @@ public final class RpcRoutes implements HttpServer.Handler {
 
   @Override
   public HttpExchange.Listener open(HttpExchange exchange) {
-    String type = exchange.header(HttpHeaderNames.CONTENT_TYPE);
-    if (exchange.isHttp2()
-        && type != null
-        && type.startsWith(GrpcFraming.CONTENT_TYPE.toString())) {
+    if (GrpcFraming.isCall(exchange)) {
       return openGrpc(exchange);
     }
     String path = exchange.uri().split("\\?", 2)[0];
@@ -87,20 +93,32 @@ public final class RpcRoutes implements HttpServer.Handler {
     } else if (method != null || page != null) {
       String allowed = method != null ? "POST" : "GET";
       exchange.respond(405, HttpHeaderValues.TEXT_PLAIN, ("use " + allowed + "\n").getBytes(UTF_8));
+    } else if (byGrpcPath.containsKey(path)) {
+      exchange.respond(
+          exchange.method().equals("POST") ? 415 : 405,
+          HttpHeaderValues.TEXT_PLAIN,
+          "gRPC needs POST over HTTP/2, with the content type application/grpc\n".getBytes(UTF_8));
     } else {
       new JsonFraming(exchange, false).end(Code.NOT_FOUND.with("Not Found"));
     }
     return HttpExchange.Listener.NONE;
   }
 
+  @Override
+  public void refuse(HttpExchange exchange) {
+    Framing framing =
+        GrpcFraming.isCall(exchange) ? new GrpcFraming(exchange) : new JsonFraming(exchange, false);
+    framing.end(EtcdError.TOO_MANY_REQUESTS.exception());
+  }
+
   private HttpExchange.Listener openGrpc(HttpExchange exchange) {
     Framing framing = new GrpcFraming(exchange);
     Method<?> method = byGrpcPath.get(exchange.uri());
     if (method == null) {
-      framing.end(Code.UNIMPLEMENTED.with("unknown method " + exchange.uri()));
+      framing.end(Code.UNIMPLEMENTED.with("unknown method " + Printable.quoted(exchange.uri())));
       return HttpExchange.Listener.NONE;
     }
-    return new RpcCall(exchange, framing, method).start(admission);
+    return new RpcCall(exchange, framing, method, backlogs).start(admission);
   }
 
   /** Browsers name an origin, and any page that one shows could otherwise reach a local store. */
@@ -110,6 +128,6 @@ public final class RpcRoutes implements HttpServer.Handler {
       framing.end(Code.PERMISSION_DENIED.with("requests from web pages are not accepted"));
       return HttpExchange.Listener.NONE;
     }
-    return new RpcCall(exchange, framing, method).start(admission);
+    return new RpcCall(exchange, framing, method, backlogs).start(admission);
   }
 }

@@ -24,7 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +39,13 @@ public final class Backend {
   public static final String GROUP = "store";
 
   private static final int COMMAND_BYTES_MAX = 1536 << 10;
+  private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
   private final StoreLimits limits;
   private final StoreMachine machine;
   private final Group group;
   private final StopGuard stopGuard;
+  private final LargeAnswers largeAnswers;
   private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
 
@@ -54,11 +58,24 @@ public final class Backend {
   }
 
   private Backend(Node node, StoreMachine machine, StoreLimits limits) {
-    this(node.id(), machine, node.join(GROUP, machine), limits);
+    this(
+        node.id(),
+        machine,
+        node.join(GROUP, machine),
+        limits,
+        new LargeAnswers(
+            ThreadLocalRandom.current().nextLong(), Runtime.getRuntime().maxMemory() / 32));
   }
 
-  /** For a member that has joined already. */
+  /** For a member that has joined already. All its answers are results of the log. */
   public Backend(int id, StoreMachine machine, Group group, StoreLimits limits) {
+    this(id, machine, group, limits, new LargeAnswers(0, 0));
+  }
+
+  private Backend(
+      int id, StoreMachine machine, Group group, StoreLimits limits, LargeAnswers largeAnswers) {
+    this.largeAnswers = largeAnswers;
+    machine.onLargeAnswer(largeAnswers::offer);
     this.limits = limits;
     this.identity = ResponseHeader.newBuilder().setMemberId(id).build();
     this.machine = machine;
@@ -110,7 +127,7 @@ public final class Backend {
     return compactionListeners;
   }
 
-  StopGuard stopGuard() {
+  public StopGuard stopGuard() {
     return stopGuard;
   }
 
@@ -168,17 +185,32 @@ public final class Backend {
   /** Runs a command through the log, and gives its response, whose type the prototype has. */
   <R extends Message> CompletableFuture<R> propose(
       Origin from, StoreCommand.Builder command, R prototype) {
-    byte[] bytes = encode(from, command.setQuotaBytes(limits.memoryBytes()));
+    long ticket = largeAnswers.ticketFor(command);
+    byte[] bytes = encode(from, command.setQuotaBytes(quotaBytes()).setTicket(ticket));
     if (bytes.length > COMMAND_BYTES_MAX) {
       throw EtcdError.REQUEST_TOO_LARGE.exception();
     }
-    if (isIdentified(from)) {
-      return response(from, group.propose(bytes), prototype);
+    CompletableFuture<?> ready = readyFor(from, command);
+    if (ready.isDone() && !ready.isCompletedExceptionally()) {
+      return response(from, ticket, () -> group.propose(bytes), prototype);
     }
-    // A stranger's command is kept off the disks, unless this member has only been behind.
-    return keys(from, false)
-        .thenApply(_ -> rightsOf(from))
-        .thenCompose(_ -> response(from, group.propose(bytes), prototype));
+    return ready.thenComposeAsync(
+        _ -> from.ifWaiting(() -> response(from, ticket, () -> group.propose(bytes), prototype)),
+        from.executor());
+  }
+
+  /** How versions are counted must not change, so what long keys waste comes off the limit. */
+  private long quotaBytes() {
+    long limit = limits.memoryBytes();
+    return limit == 0 ? 0 : Math.max(1, limit - machine.keys().wastedBytes());
+  }
+
+  private CompletableFuture<?> readyFor(Origin from, StoreCommand.Builder command) {
+    if (!isIdentified(from)) {
+      // A stranger's command is kept off the disks, unless this member has only been behind.
+      return keys(from, false).thenApply(_ -> rightsOf(from));
+    }
+    return command.hasPut() || command.hasTxn() ? machine.compactedHistory().roomToGrow() : READY;
   }
 
   private boolean isIdentified(Origin from) {
@@ -200,7 +232,9 @@ public final class Backend {
   /** Asks the machine a linearizable question, for what is not in its keyspace. */
   <R extends Message> CompletableFuture<R> query(
       Origin from, StoreCommand.Builder question, R prototype) {
-    return response(from, group.read(encode(from, question)), prototype);
+    long ticket = largeAnswers.ticketFor(question);
+    byte[] bytes = encode(from, question.setTicket(ticket));
+    return response(from, ticket, () -> group.read(bytes), prototype);
   }
 
   private static byte[] encode(Origin from, StoreCommand.Builder command) {
@@ -208,8 +242,19 @@ public final class Backend {
   }
 
   private <R extends Message> CompletableFuture<R> response(
-      Origin from, CompletableFuture<byte[]> request, R prototype) {
-    return await(from, request).thenApply(result -> withIdentity(Results.read(result, prototype)));
+      Origin from, long ticket, Supplier<CompletableFuture<byte[]>> request, R prototype) {
+    largeAnswers.expect(ticket);
+    return request
+        .get()
+        .handleAsync(
+            (result, failure) -> {
+              R large = largeAnswers.take(ticket, prototype);
+              if (failure != null) {
+                throw status(failure);
+              }
+              return withIdentity(large != null ? large : Results.read(result, prototype));
+            },
+            from.executor());
   }
 
   /**

@@ -92,6 +92,7 @@ public final class LeaseService {
     private boolean isLast;
 
     Renewals(RpcCall call) {
+      backend.stopGuard().add(call);
       this.call = call;
       this.from = Origin.of(call);
     }

@@ -2,6 +2,7 @@ package io.quorate.store.service;
 
 import io.quorate.node.Group;
 import io.quorate.node.GroupStatus;
+import io.quorate.node.Registration;
 import io.quorate.store.rpc.RpcCall;
 import io.quorate.store.status.EtcdError;
 import java.util.Set;
@@ -9,14 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A member that has failed or was removed learns of no more changes. So it refuses what it would
- * answer from its own keys, and ends the calls that wait for changes: their clients then go on at
- * another member, as when etcd's process exits. Thread-safe.
+ * A member that has failed, was removed or is closing learns of no more changes. So it refuses what
+ * it would answer from its own keys, and ends the streams and the calls that wait for changes:
+ * their clients then go on at another member, as when etcd's process exits. Thread-safe.
  */
-final class StopGuard {
-  private final Set<RpcCall> waiting = ConcurrentHashMap.newKeySet();
+public final class StopGuard {
+  private final Set<Runnable> endings = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<?> failure;
   private volatile boolean isRemoved;
+  private volatile boolean isClosing;
 
   /**
    * Follows a group.
@@ -25,7 +27,7 @@ final class StopGuard {
    */
   StopGuard(Group group, CompletableFuture<?> failure) {
     this.failure = failure;
-    var _ = failure.thenRun(this::endCalls);
+    var _ = failure.thenRun(this::endAll);
     group.onChange(this::onStatus);
   }
 
@@ -35,26 +37,45 @@ final class StopGuard {
             && !status.voters().contains(status.self())
             && !status.learners().contains(status.self());
     if (isRemoved) {
-      endCalls();
+      endAll();
     }
   }
 
-  private void endCalls() {
-    for (RpcCall call : waiting) {
-      call.executor().execute(() -> call.fail(EtcdError.STOPPED.exception()));
-    }
+  /** Ends what would never end by itself. Other calls are still answered. */
+  public void beginClosing() {
+    isClosing = true;
+    endAll();
+  }
+
+  private void endAll() {
+    endings.forEach(Runnable::run);
+  }
+
+  private boolean hasStopped() {
+    return isRemoved || failure.isDone();
   }
 
   void requireRunning() {
-    if (isRemoved || failure.isDone()) {
+    if (hasStopped()) {
       throw EtcdError.STOPPED.exception();
     }
   }
 
+  /**
+   * Runs an action, perhaps more than once and on any thread, when the member stops or if it has.
+   */
+  public Registration whenStopped(Runnable ending) {
+    endings.add(ending);
+    if (isClosing || hasStopped()) {
+      ending.run();
+    }
+    return () -> endings.remove(ending);
+  }
+
   /** Ends a call when the member stops; throws if it has. */
   void add(RpcCall call) {
-    waiting.add(call);
-    call.whenClosed(() -> waiting.remove(call));
+    Runnable fail = () -> call.fail(EtcdError.STOPPED.exception());
+    call.whenClosed(whenStopped(() -> call.executor().execute(fail))::close);
     requireRunning();
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.store.service;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
+import io.quorate.node.Registration;
 import io.quorate.store.proto.Event;
 import io.quorate.store.proto.WatchCreateRequest;
 import io.quorate.store.proto.WatchProto;
@@ -26,6 +27,9 @@ import java.util.function.BooleanSupplier;
 public final class WatchService {
 
   private static final AttributeKey<Integer> WATCHES = AttributeKey.valueOf("quorate.watches");
+
+  /** About what a watch takes of the heap, with keys of less than a KiB. */
+  private static final int WATCH_BYTES = 1 << 10;
 
   private final Backend backend;
   private final long progressMs;
@@ -52,6 +56,11 @@ public final class WatchService {
       BooleanSupplier isWritable,
       BiConsumer<WatchResponse, List<Event>> receiver) {
     return new WatchSession(backend, feeds, loop, isWritable, receiver);
+  }
+
+  /** As {@link StopGuard#whenStopped}. */
+  public Registration whenStopped(Runnable ending) {
+    return backend.stopGuard().whenStopped(ending);
   }
 
   private final class WatchCall implements RpcCall.Listener<WatchRequest> {
@@ -93,6 +102,7 @@ public final class WatchService {
     private int countWatches() {
       int others = Objects.requireNonNullElse(call.channel().attr(WATCHES).get(), 0) - counted;
       counted = session.size();
+      var _ = call.keep((long) counted * WATCH_BYTES);
       call.channel().attr(WATCHES).set(others + counted);
       return others + counted;
     }
@@ -119,6 +129,8 @@ public final class WatchService {
       int limit = backend.limits().watchesPerConnection();
       if (countWatches() >= limit) {
         stream.refuse("this connection has reached its limit of " + limit + " watches");
+      } else if (!call.keep((counted + 1L) * WATCH_BYTES + request.getSerializedSize())) {
+        stream.refuse("this member has no memory for further watches");
       } else {
         stream.create(request);
       }

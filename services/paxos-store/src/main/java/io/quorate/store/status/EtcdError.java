@@ -54,6 +54,9 @@ public enum EtcdError {
 
   TOO_MANY_REQUESTS(Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests"),
   NO_LEADER(Code.UNAVAILABLE, "etcdserver: no leader"),
+  /** Not one of etcd's. Its code tells clients that a write may have happened. */
+  ANSWER_LOST(
+      Code.UNAVAILABLE, "the request was carried out, but the member could not keep its answer"),
   TIMED_OUT(Code.UNAVAILABLE, "etcdserver: request timed out"),
   STOPPED(Code.UNAVAILABLE, "etcdserver: server stopped");
 

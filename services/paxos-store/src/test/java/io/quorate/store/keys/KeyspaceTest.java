@@ -90,7 +90,7 @@ final class KeyspaceTest {
     var expected = copies.floorEntry(at).getValue().subMap(key(first), end);
     List<String> found = new ArrayList<>();
     for (KeyVersion each : view.range(range(key(first), end), at)) {
-      found.add(new String(each.key(), UTF_8) + "=" + new String(each.value(), UTF_8));
+      found.add(new String(each.key(), UTF_8) + "=" + each.value().toStringUtf8());
     }
 
     assertThat(found).isEqualTo(expected.entrySet().stream().map(Object::toString).toList());

@@ -24,6 +24,7 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
@@ -88,8 +89,9 @@ final class GrpcTest {
     final ByteBuf body = Unpooled.buffer();
     final CompletableFuture<String> status = new CompletableFuture<>();
     final Channel stream;
+    final Http2Headers received = new DefaultHttp2Headers(false);
 
-    Client(String method, boolean reads) {
+    Client(String method, boolean reads, String... headers) {
       stream =
           new Http2StreamChannelBootstrap(connection)
               .option(ChannelOption.AUTO_READ, reads)
@@ -97,13 +99,16 @@ final class GrpcTest {
               .open()
               .syncUninterruptibly()
               .getNow();
-      stream.write(
-          new DefaultHttp2HeadersFrame(
-              new DefaultHttp2Headers()
-                  .method("POST")
-                  .scheme("http")
-                  .path("/etcdserverpb." + method)
-                  .add("content-type", "application/grpc+proto")));
+      Http2Headers head =
+          new DefaultHttp2Headers()
+              .method("POST")
+              .scheme("http")
+              .path("/etcdserverpb." + method)
+              .add("content-type", "application/grpc+proto");
+      for (int i = 0; i < headers.length; i += 2) {
+        head.set(headers[i], headers[i + 1]);
+      }
+      stream.write(new DefaultHttp2HeadersFrame(head));
     }
 
     Client send(ByteBuf bytes, boolean isLast) {
@@ -115,6 +120,11 @@ final class GrpcTest {
     protected void channelRead0(ChannelHandlerContext context, Http2StreamFrame frame) {
       if (frame instanceof Http2DataFrame data) {
         body.writeBytes(data.content());
+      } else if (frame instanceof Http2HeadersFrame headers) {
+        received.add(headers.headers());
+      }
+      if (frame instanceof Http2DataFrame data && data.isEndStream()) {
+        status.complete("HTTP " + received.status());
       } else if (frame instanceof Http2HeadersFrame end && end.isEndStream()) {
         status.complete(
             (end.headers().get("grpc-status") + " " + end.headers().get("grpc-message", ""))
@@ -177,11 +187,71 @@ final class GrpcTest {
   void eachMistakeHasItsStatus() {
     assertThat(statusOf(RANGE, range(0, 1))).isEqualTo("5 100%25 \"%C3%BCnknown\"%0A");
     assertThat(statusOf("KV/Other", range(1, 1))).startsWith("12 unknown method");
-    assertThat(statusOf(RANGE, range(1, 1).setByte(0, 1))).startsWith("12 grpc: compressed");
+    assertThat(statusOf(RANGE, range(1, 1).setByte(0, 1)))
+        .startsWith("13 grpc: a message's compressed flag is 1");
     assertThat(statusOf(RANGE, range(9, 1).writerIndex(8))).startsWith("13 grpc: the request ends");
     assertThat(statusOf(RANGE, Unpooled.buffer())).startsWith("13 grpc: the call has no request");
     assertThat(new Client(RANGE, true).send(range(1, 1).setInt(1, -1), false).status.join())
         .startsWith("8 ");
+  }
+
+  @Test
+  void aRefusalOfCompressionNamesWhatIsAccepted() {
+    Client call =
+        new Client(RANGE, true, "grpc-encoding", "gzip").send(range(1, 1).setByte(0, 1), true);
+
+    assertThat(call.status.join()).startsWith("12 grpc: compressed").contains("gzip", "identity");
+    assertThat(call.received.get("grpc-accept-encoding")).hasToString("identity");
+  }
+
+  /** With the status 200, a client that is not gRPC's would take a refusal for success. */
+  @Test
+  void whatIsNotGrpcGetsAnErrorOfHttp() {
+    for (String type : List.of("text/plain", "application/grpc+json", "application/grpc-web")) {
+      assertThat(
+              new Client(RANGE, true, "content-type", type).send(range(1, 1), true).status.join())
+          .isEqualTo("HTTP 415");
+    }
+    assertThat(new Client(RANGE, true, ":method", "PUT").send(range(1, 1), true).status.join())
+        .isEqualTo("HTTP 405");
+  }
+
+  @Test
+  void aCallEndsAtItsDeadline() {
+    ByteBuf request = framed(LeaseId.getDefaultInstance());
+    for (String timeout : List.of("0S", "1n", "20000u", "20m")) {
+      assertThat(
+              new Client(ECHO, true, "grpc-timeout", timeout)
+                  .send(request.copy(), false)
+                  .status
+                  .join())
+          .isEqualTo("4 context deadline exceeded");
+    }
+    for (String timeout : List.of("600S", "10M", "99999999H")) {
+      assertThat(
+              new Client(ECHO, true, "grpc-timeout", timeout)
+                  .send(request.copy(), true)
+                  .status
+                  .join())
+          .isEqualTo("0");
+    }
+    for (String timeout : List.of("", "S", "1", "1s", "-1S", "1SS", "1.5S", "123456789n")) {
+      assertThat(
+              new Client(ECHO, true, "grpc-timeout", timeout)
+                  .send(request.copy(), true)
+                  .status
+                  .join())
+          .startsWith("3 grpc-timeout must be");
+    }
+  }
+
+  @Test
+  void aRequestOfTooManyFieldsIsRefusedBeforeItIsParsed() {
+    ByteBuf body = Unpooled.buffer().writeByte(0).writeInt(1_500_000);
+    for (int i = 0; i < 500_000; i++) {
+      body.writeMedium(0xA0_06_00); // The field 100, which no request has.
+    }
+    assertThat(statusOf(RANGE, body)).startsWith("8 parsing the request would take");
   }
 
   @Test
@@ -197,7 +267,7 @@ final class GrpcTest {
             CompletableFuture.anyOf(
                     calls.stream().map(each -> each.status).toArray(CompletableFuture<?>[]::new))
                 .join())
-        .isEqualTo("8 too many large requests are open on this connection");
+        .isEqualTo("8 etcdserver: too many requests");
     calls.forEach(each -> each.stream.close());
     server.awaitNoCalls();
     assertThat(statusOf(RANGE, range(2_000_000, 0))).isEqualTo("0");

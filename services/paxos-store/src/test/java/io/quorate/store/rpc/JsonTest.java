@@ -90,7 +90,10 @@ final class JsonTest {
         .contains("429", "larger than max");
     assertThat(exchange(post("range", CLOSE, "{\"a\":".repeat(100_000))))
         .contains("400", "nested too deeply");
-    assertThat(exchange("GET /" + "a".repeat(33_000) + " HTTP/1.1\r\n\r\n")).contains("400");
+    assertThat(exchange("GET /" + "a".repeat(33_000) + " HTTP/1.1\r\n\r\n"))
+        .contains("414", "the address is longer than 32 KiB");
+    assertThat(exchange(post("range", CLOSE, "{\"x\":[" + "0,".repeat(200_000) + "0]}")))
+        .contains("429", "parsing the request would take");
   }
 
   @Test
@@ -104,6 +107,9 @@ final class JsonTest {
       assertThat(server.made.get() - 100_000).isBetween(250L, 10_000L);
     }
     server.awaitNoCalls();
+    assertThat(server.made.get() - 100_000)
+        .as("keys made after the client has left")
+        .isLessThan(10_000L);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.quorate.trunk.log;
+package io.quorate.net.log;
 
 import io.quorate.base.text.Printable;
 import java.util.concurrent.ScheduledExecutorService;
@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /**
  * Counts events of one kind. It logs the first at once, and sums up those that follow in one line a
- * minute. Only {@link #count} may be called outside the timer's thread.
+ * minute. Thread-safe.
  */
 public final class ThrottledLog {
 
@@ -26,7 +26,7 @@ public final class ThrottledLog {
     this.log = log;
   }
 
-  public void add(String detail) {
+  public synchronized void add(String detail) {
     count.incrementAndGet();
     latest = detail;
     if (!muted) {
@@ -41,11 +41,13 @@ public final class ThrottledLog {
   private void write(String text) {
     muted = true;
     logged = count();
-    var _ = timer.schedule(this::summarize, 1, TimeUnit.MINUTES);
     log.accept(Printable.line(label + ": " + text));
+    if (!timer.isShutdown()) {
+      var _ = timer.schedule(this::summarize, 1, TimeUnit.MINUTES);
+    }
   }
 
-  private void summarize() {
+  private synchronized void summarize() {
     muted = false;
     if (count() > logged) {
       write((count() - logged) + " more in the last minute; the latest: " + latest);

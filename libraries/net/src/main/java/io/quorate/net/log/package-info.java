@@ -4,6 +4,6 @@
  * <p>Internal: may change in any version.
  */
 @NullMarked
-package io.quorate.trunk.log;
+package io.quorate.net.log;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package io.quorate.net.http;
+
+import io.netty.channel.Channel;
+import io.netty.util.NetUtil;
+import io.quorate.net.log.ThrottledLog;
+import java.net.InetSocketAddress;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * What all clients of a server take together, and the log of those that were turned away. The
+ * memory has three parts, so that no kind of client can starve the others. Thread-safe.
+ */
+final class ServerLoad {
+
+  /** Why a client was turned away. Each reason gets at most one line a minute. */
+  enum Drop {
+    CONNECTIONS("refused a connection"),
+    RATE("refused a request beyond the rate"),
+    MEMORY("refused a request for lack of memory"),
+    IDLE("closed an idle connection"),
+    STALLED("broke off a request"),
+    MALFORMED("closed a connection after an error");
+
+    private final String label;
+
+    Drop(String label) {
+      this.label = label;
+    }
+  }
+
+  private static final long BURST_NS = TimeUnit.SECONDS.toNanos(5);
+
+  /**
+   * Connections, exchanges, and what these keep while they are open. Beyond it, they are refused.
+   */
+  final Allowance open;
+
+  /** Large requests until they are answered, and answers that wait. Beyond it, they are refused. */
+  final Allowance held;
+
+  /** Bytes that wait for a socket. Beyond it, responses go on in small pieces. */
+  final Allowance unsent;
+
+  private final Map<Drop, ThrottledLog> drops = new EnumMap<>(Drop.class);
+  private final long nsPerRequest;
+
+  /** When the requests so far would be over, had they come at exactly the rate. */
+  private final AtomicLong pacedNs = new AtomicLong(System.nanoTime());
+
+  ServerLoad(HttpServer.Capacity capacity, ScheduledExecutorService timer, Consumer<String> log) {
+    long fifth = capacity.memoryBytes() / 5;
+    this.open = new Allowance(2 * fifth);
+    this.held = new Allowance(2 * fifth);
+    this.unsent = new Allowance(fifth);
+    this.nsPerRequest = TimeUnit.SECONDS.toNanos(1) / capacity.requestsPerSecond();
+    for (Drop drop : Drop.values()) {
+      drops.put(drop, new ThrottledLog(drop.label, timer, log));
+    }
+  }
+
+  /** Counts a request, unless it exceeds the rate by more than a few seconds' worth. */
+  boolean isWithinRate() {
+    long nowNs = System.nanoTime();
+    while (true) {
+      long before = pacedNs.get();
+      long aheadNs = Math.max(0, before - nowNs) + nsPerRequest;
+      if (aheadNs > BURST_NS) {
+        return false;
+      }
+      if (pacedNs.compareAndSet(before, nowNs + aheadNs)) {
+        return true;
+      }
+    }
+  }
+
+  void log(Drop drop, Channel channel, String detail) {
+    String client =
+        channel.remoteAddress() instanceof InetSocketAddress address
+            ? NetUtil.toSocketAddressString(address)
+            : "a client that has left";
+    drops.get(drop).add(client + ": " + detail);
+  }
+
+  long dropped() {
+    return drops.values().stream().mapToLong(ThrottledLog::count).sum();
+  }
+
+  long usedBytes() {
+    return open.usedBytes() + held.usedBytes() + unsent.usedBytes();
+  }
+}
