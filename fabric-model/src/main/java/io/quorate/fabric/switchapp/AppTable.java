@@ -115,7 +115,7 @@ public final class AppTable {
     List<Long> cookies = new ArrayList<>();
     for (Contents.Slot slot : inOrder()) {
       switch (slot.parsed()) {
-        case Installed.OfFlow(Flow flow) -> flows.put(((Table.Line) slot.source).text(), flow);
+        case Installed.OfFlow(Flow flow) -> flows.put(slot.text(), flow);
         case Installed.OfGroup(Group group) -> groups.add(group);
         case Installed.OfMeter(Meter meter) -> meters.add(meter);
         case Installed.Learned(long cookie) -> cookies.add(cookie);

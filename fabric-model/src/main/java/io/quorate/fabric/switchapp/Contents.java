@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ final class Contents {
 
   /** One distinct thing. */
   final class Slot implements Part {
-    /** A {@link Table.Line}, a {@link GroupText} or an {@link Installed}. */
+    /** A {@link Table.Line}, a {@link Flow}, a {@link GroupText} or an {@link Installed}. */
     final Object source;
 
     private int count;
@@ -35,6 +36,11 @@ final class Contents {
 
     private Slot(Object source) {
       this.source = source;
+    }
+
+    /** Of an entry. */
+    String text() {
+      return source instanceof Table.Line line ? line.text() : source.toString();
     }
 
     @Nullable Installed parsed() {
@@ -107,18 +113,21 @@ final class Contents {
 
   private static Installed parse(Slot slot, EntryParser parser) {
     return switch (slot.source) {
-      case Table.Line line -> {
-        try {
-          Flow flow = parser.parse(line.text());
-          slot.needs = parser.needs(flow);
-          yield new Installed.OfFlow(flow);
-        } catch (FlowSyntaxException e) {
-          throw refusal(line, String.valueOf(e.getMessage()));
-        }
-      }
+      case Table.Line line -> flow(slot, parser, () -> parser.parse(line.text()));
+      case Flow flow -> flow(slot, parser, () -> flow);
       case GroupText(String text) -> new Installed.OfGroup(FlowSyntax.group(text, parser.names()));
       default -> (Installed) slot.source;
     };
+  }
+
+  private static Installed flow(Slot slot, EntryParser parser, Supplier<Flow> source) {
+    try {
+      Flow flow = source.get();
+      slot.needs = parser.needs(flow);
+      return new Installed.OfFlow(flow);
+    } catch (FlowSyntaxException e) {
+      throw refusal(slot, String.valueOf(e.getMessage()));
+    }
   }
 
   /** Enters a slot under its key, or with null removes it. */
@@ -169,9 +178,7 @@ final class Contents {
   private static IllegalArgumentException conflict(Slot slot) {
     return switch (Objects.requireNonNull(slot.parsed)) {
       case Installed.OfFlow _ ->
-          refusal(
-              (Table.Line) slot.source,
-              "another entry has the same match and priority; change one");
+          refusal(slot, "another entry has the same match and priority; change one");
       case Installed.OfMeter limit -> Table.badRate(limit.meter().bands().getFirst().rate());
       case Installed.OfGroup each ->
           AppErrors.refusal(
@@ -185,7 +192,7 @@ final class Contents {
     Slot user =
         slots.values().stream().filter(slot -> slot.needs.contains(id)).findFirst().orElseThrow();
     return refusal(
-        (Table.Line) user.source,
+        user,
         switch (id.kind()) {
           case "group" -> "there is no such group; use Table.addGroup";
           case "meter" -> "there is no such meter; use Table.limit";
@@ -193,8 +200,8 @@ final class Contents {
         });
   }
 
-  private static IllegalArgumentException refusal(Table.Line line, String message) {
-    String entry = line.text().substring(line.text().indexOf("priority="));
+  private static IllegalArgumentException refusal(Slot slot, String message) {
+    String entry = slot.text().substring(Math.max(0, slot.text().indexOf("priority=")));
     return new IllegalArgumentException("entry '" + entry + "': " + message);
   }
 

@@ -73,6 +73,10 @@ public final class Table {
     table.add(new Line(cookie, join(head, match, "actions=" + join(actions))));
   }
 
+  void add(Flow flow) {
+    table.add(flow);
+  }
+
   /**
    * Runs code that adds entries, as a piece of the table. When something changes that only this
    * piece has read from the view, the controller runs only this piece again. When the code around
@@ -156,12 +160,12 @@ public final class Table {
 
   /** Continues in an app under {@code goto:}, given by name or kind. Must be the last action. */
   public String goTo(String name) {
-    return "goto_table:" + target(app.gotos(), name, "goto").table();
+    return "goto_table:" + gotoTable(name);
   }
 
   /** As {@link #goTo}, but comes back; so it may be followed by actions, or be in a clone. */
   public String call(String name) {
-    return "resubmit(," + target(app.gotos(), name, "goto").table() + ")";
+    return "resubmit(," + gotoTable(name) + ")";
   }
 
   /** True if {@link #goTo} accepts the name. */
@@ -171,7 +175,7 @@ public final class Table {
 
   /** Runs the table of an app under {@code lookup:}, given by name or kind, and comes back. */
   public String lookUp(String name) {
-    return "resubmit(," + target(app.lookups(), name, "lookup").table() + ")";
+    return "resubmit(," + lookupTable(name) + ")";
   }
 
   /** True if {@link #lookUp} accepts the name. */
@@ -194,13 +198,15 @@ public final class Table {
    * that wants all packets, or else the last that has a goto of its own.
    */
   public String next() {
-    return goTo(
-        nextApp()
-            .orElseThrow(
-                () ->
-                    AppErrors.refusal(
-                        "none of the following apps accepts all packets",
-                        "add one to its \"goto\"")));
+    return goTo(nextName());
+  }
+
+  String nextName() {
+    return nextApp()
+        .orElseThrow(
+            () ->
+                AppErrors.refusal(
+                    "none of the following apps accepts all packets", "add one to its \"goto\""));
   }
 
   /** True if there is an app for {@link #next}. */
@@ -272,9 +278,7 @@ public final class Table {
    */
   public String learn(String scope, String... arguments) {
     String text = join(arguments);
-    long digest = TextDigest.of(app.table() + "\n" + scope + "\n" + text);
-    long cookie = LEARNED << Integer.SIZE | digest >>> Integer.SIZE;
-    table.add(new Installed.Learned(cookie));
+    long cookie = addLearned(scope, text);
     return "learn(table="
         + app.table()
         + ",cookie=0x"
@@ -282,6 +286,13 @@ public final class Table {
         + ","
         + text
         + ")";
+  }
+
+  long addLearned(String scope, String arguments) {
+    long digest = TextDigest.of(app.table() + "\n" + scope + "\n" + arguments);
+    long cookie = LEARNED << Integer.SIZE | digest >>> Integer.SIZE;
+    table.add(new Installed.Learned(cookie));
+    return cookie;
   }
 
   /** True for the cookies that {@link #learn} gives to entries. */
@@ -300,6 +311,10 @@ public final class Table {
    * @param meter 0 to 99; on each switch, the app's entries with the same number share the rate
    */
   public String limit(int meter, int perSecond) {
+    return "meter:" + addMeter(meter, perSecond);
+  }
+
+  long addMeter(int meter, int perSecond) {
     if (meter < 0 || meter >= METERS_PER_APP) {
       throw AppErrors.refusal("there is no meter " + meter, "use 0 to " + (METERS_PER_APP - 1));
     }
@@ -312,7 +327,7 @@ public final class Table {
     }
     List<Meter.Band> bands = List.of(new Meter.Band(perSecond, 0));
     table.add(new Installed.OfMeter(new Meter(id, Meter.Unit.PKTPS, bands)));
-    return "meter:" + id;
+    return id;
   }
 
   static IllegalArgumentException badRate(long perSecond) {
@@ -325,6 +340,14 @@ public final class Table {
   public static boolean isAppMeter(long id) {
     return (id >= FIRST_METER && id <= FIRST_METER + Flow.TABLE_MAX)
         || (id > FURTHER_METERS && id < FURTHER_METERS + METERS_PER_APP * (Flow.TABLE_MAX + 1));
+  }
+
+  int gotoTable(String name) {
+    return target(app.gotos(), name, "goto").table();
+  }
+
+  int lookupTable(String name) {
+    return target(app.lookups(), name, "lookup").table();
   }
 
   private App target(List<String> names, String name, String key) {

@@ -4,7 +4,7 @@
  * particular app and does no I/O.
  *
  * <p>Offered to programs, except for {@code Snapshot}, {@code AppTable} and {@code Installed},
- * through which the controller calls the apps.
+ * through which the controller calls the apps, and {@code TypedTable} and {@code Actions}.
  */
 @NullMarked
 package io.quorate.fabric.switchapp;

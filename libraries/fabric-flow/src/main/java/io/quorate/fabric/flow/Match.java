@@ -51,6 +51,17 @@ public final class Match {
     return new Match(newValues, newMasks);
   }
 
+  /** The conditions of both matches; where both ask for a bit, that of the other one. */
+  public Match and(Match other) {
+    long[] newValues = new long[values.length];
+    long[] newMasks = new long[masks.length];
+    for (int i = 0; i < newValues.length; i++) {
+      newValues[i] = (values[i] & ~other.masks[i]) | other.values[i];
+      newMasks[i] = masks[i] | other.masks[i];
+    }
+    return new Match(newValues, newMasks);
+  }
+
   private static void put(long[] words, int at, Bits128 bits) {
     words[at] = bits.high();
     words[at + 1] = bits.low();

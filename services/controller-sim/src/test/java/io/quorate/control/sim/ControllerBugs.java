@@ -27,8 +27,8 @@ final class ControllerBugs {
               named("vni-as-number", "A switch takes a frame's VNI for its network's number.")
                   .in(
                       "control/apps/IngressStage",
-                      "\"tun_id=\" + network.tag()",
-                      "\"tun_id=\" + network.number()"),
+                      "is(TUN_ID, network.tag())",
+                      "is(TUN_ID, network.number())"),
               ControlInvariant.TENANTS_APART,
               1),
           new Case(
@@ -98,7 +98,7 @@ final class ControllerBugs {
                   .in(
                       "control/apps/FilterRule",
                       "INBOUND.is(direction.equals(\"ingress\") ? 1 : 0)",
-                      "direction.equals(\"ingress\") ? INBOUND.is(1) : \"\""),
+                      "direction.equals(\"ingress\") ? INBOUND.is(1) : ANY"),
               ControlInvariant.REACHABILITY,
               1));
 

@@ -3,13 +3,34 @@ package io.quorate.control.apps;
 import static io.quorate.control.apps.Bits.ADDRESS;
 import static io.quorate.control.apps.Bits.REMOTE;
 import static io.quorate.control.apps.Bits.ROUTED;
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Matches.ANY;
+import static io.quorate.control.apps.Matches.ARP;
+import static io.quorate.control.apps.Matches.TAGGED;
+import static io.quorate.control.apps.Matches.all;
+import static io.quorate.control.apps.Matches.is;
+import static io.quorate.control.apps.Writes.DROP;
+import static io.quorate.control.apps.Writes.move;
+import static io.quorate.control.apps.Writes.onCopy;
+import static io.quorate.control.apps.Writes.output;
+import static io.quorate.control.apps.Writes.swap;
+import static io.quorate.control.apps.Writes.whole;
+import static io.quorate.control.apps.Writes.write;
+import static io.quorate.fabric.flow.Field.ARP_OP;
+import static io.quorate.fabric.flow.Field.ARP_SHA;
+import static io.quorate.fabric.flow.Field.ARP_SPA;
+import static io.quorate.fabric.flow.Field.ARP_THA;
+import static io.quorate.fabric.flow.Field.ARP_TPA;
+import static io.quorate.fabric.flow.Field.ETH_DST;
+import static io.quorate.fabric.flow.Field.ETH_SRC;
 
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.flow.Ports;
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 
 /**
  * Answers the ARP requests of local ports for all known addresses, and those from a physical
@@ -17,18 +38,18 @@ import io.quorate.fabric.switchapp.Table;
  */
 final class ArpStage extends LogicalStage {
 
-  private static final String REQUEST = "arp,arp_op=1";
+  private static final Match REQUEST = ARP.with(ARP_OP, Arp.REQUEST);
 
   @Override
-  void fill(Table own, SwitchView now) {
+  void fill(TypedTable own, SwitchView now) {
     // A second tag would choose the VLAN once the packet is routed to a flat network.
-    own.add(600, "vlan_tci=0x1000/0x1000", "drop");
+    own.add(600, TAGGED, DROP);
     own.add(
         500,
-        join(Pass.FIRST.is(), "arp"),
-        "clone(" + join(ADDRESS.copy("arp_spa[]"), own.call(LogicalPipeline.NEIGHBOURS)) + ")",
+        all(Pass.FIRST.is(), ARP),
+        onCopy(ADDRESS.copy(ARP_SPA), own.call(LogicalPipeline.NEIGHBOURS)),
         Pass.DECIDED.in(own));
-    own.add(1, "", Pass.FIRST.set(), own.next());
+    own.add(1, ANY, Pass.FIRST.set(), own.next());
     addReplies(own);
     LocalPort.forEach(own, now, port -> passOwn(own, port));
     Needs.forEachNetwork(
@@ -39,18 +60,18 @@ final class ArpStage extends LogicalStage {
   }
 
   /** The request's target hardware address has become the answer. */
-  private static void addReplies(Table own) {
-    String reply =
-        join(
-            "move:eth_src[]->eth_dst[]",
-            "move:arp_tha[]->eth_src[]",
-            swap("arp_sha", "arp_tha"),
-            swap("arp_spa", "arp_tpa"),
-            write(Arp.REPLY, "arp_op"));
-    own.add(400, join(Pass.ANSWER.is(), "arp", REMOTE.is(0)), reply, "IN_PORT");
+  private static void addReplies(TypedTable own) {
+    Actions reply =
+        Actions.all(
+            move(whole(ETH_SRC), whole(ETH_DST)),
+            move(whole(ARP_THA), whole(ETH_SRC)),
+            swap(ARP_SHA, ARP_THA),
+            swap(ARP_SPA, ARP_TPA),
+            write(ARP_OP, Arp.REPLY));
+    own.add(400, all(Pass.ANSWER.is(), ARP, REMOTE.is(0)), reply, output(Ports.IN_PORT));
     own.add(
         400,
-        join(Pass.ANSWER.is(), "arp", REMOTE.is(1)),
+        all(Pass.ANSWER.is(), ARP, REMOTE.is(1)),
         reply,
         ROUTED.set(1),
         Pass.FIRST.set(),
@@ -58,22 +79,23 @@ final class ArpStage extends LogicalStage {
   }
 
   /** A host that asks for its own address would take an answer for a conflict (RFC 5227). */
-  private static void passOwn(Table own, LocalPort port) {
+  private static void passOwn(TypedTable own, LocalPort port) {
     for (Ip ip : port.logical().ips()) {
-      own.add(200, join(port.is(), REQUEST, "arp_tpa=" + ip), Pass.FIRST.set(), own.next());
+      own.add(200, all(port.is(), REQUEST, is(ARP_TPA, ip)), Pass.FIRST.set(), own.next());
     }
   }
 
-  private static void add(Table own, SwitchView now, TenantNetwork network, KnownAddress address) {
+  private static void add(
+      TypedTable own, SwitchView now, TenantNetwork network, KnownAddress address) {
     boolean here = network.isPhysical() && address.switchName().equals(now.name());
     own.add(
         100,
-        join(
+        all(
             network.is(),
             REQUEST,
-            "arp_tpa=" + address.ip(),
-            here && address.ofRouter() ? "" : REMOTE.is(0)),
-        write(address.mac(), "arp_tha"),
+            is(ARP_TPA, address.ip()),
+            here && address.ofRouter() ? ANY : REMOTE.is(0)),
+        write(ARP_THA, address.mac()),
         Pass.ANSWER.in(own));
     if (here) {
       announce(own, Uplinks.of(now).portOf(network), network, address);
@@ -81,7 +103,8 @@ final class ArpStage extends LogicalStage {
   }
 
   /** A gratuitous ARP tells the hosts and switches of a physical network where an address is. */
-  private static void announce(Table own, int uplink, TenantNetwork network, KnownAddress address) {
+  private static void announce(
+      TypedTable own, int uplink, TenantNetwork network, KnownAddress address) {
     if (uplink > 0) {
       byte[] frame = Arp.request(address.mac().bits(), address.ip().bits(), address.ip().bits());
       boolean tagged = network.kind() == TenantNetwork.Kind.VLAN;

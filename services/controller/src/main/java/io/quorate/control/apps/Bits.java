@@ -1,6 +1,21 @@
 package io.quorate.control.apps;
 
+import static io.quorate.fabric.flow.Field.REG0;
+import static io.quorate.fabric.flow.Field.REG1;
+import static io.quorate.fabric.flow.Field.REG2;
+import static io.quorate.fabric.flow.Field.REG3;
+import static io.quorate.fabric.flow.Field.REG4;
+import static io.quorate.fabric.flow.Field.REG5;
+import static io.quorate.fabric.flow.Field.REG6;
+import static io.quorate.fabric.flow.Field.REG7;
+
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Field;
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.flow.Subfield;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.Prefix;
+import java.util.List;
 
 /** Some bits of a register. Firewalls and routers never run at once, and so share registers. */
 record Bits(int register, int from, int width) {
@@ -77,45 +92,58 @@ record Bits(int register, int from, int width) {
   /** The address that a floating or a fixed address becomes. */
   static final Bits TRANSLATED = new Bits(7, 0, 32);
 
+  private static final List<Field> REGISTERS =
+      List.of(REG0, REG1, REG2, REG3, REG4, REG5, REG6, REG7);
+
   private static Bits flag(int bit) {
     return new Bits(2, bit, 1);
   }
 
   /** The match for a value. */
-  String is(int value) {
+  Match is(int value) {
     return is(value, -1);
   }
 
-  String is(int value, int mask) {
-    int bits = (mask & (-1 >>> (Integer.SIZE - width))) << from;
-    return "reg"
-        + register
-        + "=0x"
-        + Integer.toHexString((value << from) & bits)
-        + "/0x"
-        + Integer.toHexString(bits);
+  Match is(int value, int mask) {
+    return Match.ANY.with(field(), (long) value << from, ((long) mask << from) & place());
   }
 
-  String isIn(Prefix prefix) {
+  Match isIn(Prefix prefix) {
     return is(prefix.ip().bits(), prefix.mask());
   }
 
   /** The action that writes a value. */
-  String set(int value) {
-    return "load:0x" + Integer.toHexString(value) + "->" + this;
+  Actions set(int value) {
+    return Actions.of(new Action.SetField(field(), ((long) value << from) & place(), place()));
   }
 
   /** The action that copies a field of the same width to these bits. */
-  String copy(String field) {
-    return "move:" + field + "->" + this;
+  Actions copy(Field source) {
+    return copy(source, 0);
   }
 
-  String copyTo(String field) {
-    return "move:" + this + "->" + field;
+  /** The action that copies as many bits of a field as these are, from one upwards. */
+  Actions copy(Field source, int lowest) {
+    return Writes.move(new Subfield(source, lowest, width), subfield());
   }
 
-  @Override
-  public String toString() {
-    return "reg" + register + "[" + from + ".." + (from + width - 1) + "]";
+  Actions copyTo(Field target) {
+    return copyTo(target, 0);
+  }
+
+  Actions copyTo(Field target, int lowest) {
+    return Writes.move(subfield(), new Subfield(target, lowest, width));
+  }
+
+  Subfield subfield() {
+    return new Subfield(field(), from, width);
+  }
+
+  Field field() {
+    return REGISTERS.get(register);
+  }
+
+  private long place() {
+    return ((1L << width) - 1) << from;
   }
 }

@@ -1,16 +1,20 @@
 package io.quorate.control.apps;
 
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Matches.ANY;
+import static io.quorate.control.apps.Matches.DHCP_REQUEST;
+import static io.quorate.control.apps.Matches.all;
+import static io.quorate.control.apps.Writes.TO_CONTROLLER;
 
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.packet.Dhcp;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Prefix;
 import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -28,8 +32,8 @@ final class DhcpStage extends LogicalStage {
   private static final Ip LINK_LOCAL = Ip.parse("169.254.0.67");
 
   @Override
-  void fill(Table own, SwitchView now) {
-    own.add(1, "", own.next());
+  void fill(TypedTable own, SwitchView now) {
+    own.add(1, ANY, own.next());
     LocalPort.forEach(
         own,
         now,
@@ -39,14 +43,14 @@ final class DhcpStage extends LogicalStage {
             own.sharedPiece(
                 id, () -> TenantNetwork.of(now, id).ifPresent(it -> intercept(own, it)));
           } else {
-            own.add(200, join(port.is(), DHCP_REQUEST), own.next());
+            own.add(200, all(port.is(), DHCP_REQUEST), own.next());
           }
         });
   }
 
-  private static void intercept(Table own, TenantNetwork network) {
-    String limit = own.limit(network.number() % METERS, REQUESTS_PER_SECOND);
-    own.add(100, join(network.is(), DHCP_REQUEST), limit, "CONTROLLER:65535");
+  private static void intercept(TypedTable own, TenantNetwork network) {
+    Actions limit = own.limit(network.number() % METERS, REQUESTS_PER_SECOND);
+    own.add(100, all(network.is(), DHCP_REQUEST), limit, TO_CONTROLLER);
   }
 
   @Override

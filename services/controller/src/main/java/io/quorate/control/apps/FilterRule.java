@@ -5,9 +5,11 @@ import static io.quorate.control.apps.Bits.INBOUND;
 import static io.quorate.control.apps.Bits.SERVICE_PORT;
 import static io.quorate.control.apps.Bits.SERVICE_PROTOCOL;
 import static io.quorate.control.apps.Bits.SERVICE_TYPE;
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Matches.ANY;
+import static io.quorate.control.apps.Matches.all;
 
 import io.quorate.base.json.JsonKey;
+import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.switchapp.FabricView;
 import java.util.ArrayList;
@@ -38,31 +40,31 @@ record FilterRule(
   }
 
   /** A connection that fits any of these is allowed, if it fits the remote group. */
-  List<String> matches() {
-    String ends =
-        join(
+  List<Match> matches() {
+    Match ends =
+        all(
             INBOUND.is(direction.equals("ingress") ? 1 : 0),
-            remotePrefix == null ? "" : ADDRESS.isIn(Stored.prefixOf(remotePrefix)));
-    return services().stream().map(service -> join(ends, service)).toList();
+            remotePrefix == null ? ANY : ADDRESS.isIn(Stored.prefixOf(remotePrefix)));
+    return services().stream().map(service -> all(ends, service)).toList();
   }
 
-  private List<String> services() {
+  private List<Match> services() {
     int number = protocol == null ? 0 : numberOf(protocol);
     if (number <= 0) {
-      return number == 0 ? List.of("") : List.of();
+      return number == 0 ? List.of(ANY) : List.of();
     }
-    String match = SERVICE_PROTOCOL.is(number);
+    Match match = SERVICE_PROTOCOL.is(number);
     if (min == null) {
       return List.of(match);
     }
     if (number == Ipv4.PROTOCOL_ICMP) {
-      return List.of(join(match, SERVICE_TYPE.is(min), max == null ? "" : SERVICE_PORT.is(max)));
+      return List.of(all(match, SERVICE_TYPE.is(min), max == null ? ANY : SERVICE_PORT.is(max)));
     }
-    List<String> blocks = new ArrayList<>();
+    List<Match> blocks = new ArrayList<>();
     int last = Objects.requireNonNullElse(max, min);
     for (int port = min, size; port <= last; port += size) {
       size = Integer.lowestOneBit(port | Integer.highestOneBit(last - port + 1));
-      blocks.add(join(match, SERVICE_PORT.is(port, -size)));
+      blocks.add(all(match, SERVICE_PORT.is(port, -size)));
     }
     return blocks;
   }

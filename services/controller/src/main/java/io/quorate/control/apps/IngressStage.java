@@ -2,29 +2,41 @@ package io.quorate.control.apps;
 
 import static io.quorate.control.apps.Bits.NETWORK;
 import static io.quorate.control.apps.Bits.REMOTE;
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Matches.ANY;
+import static io.quorate.control.apps.Matches.GROUP_BIT;
+import static io.quorate.control.apps.Matches.TAGGED;
+import static io.quorate.control.apps.Matches.UNTAGGED;
+import static io.quorate.control.apps.Matches.all;
+import static io.quorate.control.apps.Matches.is;
+import static io.quorate.control.apps.Writes.DROP;
+import static io.quorate.fabric.flow.Field.DL_VLAN;
+import static io.quorate.fabric.flow.Field.ETH_SRC;
+import static io.quorate.fabric.flow.Field.IN_PORT;
+import static io.quorate.fabric.flow.Field.TUN_ID;
+import static io.quorate.fabric.flow.Field.TUN_SRC;
 
 import io.quorate.control.inventory.SwitchRecord;
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.Optional;
 
 /** Finds a frame's network by its port, its VLAN or its VNI. */
 final class IngressStage extends LogicalStage {
 
-  private static final String UNTAGGED = "vlan_tci=0/0x1000";
-
   @Override
-  void fill(Table own, SwitchView now) {
-    own.add(300, "dl_src=" + MULTICAST, "drop");
+  void fill(TypedTable own, SwitchView now) {
+    own.add(300, ANY.with(ETH_SRC, GROUP_BIT, GROUP_BIT), DROP);
     LocalPort.forEach(
         own,
         now,
         port ->
             own.add(
                 200,
-                join("in_port=" + port.ofport(), UNTAGGED),
+                all(is(IN_PORT, port.ofport()), UNTAGGED),
                 NETWORK.set(port.network().number()),
                 port.select(),
                 own.next()));
@@ -35,30 +47,35 @@ final class IngressStage extends LogicalStage {
   }
 
   /** Anybody in the underlay can send VXLAN packets; only those of joined switches count. */
-  private static void admitPeer(Table own, SwitchView now, String peer) {
+  private static void admitPeer(TypedTable own, SwitchView now, String peer) {
     int tunnel = Uplinks.of(now).tunnel();
     Optional<Ip> address = Uplinks.addressOf(now, peer);
     if (tunnel > 0 && address.isPresent() && !peer.equals(now.name())) {
       own.add(
           100,
-          join(Pass.FIRST.is(), "in_port=" + tunnel, "tun_src=" + address.get(), UNTAGGED),
+          all(Pass.FIRST.is(), is(IN_PORT, tunnel), is(TUN_SRC, address.get()), UNTAGGED),
           Pass.FROM_PEER.in(own));
     }
   }
 
-  private static void admit(Table own, TenantNetwork network, int uplink) {
+  private static void admit(TypedTable own, TenantNetwork network, int uplink) {
     if (uplink == 0) {
       return;
     }
-    String enter =
-        join(NETWORK.set(network.number()), REMOTE.set(1), own.goTo(LogicalPipeline.ARP));
-    String port = "in_port=" + uplink;
+    Actions enter =
+        Actions.all(NETWORK.set(network.number()), REMOTE.set(1), own.goTo(LogicalPipeline.ARP));
+    Match port = is(IN_PORT, uplink);
     switch (network.kind()) {
       case VXLAN ->
           own.add(
-              100, join(Pass.FROM_PEER.is(), "tun_id=" + network.tag()), Pass.FIRST.set(), enter);
-      case VLAN -> own.add(100, join(port, "dl_vlan=" + network.tag()), "pop_vlan", enter);
-      case FLAT -> own.add(100, join(port, UNTAGGED), enter);
+              100, all(Pass.FROM_PEER.is(), is(TUN_ID, network.tag())), Pass.FIRST.set(), enter);
+      case VLAN ->
+          own.add(
+              100,
+              all(port, TAGGED, is(DL_VLAN, network.tag())),
+              Actions.of(new Action.PopVlan()),
+              enter);
+      case FLAT -> own.add(100, all(port, UNTAGGED), enter);
       case LOCAL -> throw new AssertionError("a local network has no uplink");
     }
   }

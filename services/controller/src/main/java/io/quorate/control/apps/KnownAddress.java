@@ -3,7 +3,7 @@ package io.quorate.control.apps;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Mac;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.function.Consumer;
 
 /**
@@ -15,7 +15,7 @@ record KnownAddress(Ip ip, Mac mac, String switchName, boolean ofRouter) {
 
   /** Pieces for those of bound ports and of routers, floating addresses included. */
   static void forEach(
-      Table own, FabricView now, TenantNetwork network, Consumer<KnownAddress> entries) {
+      TypedTable own, FabricView now, TenantNetwork network, Consumer<KnownAddress> entries) {
     LogicalPort.forEach(
         own,
         now,

@@ -2,13 +2,14 @@ package io.quorate.control.apps;
 
 import static io.quorate.control.apps.Bits.MARK;
 import static io.quorate.control.apps.Bits.PORT;
-import static io.quorate.fabric.switchapp.Table.join;
 
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -43,19 +44,19 @@ record LocalPort(LogicalPort logical, TenantNetwork network, int ofport) {
   }
 
   /** A piece for each port of this switch. */
-  static void forEach(Table own, SwitchView now, Consumer<LocalPort> entries) {
+  static void forEach(TypedTable own, SwitchView now, Consumer<LocalPort> entries) {
     own.forEachStored(
         Binding.BY_SWITCH.prefix(now.name()), (_, id) -> of(now, id).ifPresent(entries));
   }
 
   /** The match for frames that it sends or receives. */
-  String is() {
+  Match is() {
     return PORT.is(ofport);
   }
 
   /** The actions that make it the sender or the receiver. */
-  String select() {
-    return join(PORT.set(ofport), MARK.set(logical.secured() ? mark() : 0));
+  Actions select() {
+    return Actions.all(PORT.set(ofport), MARK.set(logical.secured() ? mark() : 0));
   }
 
   int mark() {

@@ -6,7 +6,7 @@ import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Mac;
 import io.quorate.fabric.switchapp.Prefix;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -74,7 +74,7 @@ record LogicalPort(
 
   /** A piece for each such port of a network. */
   static void forEach(
-      Table own, FabricView now, TenantNetwork network, Consumer<LogicalPort> entries) {
+      TypedTable own, FabricView now, TenantNetwork network, Consumer<LogicalPort> entries) {
     own.forEachStored(
         Stored.PORTS_BY_NETWORK.prefix(network.id()), (_, id) -> of(now, id).ifPresent(entries));
   }

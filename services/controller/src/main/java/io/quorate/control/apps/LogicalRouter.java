@@ -3,12 +3,13 @@ package io.quorate.control.apps;
 import static io.quorate.control.apps.Bits.ROUTER;
 
 import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Mac;
 import io.quorate.fabric.switchapp.Prefix;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ record LogicalRouter(
 
   /** A piece for each router with a port in a network. */
   static void forEach(
-      Table own, FabricView now, TenantNetwork network, Consumer<LogicalRouter> entries) {
+      TypedTable own, FabricView now, TenantNetwork network, Consumer<LogicalRouter> entries) {
     own.forEachStored(
         Stored.ROUTER_PORTS_BY_NETWORK.prefix(network.id()),
         (_, portId) ->
@@ -137,7 +138,7 @@ record LogicalRouter(
   }
 
   /** A piece for each of its floating addresses. */
-  void forEachFloating(Table own, FabricView now, Consumer<Floating> entries) {
+  void forEachFloating(TypedTable own, FabricView now, Consumer<Floating> entries) {
     own.forEachStored(
         Stored.FLOATING_BY_ROUTER.prefix(id),
         (_, floatingId) -> {
@@ -153,7 +154,7 @@ record LogicalRouter(
   }
 
   /** The match for its packets. */
-  String is() {
+  Match is() {
     return ROUTER.is(number);
   }
 

@@ -2,7 +2,7 @@ package io.quorate.control.apps;
 
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Set;
@@ -20,13 +20,13 @@ final class Needs {
   /** Routers that reach each other by their interfaces, and the networks of those. */
   private record Joined(List<String> routers, List<String> networks) {}
 
-  private final Table own;
+  private final TypedTable own;
   private final SwitchView now;
   private final Consumer<TenantNetwork> networks;
   private final Consumer<LogicalRouter> routers;
 
   private Needs(
-      Table own,
+      TypedTable own,
       SwitchView now,
       Consumer<TenantNetwork> networks,
       Consumer<LogicalRouter> routers) {
@@ -37,12 +37,12 @@ final class Needs {
   }
 
   /** A piece for each network that the switch needs. A table can call this or the next, once. */
-  static void forEachNetwork(Table own, SwitchView now, Consumer<TenantNetwork> entries) {
+  static void forEachNetwork(TypedTable own, SwitchView now, Consumer<TenantNetwork> entries) {
     new Needs(own, now, entries, _ -> {}).addAll();
   }
 
   /** A piece for each router that the switch needs. */
-  static void forEachRouter(Table own, SwitchView now, Consumer<LogicalRouter> entries) {
+  static void forEachRouter(TypedTable own, SwitchView now, Consumer<LogicalRouter> entries) {
     new Needs(own, now, _ -> {}, entries).addAll();
   }
 

@@ -1,9 +1,10 @@
 package io.quorate.control.apps;
 
 import static io.quorate.control.apps.Bits.STEP;
-import static io.quorate.fabric.switchapp.Table.join;
 
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.switchapp.Actions;
+import io.quorate.fabric.switchapp.TypedTable;
 
 /**
  * Which of its searches a table makes, or what a stage asks of another. A frame that goes on to the
@@ -47,21 +48,21 @@ enum Pass {
     return ordinal();
   }
 
-  String is() {
+  Match is() {
     return STEP.is(number());
   }
 
-  String set() {
+  Actions set() {
     return STEP.set(number());
   }
 
   /** Searches the table again, for this pass. */
-  String in(Table own) {
-    return join(set(), own.resubmit());
+  Actions in(TypedTable own) {
+    return Actions.all(set(), own.resubmit());
   }
 
   /** Goes to the controller with this request. */
-  String ask(Table own) {
-    return join(set(), own.goTo(LogicalPipeline.SLOW_PATH));
+  Actions ask(TypedTable own) {
+    return Actions.all(set(), own.goTo(LogicalPipeline.SLOW_PATH));
   }
 }

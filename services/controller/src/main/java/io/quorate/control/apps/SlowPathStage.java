@@ -7,14 +7,17 @@ import static io.quorate.control.apps.Bits.NETWORK;
 import static io.quorate.control.apps.Bits.ROUTED;
 import static io.quorate.control.apps.Bits.ROUTER;
 import static io.quorate.control.apps.Bits.STEP;
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Matches.all;
+import static io.quorate.control.apps.Writes.TO_CONTROLLER;
+import static io.quorate.fabric.flow.Field.TUN_DST;
+import static io.quorate.fabric.flow.Field.TUN_ID;
 
 import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,20 +67,20 @@ final class SlowPathStage extends LogicalStage {
   }
 
   @Override
-  void fill(Table own, SwitchView now) {
+  void fill(TypedTable own, SwitchView now) {
     for (int kind = 0; kind < KINDS.size(); kind++) {
       for (int share = 0; share < METERS_PER_KIND; share++) {
         for (Pass request : KINDS.get(kind)) {
           own.add(
               100,
-              join(request.is(), ROUTER.is(share, METERS_PER_KIND - 1)),
+              all(request.is(), ROUTER.is(share, METERS_PER_KIND - 1)),
               own.limit(kind * METERS_PER_KIND + share, PACKETS_PER_SECOND),
-              NETWORK.copyTo("tun_id[0..15]"),
-              ROUTER.copyTo("tun_id[16..31]"),
-              MTU.copyTo("tun_id[32..47]"),
-              STEP.copyTo("tun_id[48..55]"),
-              ADDRESS.copyTo("tun_dst[]"),
-              "CONTROLLER:65535");
+              NETWORK.copyTo(TUN_ID),
+              ROUTER.copyTo(TUN_ID, 16),
+              MTU.copyTo(TUN_ID, 32),
+              STEP.copyTo(TUN_ID, 48),
+              ADDRESS.copyTo(TUN_DST),
+              TO_CONTROLLER);
         }
       }
     }
@@ -85,8 +88,8 @@ final class SlowPathStage extends LogicalStage {
     own.add(
         200,
         NETWORK.is(0),
-        NETWORK.copy("tun_id[0..15]"),
-        ASSISTED.copy("tun_id[16]"),
+        NETWORK.copy(TUN_ID),
+        ASSISTED.copy(TUN_ID, 16),
         ROUTED.set(1),
         own.lookUp(LogicalPipeline.SWITCHING));
   }

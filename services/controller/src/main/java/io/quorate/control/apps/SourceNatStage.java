@@ -5,10 +5,30 @@ import static io.quorate.control.apps.Bits.ASSISTED;
 import static io.quorate.control.apps.Bits.TOO_BIG;
 import static io.quorate.control.apps.Bits.TO_OUTSIDE;
 import static io.quorate.control.apps.Bits.TRANSLATED;
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Matches.ICMP;
+import static io.quorate.control.apps.Matches.INVALID;
+import static io.quorate.control.apps.Matches.IP;
+import static io.quorate.control.apps.Matches.LATER_FRAGMENT;
+import static io.quorate.control.apps.Matches.NEW;
+import static io.quorate.control.apps.Matches.TCP;
+import static io.quorate.control.apps.Matches.UDP;
+import static io.quorate.control.apps.Matches.all;
+import static io.quorate.control.apps.Matches.is;
+import static io.quorate.control.apps.Matches.tracked;
+import static io.quorate.control.apps.Writes.DROP;
+import static io.quorate.control.apps.Writes.write;
+import static io.quorate.fabric.flow.Field.CT_MARK;
+import static io.quorate.fabric.flow.Field.ICMP_TYPE;
+import static io.quorate.fabric.flow.Field.IP_SRC;
 
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.flow.Field;
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.flow.Translation;
+import io.quorate.fabric.packet.Bits128;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.List;
 
 /**
@@ -21,19 +41,19 @@ final class SourceNatStage extends LogicalStage {
    * ICMP errors quote an address. In a later fragment, the userspace datapath of Open vSwitch 3.1
    * would take two bytes of data for a checksum, and change them.
    */
-  private static final List<String> UNTRANSLATABLE =
+  private static final List<Match> UNTRANSLATABLE =
       List.of(
-          "icmp,icmp_type=3",
-          "icmp,icmp_type=11",
-          "icmp,icmp_type=12",
-          "udp,nw_frag=later",
-          "tcp,nw_frag=later");
+          ICMP.with(ICMP_TYPE, 3),
+          ICMP.with(ICMP_TYPE, 11),
+          ICMP.with(ICMP_TYPE, 12),
+          UDP.and(LATER_FRAGMENT),
+          TCP.and(LATER_FRAGMENT));
 
   @Override
-  void fill(Table own, SwitchView now) {
+  void fill(TypedTable own, SwitchView now) {
     own.add(60_000, TOO_BIG.is(1), Pass.FRAGMENT.ask(own));
     own.add(1, Pass.FIRST.is(), own.next());
-    addShared(own, "ip_src[]", Pass.TRANSLATE_OUT);
+    addShared(own, IP_SRC, Pass.TRANSLATE_OUT);
     Needs.forEachRouter(
         own,
         now,
@@ -45,8 +65,8 @@ final class SourceNatStage extends LogicalStage {
   }
 
   private static void addGateway(
-      Table own, SwitchView now, LogicalRouter router, LogicalRouter.Leg gateway) {
-    String outbound = join(Pass.FIRST.is(), router.is(), TO_OUTSIDE.is(1), "ip");
+      TypedTable own, SwitchView now, LogicalRouter router, LogicalRouter.Leg gateway) {
+    Match outbound = all(Pass.FIRST.is(), router.is(), TO_OUTSIDE.is(1), IP);
     // Should two floating addresses lead to one fixed address, their entries must not conflict.
     router.forEachFloating(
         own,
@@ -54,30 +74,42 @@ final class SourceNatStage extends LogicalStage {
         floating ->
             own.add(
                 1000 + floating.number(),
-                join(outbound, "nw_src=" + floating.fixed()),
+                all(outbound, is(IP_SRC, floating.fixed())),
                 TRANSLATED.set(floating.address().bits()),
                 Pass.FLOATING.in(own)));
     if (!router.snat()) {
       return;
     }
-    String zone = "zone=" + router.zone();
-    String nat = "nat(src=" + gateway.ip() + ")";
-    String mark = "exec(" + write(Integer.toUnsignedLong(router.mark(gateway)), "ct_mark") + ")";
-    own.add(100, outbound, track(own, Pass.TRACKED, zone, "nat"));
+    Bits128 address = Bits128.of(Integer.toUnsignedLong(gateway.ip().bits()));
+    Translation nat = new Translation(Translation.Kind.SOURCE, address, address, 0, 0, 0);
+    List<Action> mark = write(CT_MARK, router.mark(gateway)).list();
+    own.add(100, outbound, translate(own, router));
     own.add(
         100,
-        join(Pass.TRACKED.is(), router.is(), "ip,ct_state=+trk+new,ct_mark=0"),
-        track(own, Pass.COMMITTED, "commit", zone, nat, mark));
+        all(Pass.TRACKED.is(), router.is(), IP, tracked(NEW, 0), hasMark(0)),
+        Pass.COMMITTED.set(),
+        Actions.of(new Action.Track(true, false, router.zone(), null, own.number(), nat, mark)));
     addTranslated(own, Pass.TRACKED, router, gateway);
     addTranslated(own, Pass.COMMITTED, router, gateway);
   }
 
+  /** A copy goes through conntrack, is translated as its connection is, and comes back. */
+  static Actions translate(TypedTable own, LogicalRouter router) {
+    Translation nat =
+        new Translation(Translation.Kind.AS_COMMITTED, Bits128.ZERO, Bits128.ZERO, 0, 0, 0);
+    return Actions.all(
+        Pass.TRACKED.set(),
+        Actions.of(
+            new Action.Track(false, false, router.zone(), null, own.number(), nat, List.of())));
+  }
+
   /** Passes on what conntrack has translated for this router and this address. */
-  static void addTranslated(Table own, Pass pass, LogicalRouter router, LogicalRouter.Leg gateway) {
+  static void addTranslated(
+      TypedTable own, Pass pass, LogicalRouter router, LogicalRouter.Leg gateway) {
     own.add(
         100,
-        join(pass.is(), router.is(), "ct_state=+trk-inv", hasMark(router.mark(gateway))),
-        "ct_clear",
+        all(pass.is(), router.is(), tracked(0, INVALID), hasMark(router.mark(gateway))),
+        Actions.of(new Action.ClearTracking()),
         Pass.FIRST.set(),
         own.next());
   }
@@ -88,23 +120,19 @@ final class SourceNatStage extends LogicalStage {
    * @param field the one that a floating address changes
    * @param translate the request for what no flow can translate
    */
-  static void addShared(Table own, String field, Pass translate) {
-    for (String match : UNTRANSLATABLE) {
+  static void addShared(TypedTable own, Field field, Pass translate) {
+    for (Match match : UNTRANSLATABLE) {
       own.add(
           110,
-          join(Pass.FLOATING.is(), ASSISTED.is(0), match),
-          ADDRESS.copy(TRANSLATED.toString()),
+          all(Pass.FLOATING.is(), ASSISTED.is(0), match),
+          ADDRESS.copy(TRANSLATED.field()),
           translate.ask(own));
     }
-    own.add(450, join(Pass.FIRST.is(), ASSISTED.is(1), "ip,nw_frag=later"), own.next());
+    own.add(450, all(Pass.FIRST.is(), ASSISTED.is(1), IP, LATER_FRAGMENT), own.next());
     own.add(
-        100,
-        join(Pass.FLOATING.is(), "ip"),
-        TRANSLATED.copyTo(field),
-        Pass.FIRST.set(),
-        own.next());
-    own.add(30, join(Pass.TRACKED.is(), "ct_state=+trk+inv"), "drop");
-    own.add(20, join(Pass.TRACKED.is(), "ct_mark=0"), "drop");
+        100, all(Pass.FLOATING.is(), IP), TRANSLATED.copyTo(field), Pass.FIRST.set(), own.next());
+    own.add(30, all(Pass.TRACKED.is(), tracked(INVALID, 0)), DROP);
+    own.add(20, all(Pass.TRACKED.is(), hasMark(0)), DROP);
     // Another mark is that of an earlier router or address; steady traffic would keep it alive.
     own.add(10, Pass.TRACKED.is(), Pass.FLUSH.ask(own));
   }

@@ -4,13 +4,25 @@ import static io.quorate.control.apps.Bits.FROM_OUTSIDE;
 import static io.quorate.control.apps.Bits.PORT;
 import static io.quorate.control.apps.Bits.REMOTE;
 import static io.quorate.control.apps.Bits.ROUTER;
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Matches.ANY;
+import static io.quorate.control.apps.Matches.ARP;
+import static io.quorate.control.apps.Matches.IP;
+import static io.quorate.control.apps.Matches.MULTICAST;
+import static io.quorate.control.apps.Matches.all;
+import static io.quorate.control.apps.Matches.is;
+import static io.quorate.control.apps.Writes.DROP;
+import static io.quorate.control.apps.Writes.onCopy;
+import static io.quorate.fabric.flow.Field.ARP_OP;
+import static io.quorate.fabric.flow.Field.ETH_DST;
 
+import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.packet.Arp;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.Mac;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -28,7 +40,7 @@ final class SwitchingStage extends LogicalStage {
   private static final int RECEIVERS_PER_ENTRY = 256;
 
   @Override
-  void fill(Table own, SwitchView now) {
+  void fill(TypedTable own, SwitchView now) {
     Needs.forEachNetwork(
         own,
         now,
@@ -39,8 +51,9 @@ final class SwitchingStage extends LogicalStage {
         });
   }
 
-  private static void addPort(Table own, SwitchView now, TenantNetwork network, LogicalPort port) {
-    String match = join(network.is(), "dl_dst=" + port.mac());
+  private static void addPort(
+      TypedTable own, SwitchView now, TenantNetwork network, LogicalPort port) {
+    Match match = all(network.is(), is(ETH_DST, port.mac()));
     if (port.switchName().equals(now.name())) {
       LocalPort.of(now, port.id())
           .ifPresent(
@@ -52,25 +65,25 @@ final class SwitchingStage extends LogicalStage {
   }
 
   private static void addRouter(
-      Table own, SwitchView now, TenantNetwork network, LogicalRouter router) {
+      TypedTable own, SwitchView now, TenantNetwork network, LogicalRouter router) {
     boolean isGateway = router.hasGatewayOn(now);
     for (LogicalRouter.Leg leg : router.legsIn(network.number())) {
-      String match = join(network.is(), "dl_dst=" + leg.mac());
+      Match match = all(network.is(), is(ETH_DST, leg.mac()));
       if (leg.external() && !isGateway) {
         own.add(300, match, Uplinks.sendTo(own, now, router.gatewaySwitch()));
         continue;
       }
-      own.add(300, match, "drop");
+      own.add(300, match, DROP);
       own.add(
           310,
-          join(match, "ip", isGateway ? "" : REMOTE.is(0)),
+          all(match, IP, isGateway ? ANY : REMOTE.is(0)),
           ROUTER.set(router.number()),
           FROM_OUTSIDE.set(leg.external() ? 1 : 0),
           own.goTo(LogicalPipeline.ROUTER_INPUT));
       // The router may have asked on any switch.
       own.add(
           310,
-          join(match, "arp,arp_op=2"),
+          all(match, ARP, is(ARP_OP, Arp.REPLY)),
           toUplink(own),
           ROUTER.set(router.number()),
           Pass.RESOLVED.ask(own));
@@ -78,17 +91,17 @@ final class SwitchingStage extends LogicalStage {
   }
 
   /** An unknown destination may be outside, or behind a port that has no port security. */
-  private static void addFlooding(Table own, SwitchView now, TenantNetwork network) {
+  private static void addFlooding(TypedTable own, SwitchView now, TenantNetwork network) {
     List<LocalPort> ports =
         LogicalPort.all(now, network.id())
             .flatMap(port -> LocalPort.of(now, port.id()).stream())
             .toList();
     Predicate<LogicalPort> open = port -> !port.secured();
-    flood(own, 120, join(network.is(), "dl_dst=" + MULTICAST), ports, _ -> true);
+    flood(own, 120, all(network.is(), MULTICAST), ports, _ -> true);
     flood(own, 100, network.is(), ports, open);
     for (Mac mac : ports.stream().flatMap(it -> furtherMacs(it.logical())).distinct().toList()) {
       Predicate<LogicalPort> holds = port -> furtherMacs(port).anyMatch(mac::equals);
-      flood(own, 110, join(network.is(), "dl_dst=" + mac), ports, open.or(holds));
+      flood(own, 110, all(network.is(), is(ETH_DST, mac)), ports, open.or(holds));
     }
   }
 
@@ -98,33 +111,30 @@ final class SwitchingStage extends LogicalStage {
 
   /** The entry names the first receivers, and searches the table again for each further part. */
   private static void flood(
-      Table own,
+      TypedTable own,
       int priority,
-      String match,
+      Match match,
       List<LocalPort> ports,
       Predicate<LogicalPort> receives) {
-    String deliver = own.call(LogicalPipeline.INGRESS_FIREWALL);
-    List<String> parts =
+    Actions deliver = own.call(LogicalPipeline.INGRESS_FIREWALL);
+    List<Actions> parts =
         ports.stream()
             .filter(port -> receives.test(port.logical()))
-            .map(port -> "clone(" + join(port.select(), deliver) + ")")
+            .map(port -> onCopy(port.select(), deliver))
             .gather(Gatherers.windowFixed(RECEIVERS_PER_ENTRY))
-            .map(copies -> String.join(",", copies))
+            .map(copies -> Actions.all(copies))
             .toList();
-    StringJoiner actions = new StringJoiner(",").add(toUplink(own));
+    List<Actions> actions = new ArrayList<>(List.of(toUplink(own)));
     parts.stream().limit(1).forEach(actions::add);
     for (int n = 1; n < parts.size(); n++) {
-      actions.add(PORT.set(n)).add(Pass.FLOOD.in(own));
+      actions.add(Actions.all(PORT.set(n), Pass.FLOOD.in(own)));
       own.add(
-          1000 + priority,
-          join(Pass.FLOOD.is(), match, PORT.is(n)),
-          Pass.FIRST.set(),
-          parts.get(n));
+          1000 + priority, all(Pass.FLOOD.is(), match, PORT.is(n)), Pass.FIRST.set(), parts.get(n));
     }
-    own.add(priority, match, actions.toString());
+    own.add(priority, match, Actions.all(actions));
   }
 
-  private static String toUplink(Table own) {
-    return "clone(" + join(Pass.FLOOD.set(), own.call(LogicalPipeline.UPLINK)) + ")";
+  private static Actions toUplink(TypedTable own) {
+    return onCopy(Pass.FLOOD.set(), own.call(LogicalPipeline.UPLINK));
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.control.apps;
 import static io.quorate.control.apps.Bits.NETWORK;
 
 import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.switchapp.FabricView;
 import java.util.Locale;
 import java.util.Objects;
@@ -47,7 +48,7 @@ record TenantNetwork(String id, int number, Kind kind, String physicalNetwork, i
   }
 
   /** The match for its frames. */
-  String is() {
+  Match is() {
     return NETWORK.is(number);
   }
 }

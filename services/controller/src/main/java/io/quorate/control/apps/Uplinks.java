@@ -1,14 +1,16 @@
 package io.quorate.control.apps;
 
-import static io.quorate.fabric.switchapp.Table.join;
+import static io.quorate.control.apps.Writes.write;
+import static io.quorate.fabric.flow.Field.TUN_DST;
 
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.fabric.switchapp.Table;
+import io.quorate.fabric.switchapp.TypedTable;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,9 +78,9 @@ record Uplinks(int tunnel, Map<String, InterfaceRecord> physical) {
   }
 
   /** The actions that send a frame, in the network that it is in, towards another switch. */
-  static String sendTo(Table own, FabricView now, String switchName) {
+  static Actions sendTo(TypedTable own, FabricView now, String switchName) {
     Ip address = addressOf(now, switchName).orElse(new Ip(0));
-    return join(LogicalStage.write(address, "tun_dst"), own.goTo(LogicalPipeline.UPLINK));
+    return Actions.all(write(TUN_DST, address), own.goTo(LogicalPipeline.UPLINK));
   }
 
   /** The number of the port that carries a network, or 0. */
