@@ -1,8 +1,16 @@
 package io.quorate.spi;
 
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
-/** The network, disk and clock of a member that runs an {@link OrderingProtocol}. */
+/**
+ * The network, disk and clock of a member that runs an {@link OrderingProtocol}. A call that breaks
+ * a rule throws, and fails a trial even if the protocol catches that. The methods of a {@link
+ * Feature} work only in a trial of a protocol that names it.
+ */
 public interface ProtocolNode {
 
   /** The sender id of client requests. */
@@ -18,13 +26,11 @@ public interface ProtocolNode {
    * Sends a frame to any member, including this one, once all earlier saves are durable.
    *
    * @throws IllegalArgumentException if there is no such member, or the frame is longer than {@link
-   *     #frameBytesMax}
+   *     #frameBytesMax} or, with {@link Feature#LONG_MESSAGES}, than 1 MiB
    */
   void send(int to, byte[] frame);
 
-  /**
-   * The longest frame that {@link #send} accepts. Client requests are at least 64 bytes shorter.
-   */
+  /** The most bytes that travel in one frame. Client requests are at least 64 bytes shorter. */
   int frameBytesMax();
 
   /**
@@ -35,8 +41,8 @@ public interface ProtocolNode {
 
   /**
    * Decides a request, which the member's service instances execute in slot order. Call once per
-   * slot, from 0 without gaps. After a restart, begin at 0 again; slots already executed are
-   * skipped.
+   * slot, from 0 without gaps. After a restart, begin at 0 again, or after a {@linkplain #restore
+   * snapshot}; slots already executed are skipped.
    *
    * @param request the bytes received from {@link #CLIENT}, or empty for a no-op
    */
@@ -53,4 +59,57 @@ public interface ProtocolNode {
 
   /** Random numbers that are the same whenever the run is repeated. */
   RandomGenerator random();
+
+  /** The slot that this member must decide next. */
+  default long nextSlot() {
+    throw unsupported("nextSlot");
+  }
+
+  /**
+   * The state after the slots that this member has decided: 500 to 5,000 bytes, the same on all
+   * members. For {@link Feature#SNAPSHOTS}.
+   */
+  default byte[] snapshot() {
+    throw unsupported("snapshot");
+  }
+
+  /**
+   * Goes on from a snapshot that any member took; {@link #nextSlot} is then the first slot that is
+   * not in it. The snapshot must be whole, and hold every slot that this member has decided since
+   * it started. For {@link Feature#SNAPSHOTS}.
+   */
+  default void restore(byte[] snapshot) {
+    throw unsupported("restore");
+  }
+
+  /**
+   * Answers a read from the slots that this member has decided. They must hold every request that
+   * any member had executed when the read arrived. For {@link Feature#READS}.
+   *
+   * @param read what this member, or another, got in {@link OrderingProtocol#read}
+   */
+  default void answer(long read) {
+    throw unsupported("answer");
+  }
+
+  /**
+   * The members that vote until a change is decided, in ascending order. With {@link
+   * Feature#CHANGES} these are the fabric's members that are not on standby; otherwise all.
+   */
+  default Set<Integer> firstVoters() {
+    return Collections.unmodifiableSet(
+        new TreeSet<>(IntStream.rangeClosed(1, members()).boxed().toList()));
+  }
+
+  /**
+   * Decides new voters. That takes a slot, as in {@link #decided}. They may be a step towards those
+   * that are wanted. For {@link Feature#CHANGES}.
+   */
+  default void decidedVoters(long slot, Set<Integer> voters) {
+    throw unsupported("decidedVoters");
+  }
+
+  private static UnsupportedOperationException unsupported(String method) {
+    return new UnsupportedOperationException(method + " works only in a Trial");
+  }
 }

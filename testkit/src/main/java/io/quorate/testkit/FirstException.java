@@ -5,10 +5,12 @@ import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.spi.TextService;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +93,21 @@ final class FirstException {
       @Override
       public void tick() {
         run(protocol::tick);
+      }
+
+      @Override
+      public Set<Feature> features() {
+        return protocol.features();
+      }
+
+      @Override
+      public void read(long read) {
+        run(() -> protocol.read(read));
+      }
+
+      @Override
+      public void change(Set<Integer> voters) {
+        run(() -> protocol.change(voters));
       }
     };
   }

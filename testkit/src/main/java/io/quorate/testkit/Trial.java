@@ -13,10 +13,13 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.paxos.Configuration;
+import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -38,6 +41,9 @@ public final class Trial extends TrialSettings<Trial> {
 
   /** The system property that restricts every trial to one seed: {@code -Dquorate.seed=4711}. */
   public static final String SEED_PROPERTY = "quorate.seed";
+
+  /** A shorter trial may miss a feature by chance. */
+  private static final int RUNS_FOR_FEATURES = 20;
 
   private @Nullable Supplier<? extends TextService> copies;
   private @Nullable Supplier<? extends OrderingProtocol> protocol;
@@ -65,11 +71,15 @@ public final class Trial extends TrialSettings<Trial> {
    * @param members creates an instance each time a member starts
    */
   public static Trial protocol(Supplier<? extends OrderingProtocol> members) {
-    return new Trial().orderedBy(members).runs(2 * RUNS);
+    Trial trial = new Trial().orderedBy(members).runs(2 * RUNS);
+    return members.get().features().contains(Feature.CHANGES)
+        ? trial.on("wan-three-standby")
+        : trial;
   }
 
   /**
-   * Sets the fabric; the default is {@code wan-three}.
+   * Sets the fabric; the default is {@code wan-three}, or {@code wan-three-standby} for a {@link
+   * #protocol} with {@link Feature#CHANGES}.
    *
    * @param fabricName name of a shipped fabric, or path of a fabric file
    * @throws io.quorate.fabric.file.BadFile if it is missing or invalid
@@ -132,8 +142,27 @@ public final class Trial extends TrialSettings<Trial> {
   public TrialReport check() {
     OwnService application = application();
     SoakReport report = new TrialCheck(this, application, scenarios(application)).check();
+    requireFeaturesUsed(application, report);
     return new TrialReport(
         report.done(), report.total(Figure.ANSWERED), report.total(Figure.FAULTS));
+  }
+
+  /** Every run demands an answer to a read, but snapshots and changes need the right faults. */
+  private void requireFeaturesUsed(OwnService application, SoakReport report) {
+    if (!faults || schedule != null || report.done() < RUNS_FOR_FEATURES) {
+      return;
+    }
+    Set<Feature> features = application.features();
+    if (features.contains(Feature.SNAPSHOTS) && report.total(Figure.SNAPSHOTS) == 0) {
+      throw new AssertionError(
+          "The trial of %s is inconclusive: no snapshot was restored; take one every few slots"
+              .formatted(name));
+    }
+    if (features.contains(Feature.CHANGES) && report.total(Figure.CHANGES_CHOSEN) == 0) {
+      throw new AssertionError(
+          "The trial of %s is inconclusive: the voters never changed; use a fabric with standby members"
+              .formatted(name));
+    }
   }
 
   private OwnService application() {
@@ -142,6 +171,14 @@ public final class Trial extends TrialSettings<Trial> {
           "fabric %s has no service hosts, which execute what a protocol orders: use one with"
                   .formatted(fabric.name())
               + " delivery: packets, such as wan-three");
+    }
+    Configuration initial = fabric.group().initial();
+    if (protocol != null
+        && protocol.get().features().contains(Feature.CHANGES)
+        && !initial.learners().equals(initial.acceptors())) {
+      throw new IllegalArgumentException(
+          "in fabric %s not all members both vote and learn; a protocol is told only its voters"
+              .formatted(fabric.name()));
     }
     ServiceModel<?> specification = model;
     Supplier<? extends TextService> services =
@@ -174,17 +211,20 @@ public final class Trial extends TrialSettings<Trial> {
   }
 
   private Scenario allowed(Scenario drawn) {
+    boolean hasChanges = drawn.application().features().contains(Feature.CHANGES);
     return drawn.with(
-        new FaultSchedule(drawn.faults().faults().stream().filter(this::isAllowed).toList()));
+        new FaultSchedule(
+            drawn.faults().faults().stream().filter(each -> isAllowed(each, hasChanges)).toList()));
   }
 
   /**
-   * Filters random faults. A user's protocol has no interface for reconfiguration or leadership
-   * transfer, and cannot survive data loss unless it was designed to.
+   * Filters random faults. A user's protocol has no interface for leadership transfer, and cannot
+   * survive data loss unless it was designed to.
    */
-  private boolean isAllowed(TimedFault timed) {
+  private boolean isAllowed(TimedFault timed, boolean hasChanges) {
     return switch (timed.fault()) {
-      case Fault.Reconfigure _, Fault.HandOver _ -> faults && protocol == null;
+      case Fault.Reconfigure _ -> faults && (protocol == null || hasChanges);
+      case Fault.HandOver _ -> faults && protocol == null;
       case Fault.DiskLost _, Fault.DiskSetBack _, Fault.DiskForeign _, Fault.LogLost _ ->
           faults && protocol == null;
       default -> faults;

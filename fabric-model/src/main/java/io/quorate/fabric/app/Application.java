@@ -2,7 +2,9 @@ package io.quorate.fabric.app;
 
 import io.quorate.check.model.Model;
 import io.quorate.paxos.machine.StateMachine;
+import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,5 +36,11 @@ public sealed interface Application permits Protocol, ProvidedStore, OwnService,
   /** Supplies a new ordering protocol each time a member starts; null for Paxos. */
   default @Nullable Supplier<? extends OrderingProtocol> protocol() {
     return null;
+  }
+
+  /** Those of the {@link #protocol}; none for Paxos. */
+  default Set<Feature> features() {
+    Supplier<? extends OrderingProtocol> members = protocol();
+    return members == null ? Set.of() : members.get().features();
   }
 }

@@ -56,6 +56,12 @@ public interface Observer {
   /** A configuration is known to a replica, or in force there. */
   default void reconfigured(int node, Effect.Reconfigured told) {}
 
+  /** A member of a user's protocol is about to get a read; reads count from 0. */
+  default void readAsked(int node, long read) {}
+
+  /** A member of a user's protocol answers a read from the state before a slot. */
+  default void readAnswered(int node, long read, long nextSlot) {}
+
   /** A client sent a frame into the fabric. */
   default void asked(byte[] frame) {}
 

@@ -33,6 +33,7 @@ public final class ProgramCounters {
     LATE_REPLY("answers not passed on because their host is too far behind"),
     UNFINISHED_PACKET("client packets of which fragments were missing"),
     UNFINISHED_REPLY("answers of which fragments were missing"),
+    UNFINISHED_MESSAGE("long messages of a protocol of which parts were missing"),
     UNASKED_REPLY("datagrams of service hosts that answer no request"),
     WITHHELD_REPLY("answers not passed on because their host was out of step or catching up"),
     UNDECIDED_REPLY("answers not passed on because too few hosts had sent them"),

@@ -69,4 +69,13 @@ public interface ProgramHost {
 
   /** Reports a decoded Paxos message for this switch. */
   default void received(int from, Message message) {}
+
+  /** Reports that a user's protocol took a snapshot of the state before a slot. */
+  default void snapshotTaken(long nextSlot) {}
+
+  /** Reports that a user's protocol answers a read from the state before a slot. */
+  default void readAnswered(long read, long nextSlot) {}
+
+  /** Reports a message of a user's protocol, just before the first of its parts is sent. */
+  default void sendsInParts(Message.Accept first, byte[] message) {}
 }

@@ -6,21 +6,24 @@ import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Ballot;
-import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.machine.Execution;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
+import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
-import java.nio.ByteBuffer;
+import io.quorate.spi.Traceable;
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a user's ordering protocol in place of a replica. Its frames are wrapped in ACCEPT messages,
@@ -39,12 +42,6 @@ public final class ProtocolProcess implements MemberProgram {
 
   private static final long SECOND_NS = 1_000_000_000;
 
-  /** Large enough to avoid eviction, because clients are not notified of expired sessions here. */
-  private static final int SESSIONS_MAX = 1 << 16;
-
-  /** Length of the session id and sequence number that precede a client's packet. */
-  private static final int REQUEST_BYTES = 2 * Long.BYTES;
-
   /**
    * A member's configuration.
    *
@@ -57,6 +54,7 @@ public final class ProtocolProcess implements MemberProgram {
   public record Place(int group, int node, int members, int leader, int frameBytesMax) {}
 
   private final Place place;
+  private final ProtocolGroup group;
   private final Supplier<? extends OrderingProtocol> protocols;
   private final LogDisk disk;
   private final LongSupplier clockNs;
@@ -79,6 +77,7 @@ public final class ProtocolProcess implements MemberProgram {
    */
   public ProtocolProcess(
       Place place,
+      ProtocolGroup group,
       Supplier<? extends OrderingProtocol> protocols,
       LogDisk disk,
       LongSupplier clockNs,
@@ -88,6 +87,7 @@ public final class ProtocolProcess implements MemberProgram {
       Registers registers,
       HostSide delivery) {
     this.place = place;
+    this.group = group;
     this.protocols = protocols;
     this.disk = disk;
     this.clockNs = clockNs;
@@ -108,6 +108,7 @@ public final class ProtocolProcess implements MemberProgram {
     member.isRunning = true;
     member.follow(place.leader());
     member.protocol.start(member, found.records());
+    member.hasStarted = true;
     member.sync();
   }
 
@@ -129,9 +130,47 @@ public final class ProtocolProcess implements MemberProgram {
     }
   }
 
-  /** The protocol's instance since the last start. */
-  public OrderingProtocol protocol() {
-    return member.protocol;
+  public void read(long read) {
+    if (member.isRunning) {
+      member.protocol.read(read);
+      member.sync();
+    }
+  }
+
+  /** Tells the protocol which voters are wanted. */
+  public void change(List<Integer> voters) {
+    if (member.isRunning) {
+      member.protocol.change(ascending(voters));
+      member.sync();
+    }
+  }
+
+  private static Set<Integer> ascending(List<Integer> members) {
+    return Collections.unmodifiableSet(new TreeSet<>(members));
+  }
+
+  /**
+   * The protocol's instance since the last start. It has no role and no state until it has started.
+   */
+  public Traceable protocol() {
+    return member.hasStarted ? member.protocol : new Starting(member.protocol);
+  }
+
+  private record Starting(Traceable protocol) implements Traceable {
+    @Override
+    public String describe(byte[] frame) {
+      return protocol.describe(frame);
+    }
+
+    @Override
+    public long slot(byte[] frame) {
+      return protocol.slot(frame);
+    }
+
+    @Override
+    public String describeRecord(byte[] record) {
+      return protocol.describeRecord(record);
+    }
   }
 
   /** What a protocol saved, given the bytes that were appended to its disk. */
@@ -141,7 +180,7 @@ public final class ProtocolProcess implements MemberProgram {
 
   /** The slot that this member decides next. */
   public long nextSlot() {
-    return member.nextSlot;
+    return member.nextSlot();
   }
 
   @Override
@@ -165,35 +204,15 @@ public final class ProtocolProcess implements MemberProgram {
   private void receive(Envelope envelope) {
     switch (envelope.message()) {
       case Message.Client(Value value) ->
-          member.protocol.receive(ProtocolNode.CLIENT, request(value));
-      case Message.Accept accept ->
-          member.protocol.receive(envelope.sender(), accept.value().bytes().clone());
+          member.protocol.receive(ProtocolNode.CLIENT, Decisions.request(value));
+      case Message.Accept part -> {
+        byte[] message = member.parts.join(part);
+        if (message != null) {
+          member.protocol.receive(envelope.sender(), message);
+        }
+      }
       default -> counters.count(Reason.WRONG_PROGRAM);
     }
-  }
-
-  private static byte[] request(Value value) {
-    return ByteBuffer.allocate(REQUEST_BYTES + value.bytes().length)
-        .putLong(value.session())
-        .putLong(value.sequence())
-        .put(value.bytes())
-        .array();
-  }
-
-  private static Value value(byte[] request) {
-    if (request.length == 0) {
-      return Value.NOOP;
-    }
-    if (request.length < REQUEST_BYTES) {
-      throw new IllegalArgumentException(
-          "the decided value is not a client's request: " + request.length + " bytes");
-    }
-    ByteBuffer in = ByteBuffer.wrap(request);
-    long session = in.getLong();
-    long sequence = in.getLong();
-    byte[] packet = new byte[in.remaining()];
-    in.get(packet);
-    return Value.of(session, sequence, packet);
   }
 
   /** One incarnation of the member. */
@@ -201,17 +220,24 @@ public final class ProtocolProcess implements MemberProgram {
     private final OrderingProtocol protocol = protocols.get();
     private final RandomGenerator random = randoms.get();
 
-    /** Deduplicates decided requests. */
-    private final Execution execution = new Execution(SESSIONS_MAX, null);
+    private final Decisions decisions =
+        new Decisions(place.node(), group, host, registers, delivery, action -> act(action::run));
+    private final MessageParts parts =
+        new MessageParts(() -> counters.count(Reason.UNFINISHED_MESSAGE));
 
     /** The oldest save that is not yet durable, and all actions after it. */
     private final ArrayDeque<Action> waiting = new ArrayDeque<>();
 
     private boolean isRunning;
+    private boolean hasStarted;
     private boolean isOut;
     private boolean isSyncing;
-    private long nextSlot;
     private int followed;
+
+    /**
+     * What a call of the protocol first threw. Libraries often catch what their callbacks throw.
+     */
+    private @Nullable RuntimeException broken;
 
     @Override
     public int id() {
@@ -240,13 +266,28 @@ public final class ProtocolProcess implements MemberProgram {
 
     @Override
     public void send(int to, byte[] frame) {
-      requireMember(to);
-      if (frame.length > frameBytesMax()) {
-        throw new IllegalArgumentException(
-            "a frame of %,d bytes; at most %,d".formatted(frame.length, frameBytesMax()));
+      check(() -> requireFit(to, frame));
+      List<Value> frames = MessageParts.cut(frame, frameBytesMax());
+      if (frames.size() > 1) {
+        byte[] whole = frame.clone();
+        act(() -> host.sendsInParts(nextFrame(frames.getFirst()), whole));
       }
-      Value content = Value.of(1, 1, frame.clone());
-      act(() -> transmit(to, content));
+      act(() -> frames.forEach(each -> transmit(to, each)));
+    }
+
+    private void requireFit(int to, byte[] frame) {
+      requireMember(to);
+      boolean isCut = group.has(Feature.LONG_MESSAGES);
+      int most = isCut ? MessageParts.MESSAGE_BYTES_MAX : frameBytesMax();
+      if (frame.length > most) {
+        throw new IllegalArgumentException(
+            "a frame of %,d bytes; at most %,d".formatted(frame.length, most)
+                + (isCut ? "" : ", unless features() names LONG_MESSAGES"));
+      }
+    }
+
+    private Message.Accept nextFrame(Value content) {
+      return new Message.Accept(new Ballot(0, place.node()), framesSent, content);
     }
 
     private void requireMember(int node) {
@@ -264,7 +305,8 @@ public final class ProtocolProcess implements MemberProgram {
             "member %d floods the fabric: it has sent %,d frames within a second"
                 .formatted(place.node(), FRAMES_A_SECOND_MAX));
       }
-      Message message = new Message.Accept(new Ballot(0, place.node()), framesSent++, content);
+      Message message = nextFrame(content);
+      framesSent++;
       host.sent(to, message);
       host.emit(
           PaxosFrame.of(
@@ -285,28 +327,68 @@ public final class ProtocolProcess implements MemberProgram {
 
     @Override
     public void decided(long slot, byte[] request) {
-      if (slot != nextSlot) {
-        throw new IllegalStateException(
-            "slot " + slot + " was decided, the next one is " + nextSlot);
-      }
-      nextSlot++;
-      Value value = value(request);
-      act(() -> deliver(new Effect.Deliver(slot, value, execution.execute(value), 0)));
+      check(() -> decisions.decide(slot, request));
     }
 
-    /** As with Paxos, service hosts do not get a slot again after a restart. */
-    private void deliver(Effect.Deliver decided) {
-      boolean isNew = decided.slot() >= registers.get(Registers.Places.NEXT_SLOT);
-      if (isNew) {
-        registers.set(Registers.Places.NEXT_SLOT, decided.slot() + 1);
+    @Override
+    public long nextSlot() {
+      return decisions.nextSlot();
+    }
+
+    @Override
+    public byte[] snapshot() {
+      require(Feature.SNAPSHOTS);
+      return decisions.snapshot();
+    }
+
+    @Override
+    public void restore(byte[] snapshot) {
+      require(Feature.SNAPSHOTS);
+      check(() -> decisions.restore(snapshot));
+    }
+
+    @Override
+    public void answer(long read) {
+      require(Feature.READS);
+      long nextSlot = nextSlot();
+      act(() -> host.readAnswered(read, nextSlot));
+    }
+
+    @Override
+    public Set<Integer> firstVoters() {
+      return group.has(Feature.CHANGES)
+          ? ascending(group.first.acceptors())
+          : ProtocolNode.super.firstVoters();
+    }
+
+    @Override
+    public void decidedVoters(long slot, Set<Integer> voters) {
+      require(Feature.CHANGES);
+      check(() -> decisions.decideVoters(slot, voters));
+    }
+
+    private void require(Feature feature) {
+      if (!group.has(feature)) {
+        throw broke(new IllegalStateException("features() does not name " + feature));
       }
-      host.delivered(decided);
-      delivery.delivered(decided, isNew);
+    }
+
+    private void check(Action call) {
+      try {
+        call.run();
+      } catch (RuntimeException e) {
+        throw broke(e);
+      }
+    }
+
+    private RuntimeException broke(RuntimeException thrown) {
+      broken = broken == null ? thrown : broken;
+      return thrown;
     }
 
     @Override
     public void follow(int leader) {
-      requireMember(leader);
+      check(() -> requireMember(leader));
       // Followers often name their leader with each message. A leader's call also redirects others.
       if (leader == followed && leader != id()) {
         return;
@@ -326,8 +408,14 @@ public final class ProtocolProcess implements MemberProgram {
       }
     }
 
-    /** Starts a sync if one is needed. Call after each protocol callback. */
+    /**
+     * Throws what the protocol has caught, and starts a sync if one is needed. Call after each
+     * protocol callback.
+     */
     private void sync() {
+      if (broken != null) {
+        throw broken;
+      }
       if (isRunning && !isSyncing && !waiting.isEmpty()) {
         isSyncing = true;
         int covered = (int) waiting.stream().filter(each -> each instanceof PendingSave).count();

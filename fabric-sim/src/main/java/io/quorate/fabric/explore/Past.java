@@ -1,5 +1,7 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.observe.BrokenRule;
+
 /**
  * What the invariants of the whole group remember of a run. It is part of each state, so it is an
  * immutable value that holds as little as possible.

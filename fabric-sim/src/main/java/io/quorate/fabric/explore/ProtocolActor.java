@@ -1,5 +1,6 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.observe.BrokenRule;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Labels;
 import io.quorate.spi.OrderingProtocol;
@@ -209,6 +210,11 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
           "node %s delivered in slot %s a value that was never submitted".formatted(id, slot));
     }
     add(new Decide(slot, request.length == 0 ? NO_OP : Actor.requestName(number)));
+  }
+
+  @Override
+  public long nextSlot() {
+    return nextSlot;
   }
 
   private void add(Act act) {

@@ -4,6 +4,7 @@ import io.quorate.fabric.explore.Actor.Act;
 import io.quorate.fabric.explore.Actor.Caption;
 import io.quorate.fabric.explore.ActorHost.Done;
 import io.quorate.fabric.explore.ActorHost.Parcel;
+import io.quorate.fabric.observe.BrokenRule;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Detail;

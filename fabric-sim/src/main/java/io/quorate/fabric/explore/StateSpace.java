@@ -2,6 +2,7 @@ package io.quorate.fabric.explore;
 
 import io.quorate.fabric.explore.Moves.Move;
 import io.quorate.fabric.explore.Sites.SiteStep;
+import io.quorate.fabric.observe.BrokenRule;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.List;

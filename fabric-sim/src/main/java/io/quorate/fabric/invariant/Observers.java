@@ -140,6 +140,20 @@ public final class Observers implements Observer {
   }
 
   @Override
+  public void readAsked(int node, long read) {
+    for (Observer observer : each) {
+      observer.readAsked(node, read);
+    }
+  }
+
+  @Override
+  public void readAnswered(int node, long read, long nextSlot) {
+    for (Observer observer : each) {
+      observer.readAnswered(node, read, nextSlot);
+    }
+  }
+
+  @Override
   public void asked(byte[] frame) {
     for (Observer observer : onAsked) {
       observer.asked(frame);

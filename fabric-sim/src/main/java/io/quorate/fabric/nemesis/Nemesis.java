@@ -8,9 +8,11 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.swarm.HostFaults;
+import io.quorate.spi.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Adds aimed faults to a scenario: it plays one tactic after another in a rehearsal of the run. */
@@ -48,10 +50,7 @@ public final class Nemesis {
     if (scenario.application().protocol() == null) {
       nemesis.playAgainstPaxos(tactics);
     } else {
-      stage.measureTimeout(each -> each.step().decides());
-      nemesis.addGeneralTactics(3);
-      nemesis.addLongerTactics();
-      nemesis.play(tactics, scenario.durationNs());
+      nemesis.playAgainstAProtocol(tactics);
     }
     return stage.result();
   }
@@ -119,6 +118,42 @@ public final class Nemesis {
 
   private void add(int weight, Runnable tactic) {
     lots.addAll(Collections.nCopies(weight, tactic));
+  }
+
+  private void playAgainstAProtocol(int tactics) {
+    stage.measureTimeout(each -> each.step().decides());
+    addGeneralTactics(3);
+    addLongerTactics();
+    Set<Feature> features = stage.scenario.application().features();
+    if (features.isEmpty()) {
+      play(tactics, stage.scenario.durationNs());
+      return;
+    }
+    FeatureTactics aimed = new FeatureTactics(stage);
+    List<Runnable> endings = new ArrayList<>();
+    if (features.contains(Feature.SNAPSHOTS)) {
+      add(2, aimed::repeatASnapshot);
+      add(2, aimed::relyOnASnapshot);
+    }
+    if (features.contains(Feature.SNAPSHOTS) || features.contains(Feature.LONG_MESSAGES)) {
+      add(2, aimed::breakATransfer);
+      // A transfer that never resumes shows only if no later leader begins it anew.
+      endings.add(aimed::breakATransfer);
+    }
+    if (features.contains(Feature.READS)) {
+      add(2, aimed::strandAReader);
+      add(2, aimed::hideADecision);
+    }
+    if (features.contains(Feature.CHANGES)) {
+      add(2, aimed::splitOldFromNew);
+      add(2, aimed::hideAChange);
+      add(3, aimed::interruptAChange);
+      endings.add(aimed::shrinkTheGroup);
+    }
+    play(tactics, tacticsEndNs(stage.scenario));
+    if (!endings.isEmpty() && random.nextBoolean()) {
+      endings.get(random.nextInt(endings.size())).run();
+    }
   }
 
   private void playAgainstPaxos(int tactics) {

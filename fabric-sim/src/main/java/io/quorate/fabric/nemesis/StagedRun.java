@@ -46,6 +46,9 @@ final class StagedRun {
   final SeededRandom random;
   final RoleTracker roles;
 
+  /** The first voters, with the changes that were asked of a user's protocol. */
+  final List<Integer> voters;
+
   private final Rehearsal rehearsal;
   private final Coverage coverage;
   private final PaxosGroup group;
@@ -63,6 +66,7 @@ final class StagedRun {
     this.random = random;
     this.coverage = coverage;
     this.group = scenario.fabric().group();
+    this.voters = new ArrayList<>(group.initial().acceptors());
     this.durationNs = scenario.durationNs();
     this.roles = new RoleTracker(group.members().size(), group.node(group.leader()));
     this.mayHurry =
@@ -96,7 +100,7 @@ final class StagedRun {
     return IntStream.rangeClosed(1, group.members().size()).boxed().toList();
   }
 
-  /** The other members in random order, but those last that begin without a vote. */
+  /** The other members in random order, but those last that are not among the voters. */
   List<Integer> except(List<Integer> some) {
     List<Integer> others = new ArrayList<>();
     for (int member : members()) {
@@ -104,7 +108,7 @@ final class StagedRun {
         others.add(random.nextInt(others.size() + 1), member);
       }
     }
-    others.sort(Comparator.comparing(each -> !group.acceptors().contains(name(each))));
+    others.sort(Comparator.comparing(each -> !voters.contains(each)));
     return others;
   }
 
@@ -114,7 +118,7 @@ final class StagedRun {
 
   /** The member, and at times as many others as a majority can do without. */
   List<Integer> minorityWith(int member) {
-    int companions = random.nextInt(Math.max(1, (group.acceptors().size() - 1) / 2));
+    int companions = random.nextInt(Math.max(1, (voters.size() - 1) / 2));
     return Stream.concat(Stream.of(member), except(member).stream().limit(companions)).toList();
   }
 
@@ -122,7 +126,7 @@ final class StagedRun {
     return group.members().get(member - 1);
   }
 
-  private List<String> names(List<Integer> members) {
+  List<String> names(List<Integer> members) {
     return members.stream().sorted().map(this::name).toList();
   }
 

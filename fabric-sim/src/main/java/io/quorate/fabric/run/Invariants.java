@@ -9,6 +9,7 @@ import io.quorate.fabric.invariant.BoundedMemory;
 import io.quorate.fabric.invariant.ChosenValues;
 import io.quorate.fabric.invariant.ConfigurationLog;
 import io.quorate.fabric.invariant.ConfirmedReads;
+import io.quorate.fabric.invariant.CurrentReads;
 import io.quorate.fabric.invariant.DecisionsKept;
 import io.quorate.fabric.invariant.EqualCheckpoints;
 import io.quorate.fabric.invariant.FreshReads;
@@ -78,6 +79,8 @@ final class Invariants {
     each.addAll(ofHosts);
     if (isPaxos) {
       each.addAll(ofPaxos(group, hasMachine, chosen, faults, changes, report));
+    } else {
+      each.add(new CurrentReads(report));
     }
     all = new Observers(each);
   }

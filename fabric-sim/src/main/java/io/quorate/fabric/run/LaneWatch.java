@@ -134,8 +134,10 @@ final class LaneWatch implements Tap {
     long slot = PaxosLabels.slot(message);
     String ballot = PaxosLabels.ballot(message);
     if (protocol != null && message instanceof Message.Accept wrapper) {
-      type = protocol.describe(wrapper.value().bytes());
-      slot = protocol.slot(wrapper.value().bytes());
+      RunWatch watch = context.serviceRuns.get(classifier.serviceIndexOf(frame)).watch;
+      byte[] whole = watch.longMessages.whole(wrapper).value().bytes();
+      type = protocol.describe(whole) + LongMessages.which(wrapper);
+      slot = protocol.slot(whole);
       ballot = "";
     }
     String from = names.getOrDefault(Ethernet.source(frame), "");

@@ -1,6 +1,7 @@
 package io.quorate.fabric.run;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a member did in answer to one event, as far as that shows without knowing its protocol. What
@@ -12,6 +13,7 @@ import java.util.List;
  * @param wasSynced true if the step waited for the disk
  * @param receivers the other members to which it sent
  * @param follows the leader that it named, 0 for none, or {@link #UNCHANGED}
+ * @param marks what else it did
  */
 public record MemberStep(
     int member,
@@ -21,7 +23,8 @@ public record MemberStep(
     boolean saves,
     List<Integer> receivers,
     boolean decides,
-    int follows) {
+    int follows,
+    Set<Mark> marks) {
   public static final int UNCHANGED = -1;
 
   /** What a step answers. */
@@ -32,6 +35,29 @@ public record MemberStep(
     REQUEST,
     /** A link that changed, or an operator. */
     OTHER
+  }
+
+  /** What a step has to do with a protocol's features. */
+  public enum Mark {
+    TAKES_A_SNAPSHOT,
+    RESTORES,
+    GETS_A_READ,
+    DECIDES_VOTERS,
+    /** Several frames go to one member. */
+    SENDS_IN_PARTS
+  }
+
+  /** A step without marks. */
+  public MemberStep(
+      int member,
+      Cause cause,
+      String message,
+      boolean wasSynced,
+      boolean saves,
+      List<Integer> receivers,
+      boolean decides,
+      int follows) {
+    this(member, cause, message, wasSynced, saves, receivers, decides, follows, Set.of());
   }
 
   public boolean sends() {

@@ -2,6 +2,7 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.Simulator;
 import java.util.stream.Stream;
 
@@ -60,6 +61,7 @@ final class PaxosRun implements Simulation {
   public void recover(RunLoop loop) {
     context.faults.healAll();
     clients().forEach(ClientProcesses::drain);
+    context.fabric.readers().forEach(ProtocolReaders::drain);
     while (loop.goesOn() && pending() > 0) {
       if (context.simulator.nowNs() >= context.scenario.durationNs() + patienceNs) {
         context.violated("liveness", "not answered after healing: " + firstPending());
@@ -162,14 +164,19 @@ final class PaxosRun implements Simulation {
 
   /** Requests that must be answered. */
   private int pending() {
-    return context.serviceRuns.stream().mapToInt(ServiceRun::pending).sum();
+    return context.serviceRuns.stream().mapToInt(ServiceRun::pending).sum()
+        + (areReadsAnswered() ? 0 : 1);
+  }
+
+  private boolean areReadsAnswered() {
+    return context.fabric.readers().stream().allMatch(ProtocolReaders::isDone);
   }
 
   private String firstPending() {
     return context.serviceRuns.stream()
         .flatMap(ServiceRun::pendingInWords)
         .findFirst()
-        .orElse("nothing");
+        .orElse(areReadsAnswered() ? "nothing" : "any read, at any member");
   }
 
   private Stream<ClientProcesses> clients() {

@@ -10,6 +10,7 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.invariant.RecoverySilence;
+import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Journal;
@@ -133,7 +134,9 @@ final class RunEvaluator {
     figures.put(Figure.VOTES_FOUND, context.counted(RunWatch::votesFound));
     figures.put(Figure.ACCEPTS_REPEATED, counted(Counters::acceptsRepeated));
     figures.put(Figure.REPAIRS, counted(Counters::repairsAsked));
-    figures.put(Figure.READS, counted(Counters::readsAnswered));
+    long protocolReads =
+        context.fabric.readers().stream().mapToLong(ProtocolReaders::answeredCount).sum();
+    figures.put(Figure.READS, counted(Counters::readsAnswered) + protocolReads);
     figures.put(Figure.READS_BY_LEASE, counted(Counters::readsByLease));
     figures.put(Figure.READ_ROUNDS, counted(Counters::readRounds));
     figures.put(Figure.READS_ABANDONED, counted(Counters::readsAbandoned));

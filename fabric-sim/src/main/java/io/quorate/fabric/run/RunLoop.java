@@ -1,6 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.observe.BrokenRule;
 import java.io.UncheckedIOException;
 import java.util.function.BiConsumer;
 
@@ -59,12 +60,8 @@ final class RunLoop {
     } catch (UncheckedIOException unwritable) {
       throw unwritable;
     } catch (AssertionError | RuntimeException broken) {
-      violated.accept("no assertion fails, nothing is thrown", whatAndWhere(broken));
+      BrokenRule rule = BrokenRule.of(broken);
+      violated.accept(rule.invariant(), String.valueOf(rule.getMessage()));
     }
-  }
-
-  private static String whatAndWhere(Throwable broken) {
-    StackTraceElement[] trace = broken.getStackTrace();
-    return trace.length == 0 ? broken.toString() : broken + ", at " + trace[0];
   }
 }

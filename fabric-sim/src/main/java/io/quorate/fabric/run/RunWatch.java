@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,8 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   private long votesFound;
   private long snapshots;
   private long faultsBegun;
+
+  final LongMessages longMessages = new LongMessages();
 
   /** Null unless the run is a rehearsal. */
   @Nullable StepRecorder steps;
@@ -204,11 +207,61 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   @Override
   public void sent(SimulatedInstance at, int to, Message message) {
     if (timeline.isOn()) {
-      trace(at).sent(to, message);
+      trace(at)
+          .sent(
+              to,
+              at.protocol() != null && message instanceof Message.Accept part
+                  ? longMessages.whole(part)
+                  : message);
     }
     observer.sent(at.node(), to, message);
     if (steps != null) {
       steps.sent(at.node(), to);
+    }
+  }
+
+  @Override
+  public void sendsInParts(SimulatedInstance at, Message.Accept first, byte[] message) {
+    if (timeline.isOn()) {
+      longMessages.add(first, message);
+    }
+  }
+
+  @Override
+  public void snapshotTaken(SimulatedInstance at, long nextSlot) {
+    mark(at, MemberStep.Mark.TAKES_A_SNAPSHOT);
+    act(at, () -> "takes a snapshot of the state before slot " + nextSlot);
+  }
+
+  @Override
+  public void readAsked(SimulatedInstance at, long read) {
+    observer.readAsked(at.node(), read);
+    mark(at, MemberStep.Mark.GETS_A_READ);
+    act(at, () -> "gets read " + read);
+  }
+
+  @Override
+  public void readAnswered(SimulatedInstance at, long read, long nextSlot) {
+    digest.add(RecordKind.STATE, at.node(), simulator.nowNs(), nextSlot);
+    act(at, () -> "answers read " + read + " from the state before slot " + nextSlot);
+    observer.readAnswered(at.node(), read, nextSlot);
+  }
+
+  @Override
+  public void votersAsked(SimulatedInstance at) {
+    changes.asked(at);
+  }
+
+  /** Steps of Paxos have no marks. */
+  private void mark(SimulatedInstance at, MemberStep.Mark mark) {
+    if (steps != null && at.protocol() != null) {
+      steps.marked(at.node(), mark);
+    }
+  }
+
+  private void act(SimulatedInstance at, Supplier<String> text) {
+    if (timeline.isOn()) {
+      trace(at).act(TraceEvent.at(nowNs(), at.name(), TraceEvent.Kind.NOTE, text.get() + suffix));
     }
   }
 
@@ -238,12 +291,14 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
       trace(at).installed(installed);
     }
     observer.installed(at.node(), installed);
+    mark(at, MemberStep.Mark.RESTORES);
   }
 
   @Override
   public void reconfigured(SimulatedInstance at, Effect.Reconfigured told) {
     observer.reconfigured(at.node(), told);
     changes.reconfigured(at, told);
+    mark(at, MemberStep.Mark.DECIDES_VOTERS);
   }
 
   @Override

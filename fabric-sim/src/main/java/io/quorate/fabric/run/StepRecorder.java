@@ -3,7 +3,9 @@ package io.quorate.fabric.run;
 import io.quorate.paxos.message.Message;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the events of a group's members together into {@link MemberStep}s. */
@@ -38,6 +40,7 @@ final class StepRecorder {
   private final BitSet receivers = new BitSet();
   private boolean decides;
   private int follows = MemberStep.UNCHANGED;
+  private final Set<MemberStep.Mark> marks = EnumSet.noneOf(MemberStep.Mark.class);
 
   StepRecorder(int members, boolean mayDefer) {
     this.mayDefer = mayDefer;
@@ -98,6 +101,9 @@ final class StepRecorder {
   /** A receiver of 0 stands for all. */
   void sent(int node, int to) {
     continueWith(node);
+    if (receivers.get(to)) {
+      marks.add(MemberStep.Mark.SENDS_IN_PARTS);
+    }
     receivers.set(Math.max(to, 1), (to == 0 ? members : to) + 1);
     receivers.clear(node);
   }
@@ -112,6 +118,11 @@ final class StepRecorder {
     follows = leader;
   }
 
+  void marked(int node, MemberStep.Mark mark) {
+    continueWith(node);
+    marks.add(mark);
+  }
+
   private void continueWith(int node) {
     if (node != member) {
       begin(node, OTHER);
@@ -120,7 +131,11 @@ final class StepRecorder {
 
   /** Finishes the step under way, and keeps it if it has done anything. */
   private void begin(int node, Origin next) {
-    if (saves || decides || !receivers.isEmpty() || follows != MemberStep.UNCHANGED) {
+    if (saves
+        || decides
+        || !marks.isEmpty()
+        || !receivers.isEmpty()
+        || follows != MemberStep.UNCHANGED) {
       mayDefer &= !isReceiving || receivers.isEmpty();
       finished.add(
           new MemberStep(
@@ -131,7 +146,8 @@ final class StepRecorder {
               saves,
               receivers.stream().boxed().toList(),
               decides,
-              follows));
+              follows,
+              marks.isEmpty() ? Set.of() : EnumSet.copyOf(marks)));
     }
     member = node;
     origin = next;
@@ -139,6 +155,7 @@ final class StepRecorder {
     wasSynced = false;
     saves = false;
     receivers.clear();
+    marks.clear();
     decides = false;
     follows = MemberStep.UNCHANGED;
   }

@@ -61,6 +61,14 @@ final class ControlPlane implements SwitchControl {
     fabric.services().forEach(each -> rollouts.add(new Rollout(each.group())));
   }
 
+  /** Gives standby members the flows of the others, for good. Call before {@link #manage}. */
+  void includeStandby() {
+    participants =
+        fabric.services().stream()
+            .map(each -> new Participants(each.group().members(), each.group().members()))
+            .toList();
+  }
+
   @Override
   public void manage(SwitchNode node) {
     agents.put(node.name(), new Agent(node));

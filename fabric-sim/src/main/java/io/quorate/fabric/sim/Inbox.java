@@ -19,7 +19,7 @@ public final class Inbox {
   }
 
   /** Kept messages arrive one by one, so that a fault can come between two of them. */
-  private static final long SPACING_NS = 1_000;
+  public static final long SPACING_NS = 1_000;
 
   /** Messages that one fault keeps; further ones are lost. */
   private static final int KEPT_MAX = 4096;

@@ -16,11 +16,13 @@ import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
+import io.quorate.fabric.switchprogram.ProtocolGroup;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.StateMachine;
+import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,7 +60,13 @@ public final class SimulatedFabric {
   private final List<Cable> cables = new ArrayList<>();
 
   private final List<Consumer<Cable>> cableWatchers = new ArrayList<>();
-  private final List<SimulatedOperator> operators = new ArrayList<>();
+  private final List<GroupOperator> operators = new ArrayList<>();
+
+  /** By service index; empty for Paxos. */
+  private final List<ProtocolGroup> protocolGroups = new ArrayList<>();
+
+  /** By service index; empty unless a user's protocol has reads. */
+  private final List<ProtocolReaders> readers = new ArrayList<>();
 
   /**
    * Builds a fabric whose services, if there are several, are all watched by one.
@@ -117,6 +125,15 @@ public final class SimulatedFabric {
     this.fabric = fabric;
     ControlPlane plane = new ControlPlane(simulator, fabric);
     this.plane = plane;
+    Set<Feature> features = protocols == null ? Set.of() : protocols.get().features();
+    if (protocols != null) {
+      fabric
+          .services()
+          .forEach(each -> protocolGroups.add(new ProtocolGroup(features, each.group().initial())));
+    }
+    if (features.contains(Feature.CHANGES)) {
+      plane.includeStandby();
+    }
     this.control =
         fabric.pipeline() == null
             ? plane
@@ -142,9 +159,16 @@ public final class SimulatedFabric {
     cables.forEach(plane::watch);
     for (int serviceIndex = 0; serviceIndex < serviceFabrics.size(); serviceIndex++) {
       PaxosGroup group = serviceFabrics.get(serviceIndex).group();
+      List<SimulatedInstance> members = members(serviceIndex);
+      SwitchWatcher watcher = watchers.get(serviceIndex);
       operators.add(
-          new SimulatedOperator(
-              simulator, group, members(serviceIndex), watchers.get(serviceIndex)));
+          features.contains(Feature.CHANGES)
+              ? new ProtocolOperator(
+                  simulator, group, protocolGroups.get(serviceIndex), members, watcher)
+              : new SimulatedOperator(simulator, group, members, watcher));
+      if (features.contains(Feature.READS)) {
+        readers.add(new ProtocolReaders(simulator, random.split("reads/" + serviceIndex), members));
+      }
     }
   }
 
@@ -202,7 +226,13 @@ public final class SimulatedFabric {
     MemberProgram.Factory protocol =
         disk == null || protocols == null
             ? null
-            : protocol(protocols, name, node, serviceFabric, replicas.valueBytesMax(), disk);
+            : protocol(
+                protocols,
+                protocolGroups.get(serviceIndex),
+                name,
+                serviceFabric,
+                replicas.valueBytesMax(),
+                disk);
     int valueBytesMax =
         replicas.valueBytesMax() - (protocols == null ? 0 : ProtocolProcess.ROOM_BYTES);
     return new SimulatedInstance.Assignment(
@@ -222,8 +252,8 @@ public final class SimulatedFabric {
 
   private MemberProgram.Factory protocol(
       Supplier<? extends OrderingProtocol> made,
+      ProtocolGroup shared,
       String name,
-      int node,
       Fabric serviceFabric,
       int frameBytesMax,
       SimulatedDisk disk) {
@@ -231,10 +261,15 @@ public final class SimulatedFabric {
     SeededRandom own = random.split("switch/" + name + "/protocol");
     ProtocolProcess.Place at =
         new ProtocolProcess.Place(
-            group.id(), node, group.members().size(), group.node(group.leader()), frameBytesMax);
+            group.id(),
+            group.node(name),
+            group.members().size(),
+            group.node(group.leader()),
+            frameBytesMax);
     return (host, counters, registers, delivery) ->
         new ProtocolProcess(
             at,
+            shared,
             made,
             disk,
             simulator::nowNs,
@@ -294,6 +329,7 @@ public final class SimulatedFabric {
       SeededRandom own = random.split("switch/" + node.name() + "/clock");
       node.powerOn(tickNs -> simulator.nowNs() + own.nextLong(tickNs));
     }
+    readers.forEach(ProtocolReaders::start);
   }
 
   /** Passes every cable to the watcher: those that are there, and those that a reload adds. */
@@ -380,8 +416,13 @@ public final class SimulatedFabric {
   }
 
   /** In the order of the fabric's services. */
-  public List<SimulatedOperator> operators() {
+  public List<GroupOperator> operators() {
     return List.copyOf(operators);
+  }
+
+  /** In the order of the fabric's services; empty unless a user's protocol has reads. */
+  public List<ProtocolReaders> readers() {
+    return List.copyOf(readers);
   }
 
   public Fabric description() {

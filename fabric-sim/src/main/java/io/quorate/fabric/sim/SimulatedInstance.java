@@ -9,6 +9,7 @@ import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.fabric.time.EventTarget;
 import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Counters;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
@@ -17,6 +18,7 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.spi.Traceable;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +53,14 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   private int leader;
   private int round;
   private boolean leaderPending;
+  private boolean isRemoved;
 
   private Consumer<Message> operator = message -> {};
+
+  /** Null unless a user's protocol has reads, or changes. */
+  private @Nullable ProtocolReaders readers;
+
+  private @Nullable Consumer<Configuration> changes;
 
   SimulatedInstance(
       Simulator simulator, SwitchNode at, ControlPlane control, Assignment assignment) {
@@ -176,6 +184,42 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     operator = receiver;
   }
 
+  /** Gives a user's protocol a read. */
+  void read(long read) {
+    watcher.readAsked(this, read);
+    process().read(read);
+    at.drainEmitted();
+  }
+
+  void reportReadsTo(ProtocolReaders receiver) {
+    readers = receiver;
+  }
+
+  /** Tells a user's protocol which voters are wanted. */
+  void change(List<Integer> voters) {
+    watcher.votersAsked(this);
+    process().change(voters);
+    at.drainEmitted();
+  }
+
+  /** The receiver gets the changes instead of the control plane, so the flows stay as they are. */
+  void reportChangesTo(Consumer<Configuration> receiver) {
+    changes = receiver;
+  }
+
+  /**
+   * A member of a user's protocol may never learn that it was removed, or who leads after that. It
+   * must not keep the clients, so its switch goes by the claims of others from now on.
+   */
+  void removed() {
+    isRemoved = true;
+    forgetLeader();
+  }
+
+  private ProtocolProcess process() {
+    return (ProtocolProcess) Objects.requireNonNull(logic.programs().member());
+  }
+
   /** A member that restarts knows no leader. */
   void forgetLeader() {
     leader = 0;
@@ -237,7 +281,10 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void leaderChanged(int trusted, Ballot ballot) {
-    leader = trusted;
+    if (readers != null && trusted == node() && leader != trusted) {
+      readers.leads(this);
+    }
+    leader = isRemoved ? 0 : trusted;
     round = ballot.round();
     leaderPending = true;
     if (!isForeign) {
@@ -261,10 +308,29 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void reconfigured(Effect.Reconfigured now) {
-    if (!isForeign) {
+    if (changes != null) {
+      changes.accept(now.configuration());
+      watcher.reconfigured(this, now);
+    } else if (!isForeign) {
       control.configured(node(), serviceIndex(), now.configuration(), now.inForce());
       watcher.reconfigured(this, now);
     }
+  }
+
+  @Override
+  public void snapshotTaken(long nextSlot) {
+    watcher.snapshotTaken(this, nextSlot);
+  }
+
+  @Override
+  public void readAnswered(long read, long nextSlot) {
+    watcher.readAnswered(this, read, nextSlot);
+    Objects.requireNonNull(readers).answered(read);
+  }
+
+  @Override
+  public void sendsInParts(Message.Accept first, byte[] message) {
+    watcher.sendsInParts(this, first, message);
   }
 
   @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The {@link Operator} of a simulated group: finds the leader, and retries at the retransmission
  * interval.
  */
-public final class SimulatedOperator {
+public final class SimulatedOperator implements GroupOperator {
 
   private final Simulator simulator;
   private final List<SimulatedInstance> members;
@@ -38,6 +38,7 @@ public final class SimulatedOperator {
     this.members.forEach(instance -> instance.answerTo(this::answered));
   }
 
+  @Override
   public void want(Change change) {
     operator.want(change);
     if (!retrying) {
@@ -46,7 +47,7 @@ public final class SimulatedOperator {
     }
   }
 
-  /** Requested changes that are neither in force nor refused. */
+  @Override
   public List<String> pending() {
     return operator.pending();
   }

@@ -75,6 +75,21 @@ public interface SwitchWatcher {
    */
   void changeSettled(String requested, @Nullable String outcome);
 
+  /** A member of a user's protocol is about to be told which voters are wanted. */
+  default void votersAsked(SimulatedInstance at) {}
+
+  /** A member of a user's protocol took a snapshot of the state before a slot. */
+  default void snapshotTaken(SimulatedInstance at, long nextSlot) {}
+
+  /** A member of a user's protocol is about to get a read. */
+  default void readAsked(SimulatedInstance at, long read) {}
+
+  /** A member of a user's protocol answers a read from the state before a slot. */
+  default void readAnswered(SimulatedInstance at, long read, long nextSlot) {}
+
+  /** A member of a user's protocol is about to send the first part of a long message. */
+  default void sendsInParts(SimulatedInstance at, Message.Accept first, byte[] message) {}
+
   /** The switch now points its client flows to this node; 0 = to nobody. */
   void leaderChanged(SimulatedInstance at, int leader, Ballot ballot);
 

@@ -1,16 +1,16 @@
-package io.quorate.fabric.explore;
+package io.quorate.fabric.observe;
 
 /** Ends a step in which an invariant does not hold. */
-final class BrokenRule extends RuntimeException {
+public final class BrokenRule extends RuntimeException {
   private final String invariant;
 
-  BrokenRule(String invariant, String what) {
+  public BrokenRule(String invariant, String what) {
     super(what, null, false, false);
     this.invariant = invariant;
   }
 
   /** What the code under test has thrown. */
-  static BrokenRule of(Throwable thrown) {
+  public static BrokenRule of(Throwable thrown) {
     StackTraceElement[] trace = thrown.getStackTrace();
     return thrown instanceof BrokenRule rule
         ? rule
@@ -19,7 +19,7 @@ final class BrokenRule extends RuntimeException {
             thrown + (trace.length == 0 ? "" : ", at " + trace[0]));
   }
 
-  String invariant() {
+  public String invariant() {
     return invariant;
   }
 }
