@@ -11,6 +11,8 @@ import io.quorate.trunk.config.Address;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +33,7 @@ final class StoreProcesses implements AutoCloseable {
   private final Path folder;
   private final int founders;
   private final String settings;
+  private final List<String> java;
   private final List<Address> addresses = LocalCluster.freeAddresses(2 * IDS);
   private final Map<Integer, Program> members = new TreeMap<>();
   private final Set<Integer> paused = new TreeSet<>();
@@ -53,6 +56,18 @@ final class StoreProcesses implements AutoCloseable {
    * @param settings further lines of each member's file
    */
   StoreProcesses(Path folder, int founders, String settings) throws Exception {
+    this(
+        folder,
+        founders,
+        settings,
+        // Only a single member leaves a core for the compiler that makes password hashes fast.
+        List.of(
+            "-Xmx384m", "-XX:TieredStopAtLevel=" + (founders == 1 ? 4 : 1), "-XX:+UseSerialGC"));
+  }
+
+  /** As above, with other options for Java. */
+  StoreProcesses(Path folder, int founders, String settings, List<String> java) throws Exception {
+    this.java = java;
     this.folder = folder;
     this.founders = founders;
     this.settings = settings;
@@ -88,19 +103,11 @@ final class StoreProcesses implements AutoCloseable {
                 peers,
                 settings,
                 String.join("\n", moreSettings)));
-    List<String> command =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-ea",
-            "-Xmx384m",
-            // Only a single member leaves a core for the compiler that makes password hashes fast.
-            "-XX:TieredStopAtLevel=" + (founders == 1 ? 4 : 1),
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Member.class.getName(),
-            file.toString());
+    List<String> command = new ArrayList<>(java);
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(
+        List.of("-ea", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of(Member.class.getName(), file.toString()));
     members.put(id, new Program(folder, command));
   }
 
@@ -148,6 +155,21 @@ final class StoreProcesses implements AutoCloseable {
           assertThat(leaders).as("leaders in %s", folder).hasSize(1).isSubsetOf(running);
         });
     return leaders.iterator().next();
+  }
+
+  /** All members still run, and none has reported that its memory has run out. */
+  void assertNoLackOfMemory() throws IOException {
+    for (Program member : members.values()) {
+      assertThat(member.output() + member.errors()).as("%s", folder).doesNotContain("OutOfMemory");
+      assertThat(member.isRunning()).as(member.errors()).isTrue();
+    }
+  }
+
+  /** Of the members that run. */
+  Duration processorTime() {
+    return members.values().stream()
+        .map(Program::processorTime)
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   void kill(int id) {
