@@ -1,5 +1,6 @@
 package io.quorate.store.keys;
 
+import io.quorate.store.status.Code;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -44,6 +45,22 @@ public final class Keyspace {
     this.digest = digest;
   }
 
+  /** Stands in while the next state is loaded: it has this revision, and none that can be read. */
+  public Keyspace unloaded() {
+    return new Keyspace(KeyTree.EMPTY, ChangeLog.EMPTY, revision, revision + 1, 0, 0, 0);
+  }
+
+  public boolean isUnloaded() {
+    return compacted > revision;
+  }
+
+  /** Throws the status that sends a reader elsewhere, who must not take the keys for missing. */
+  public void requireLoaded() {
+    if (isUnloaded()) {
+      throw Code.UNAVAILABLE.with("this member is loading a snapshot");
+    }
+  }
+
   KeyTree index() {
     return index;
   }
@@ -82,6 +99,7 @@ public final class Keyspace {
 
   /** The key's latest version; null if it does not exist. */
   public @Nullable KeyVersion get(byte[] key) {
+    requireLoaded();
     return asOf(index.get(key), revision);
   }
 
@@ -127,6 +145,7 @@ public final class Keyspace {
 
   /** The keys that existed at a revision, ascending. They are looked up as they are asked for. */
   public Iterable<KeyVersion> range(KeyRange range, long at) {
+    requireLoaded();
     if (range.isOneKey()) {
       KeyVersion only = asOf(index.get(range.start()), at);
       return only == null ? List.of() : List.of(only);

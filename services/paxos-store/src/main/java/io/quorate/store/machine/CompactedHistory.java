@@ -53,6 +53,11 @@ public final class CompactedHistory {
     return since == 0 || storedBytes.getAsLong() + since <= room;
   }
 
+  /** Whether the present state is small enough to stay while a whole other one is loaded. */
+  boolean allowsSecondState() {
+    return storedBytes.getAsLong() <= roomBytes / 8;
+  }
+
   /** Completes when the store may grow: at once, unless a snapshot must end first. */
   public CompletableFuture<Void> roomToGrow() {
     Frozen now = frozen;

@@ -53,6 +53,7 @@ public final class RangeQuery {
 
   /** The revision that a request means, where 0 and less are the current one; or etcd's error. */
   public static long readable(Keyspace keys, long revision) {
+    keys.requireLoaded();
     if (revision > keys.revision()) {
       throw EtcdError.FUTURE_REVISION.exception();
     }

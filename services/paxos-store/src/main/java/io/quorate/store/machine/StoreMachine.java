@@ -366,7 +366,18 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
 
   @Override
   public void restore(InputStream in) throws IOException {
+    if (!compactedHistory.allowsSecondState()) {
+      unload();
+    }
     restore(StoreImage.read(in));
+  }
+
+  private void unload() {
+    compactedHistory.drop(storedBytes());
+    Keyspace before = keys;
+    keys = before.unloaded();
+    leases = new Leases();
+    beforeCompaction.accept(before);
   }
 
   void restore(StoreImage image) {

@@ -175,6 +175,10 @@ final class ElectionService {
 
     private void onResponse(WatchResponse head, List<Event> events) {
       Keyspace keys = services.backend().machine().keys();
+      if (keys.isUnloaded()) {
+        call.fail(EtcdError.COMPACTED.exception());
+        return;
+      }
       events.stream()
           .mapToLong(event -> Math.max(event.getKv().getModRevision(), keys.compacted()))
           .distinct()

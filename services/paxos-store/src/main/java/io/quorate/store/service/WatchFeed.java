@@ -25,7 +25,7 @@ final class WatchFeed {
   private final EventExecutor loop;
   private final Watchers watchers;
   private final Queue<Keyspace> beforeCompactions = new ConcurrentLinkedQueue<>();
-  private final Consumer<Keyspace> compactionListener = beforeCompactions::add;
+  private final Consumer<Keyspace> compactionListener = this::beforeCompaction;
   private final AtomicBoolean isRefreshDue = new AtomicBoolean();
   private final Registration registration;
   private int streams;
@@ -37,6 +37,11 @@ final class WatchFeed {
     backend.compactionListeners().add(compactionListener);
     this.watchers = new Watchers(backend.machine().keys(), backend::header);
     this.registration = backend.group().onApplied(_ -> refreshSoon());
+  }
+
+  private void beforeCompaction(Keyspace keys) {
+    beforeCompactions.add(keys);
+    refreshSoon();
   }
 
   private void refreshSoon() {

@@ -55,7 +55,8 @@ public final class Watchers {
 
   /** Sends what is new, as far as clients take it. A keyspace that is not newer is ignored. */
   public void advance(Keyspace newer) {
-    if (newer.revision() <= keys.revision() && newer.compacted() <= keys.compacted()) {
+    boolean isLoaded = keys.isUnloaded() && newer.revision() == keys.revision();
+    if (!isLoaded && newer.revision() <= keys.revision() && newer.compacted() <= keys.compacted()) {
       return;
     }
     keys = newer;

@@ -169,6 +169,7 @@ final class SmallHeapTest {
     private final long processorNsBefore;
     private long reportedMinutes;
     private int compactions;
+    private boolean isLastPaused;
 
     Soak(StoreProcesses store, int members, KV client, CheckedWrites writes, long seed) {
       this.store = store;
@@ -199,11 +200,27 @@ final class SmallHeapTest {
             nuisances.nextRound();
             keepPace();
           }
+          pauseOrResumeLast();
           nuisances.arrive(
               kinds[crowd < kinds.length ? crowd : random.nextInt(kinds.length)],
-              store.address(1 + random.nextInt(members)));
+              store.address(1 + random.nextInt(isLastPaused ? members - 1 : members)));
           store.assertNoLackOfMemory();
           report(crowd);
+        }
+      }
+      if (isLastPaused) {
+        store.resume(members);
+      }
+    }
+
+    /** It then needs a snapshot, while it has a state of its own. */
+    private void pauseOrResumeLast() throws Exception {
+      if (members >= 3 && random.nextInt(8) == 0) {
+        isLastPaused = !isLastPaused;
+        if (isLastPaused) {
+          store.pause(members);
+        } else {
+          store.resume(members);
         }
       }
     }
