@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.base.text.Printable;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerOptions;
+import io.quorate.trunk.wire.FrameException;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.FrameReader;
 import io.quorate.trunk.wire.FrameType;
@@ -33,6 +34,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Must establish the connection, close it, or throw {@link RefusalException}. */
     void greeted(Connection connection, Greeting greeting);
 
+    /** The other end has asked a question instead of greeting. */
+    default void asked(Connection connection, byte[] question) {
+      throw FrameException.malformed("the first frame is not a greeting");
+    }
+
     /** Called once. */
     void closed(Connection connection, String reason);
   }
@@ -52,6 +58,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private int peer = UNKNOWN;
   private Future<?> timer;
   private @Nullable Session session;
+  private boolean wasAsked;
   private boolean closed;
 
   Connection(TrunkContext trunk, Channel channel, Address remote, Owner owner) {
@@ -130,6 +137,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
       close("refused: " + reason);
     } else if (session != null) {
       session.receive(frame);
+    } else if (wasAsked) {
+      throw FrameException.malformed("a frame follows an inquiry");
+    } else if (type == FrameType.INQUIRY) {
+      wasAsked = true;
+      byte[] question = new byte[frame.body().remaining()];
+      frame.body().get(question);
+      owner.asked(this, question);
     } else {
       owner.greeted(this, trunk.handshake().check(frame, channel));
     }
@@ -166,6 +180,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
       String reason = Printable.line(kind.label() + ": " + detail);
       write(FrameType.REFUSAL, reason.getBytes(StandardCharsets.UTF_8));
       close(reason);
+    }
+  }
+
+  /** The other end closes when it has read the answer. */
+  void answer(byte[] answer) {
+    if (!closed) {
+      write(FrameType.ANSWER, answer);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.trunk;
 
 import io.netty.channel.Channel;
+import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.TrunkConfig;
 import io.quorate.trunk.config.TrunkLimits;
 import io.quorate.trunk.tls.MutualTls;
@@ -12,6 +13,8 @@ import io.quorate.trunk.wire.TrunkFrame;
 import io.quorate.trunk.wire.VersionRange;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Writes this trunk's greetings and checks those of others. Runs on the event loop. */
 final class Handshake {
@@ -22,10 +25,25 @@ final class Handshake {
   private final int port;
   private final String application;
   private final VersionRange versions;
+  private final @Nullable MutualTls tls;
+  private final IntFunction<@Nullable Address> addresses;
   private final long instance = ThreadLocalRandom.current().nextLong();
   private long serial;
 
-  Handshake(TrunkConfig config, int port, String application, VersionRange versions) {
+  /**
+   * Draws the trunk's instance number.
+   *
+   * @param addresses of the peers, by id
+   */
+  Handshake(
+      TrunkConfig config,
+      int port,
+      String application,
+      VersionRange versions,
+      @Nullable MutualTls tls,
+      IntFunction<@Nullable Address> addresses) {
+    this.tls = tls;
+    this.addresses = addresses;
     this.config = config;
     this.port = port;
     this.application = application;
@@ -53,10 +71,7 @@ final class Handshake {
     if (header.type() != FrameType.HELLO || peer < 0) {
       throw FrameException.malformed("the first frame is not a greeting");
     }
-    if (config.tls() != null && !MutualTls.identifies(channel, peer)) {
-      throw new RefusalException(
-          Refusal.WRONG_CERTIFICATE, "the certificate is not for id " + peer);
-    }
+    checkCertificate(peer, channel);
     if (header.destination() != config.id() || peer == config.id()) {
       throw new RefusalException(
           Refusal.WRONG_ID,
@@ -80,6 +95,17 @@ final class Handshake {
     }
     checkCluster(peer, hello.cluster());
     return new Greeting(header, hello, versions.highestCommon(hello.versions()));
+  }
+
+  private void checkCertificate(int peer, Channel channel) {
+    if (tls != null) {
+      Address address = addresses.apply(peer);
+      String objection =
+          tls.objection(MutualTls.session(channel), peer, address == null ? null : address.host());
+      if (objection != null) {
+        throw new RefusalException(Refusal.WRONG_CERTIFICATE, objection);
+      }
+    }
   }
 
   /** A trunk without a name connects to any, so that a running cluster can be given one. */

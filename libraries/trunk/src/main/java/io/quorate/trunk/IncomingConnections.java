@@ -5,7 +5,10 @@ import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.TrunkConfig;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Owns incoming connections until their greeting says which peer they belong to. Runs on the event
@@ -20,10 +23,18 @@ final class IncomingConnections implements Connection.Owner {
   private final TrunkSockets sockets;
   private final PeerTable peers;
   private final Admission admission;
+  private final TrunkThreads threads;
+  private final Function<byte[], CompletableFuture<byte[]>> answers;
   private final SequencedSet<Connection> waiting = new LinkedHashSet<>();
 
   IncomingConnections(
-      TrunkContext trunk, TrunkSockets sockets, PeerTable peers, Admission admission) {
+      TrunkContext trunk,
+      TrunkSockets sockets,
+      PeerTable peers,
+      Admission admission,
+      Function<byte[], CompletableFuture<byte[]>> answers) {
+    this.threads = trunk.threads();
+    this.answers = answers;
     this.config = trunk.config();
     this.refusals = trunk.refusals();
     this.sockets = sockets;
@@ -55,6 +66,24 @@ final class IncomingConnections implements Connection.Owner {
       peer = peers.admit(greeting.peer());
     }
     peer.accept(connection, greeting);
+  }
+
+  /** The connection stays among those that wait, and within their number and time. */
+  @Override
+  public void asked(Connection connection, byte[] question) {
+    var _ =
+        CompletableFuture.completedFuture(question)
+            .thenCompose(answers)
+            .whenCompleteAsync(
+                (answer, failure) -> {
+                  if (failure == null) {
+                    connection.answer(answer);
+                  } else {
+                    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+                    connection.refuse(Refusal.UNKNOWN_PEER, String.valueOf(cause.getMessage()));
+                  }
+                },
+                threads::execute);
   }
 
   private boolean admits(Applicant applicant) {

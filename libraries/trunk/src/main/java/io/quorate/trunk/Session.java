@@ -115,7 +115,8 @@ final class Session {
     switch (header.type()) {
       case DATA -> inbound.deliver(frame);
       case HEARTBEAT -> receiveHeartbeat(header, Heartbeat.decode(frame.body()));
-      case HELLO, GOODBYE, REFUSAL -> throw FrameException.malformed("unexpected " + header.type());
+      case HELLO, GOODBYE, REFUSAL, INQUIRY, ANSWER ->
+          throw FrameException.malformed("unexpected " + header.type());
     }
   }
 

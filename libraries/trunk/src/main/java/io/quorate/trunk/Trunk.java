@@ -6,6 +6,7 @@ import io.quorate.trunk.config.TlsConfig;
 import io.quorate.trunk.config.TrunkConfig;
 import io.quorate.trunk.tls.MutualTls;
 import io.quorate.trunk.wire.VersionRange;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
@@ -16,9 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,11 +50,7 @@ public final class Trunk implements AutoCloseable {
 
   private Trunk(Builder builder) {
     TrunkConfig config = builder.config;
-    TlsConfig files = config.tls();
-    MutualTls tls =
-        files == null
-            ? null
-            : new MutualTls(config.id(), files.certificate(), files.key(), files.trust());
+    MutualTls tls = builder.loadTls();
     ServerSocketChannel listener = TrunkSockets.bind(config.resolveListen());
     address = new Address(config.listen().host(), listener.socket().getLocalPort());
     TrunkThreads threads = new TrunkThreads(config.id());
@@ -59,7 +58,13 @@ public final class Trunk implements AutoCloseable {
         new TrunkContext(
             config,
             threads,
-            new Handshake(config, address.port(), builder.application, builder.versions),
+            new Handshake(
+                config,
+                address.port(),
+                builder.application,
+                builder.versions,
+                tls,
+                this::addressOf),
             new Endpoints(config.limits().endpoints(), builder.autobind, builder.fallback),
             new RefusalLog(threads.loop(), builder.warnings),
             builder.listener,
@@ -68,11 +73,18 @@ public final class Trunk implements AutoCloseable {
     peers = new PeerTable(context, sockets);
     builder.bindings.forEach(context.endpoints()::bind);
     config.peers().forEach(peers::put);
-    sockets.register(new IncomingConnections(context, sockets, peers, builder.admission)::accept);
+    sockets.register(
+        new IncomingConnections(context, sockets, peers, builder.admission, builder.answers)
+            ::accept);
     certificates = new CertificateWatch(context, builder.warnings);
     if (tls != null) {
       threads.startBlocking("certificates", () -> certificates.watch(tls));
     }
+  }
+
+  private @Nullable Address addressOf(int id) {
+    Peer peer = peers.get(id);
+    return peer == null ? null : peer.stats().address();
   }
 
   /** Opens a trunk without callbacks; see {@link Builder#build} for the exceptions. */
@@ -277,6 +289,9 @@ public final class Trunk implements AutoCloseable {
     private HostResolver resolver = host -> List.of(InetAddress.getAllByName(host));
     private InstantSource clock = InstantSource.system();
     private Consumer<String> warnings;
+    private boolean acceptsHosts;
+    private Function<byte[], CompletableFuture<byte[]>> answers =
+        _ -> CompletableFuture.failedFuture(new IllegalStateException("it answers no questions"));
 
     private Builder(TrunkConfig config) {
       this.config = config;
@@ -310,6 +325,44 @@ public final class Trunk implements AutoCloseable {
     public Builder admission(Admission admission) {
       this.admission = admission;
       return this;
+    }
+
+    /**
+     * Lets a certificate name the host of a trunk's address instead of its id. Trunks on one host
+     * can then pose as each other.
+     */
+    public Builder hostCertificates(boolean accepted) {
+      this.acceptsHosts = accepted;
+      return this;
+    }
+
+    /**
+     * Sets who answers when a process {@linkplain #ask asks}, with at most 64 KiB. With TLS, any
+     * trusted certificate may ask; without, anyone. By default questions are refused.
+     */
+    public Builder answers(Function<byte[], CompletableFuture<byte[]>> answers) {
+      this.answers = answers;
+      return this;
+    }
+
+    /**
+     * Asks the trunk at an address, without being its peer or knowing its id. It opens no trunk,
+     * uses only the TLS settings, and blocks for at most some seconds.
+     *
+     * @param question at most 4 KiB
+     * @throws IOException if no answer comes
+     * @throws IllegalArgumentException if a TLS file is wrong
+     */
+    public byte[] ask(Address address, byte[] question) throws IOException {
+      return new Inquiry(address, loadTls()).ask(question);
+    }
+
+    private @Nullable MutualTls loadTls() {
+      TlsConfig files = config.tls();
+      return files == null
+          ? null
+          : new MutualTls(
+              config.id(), acceptsHosts, files.certificate(), files.key(), files.trust());
     }
 
     /** Binds an endpoint before the first message can arrive. */

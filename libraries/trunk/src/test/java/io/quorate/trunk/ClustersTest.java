@@ -57,7 +57,7 @@ final class ClustersTest {
   void aBadNameIsReportedWithItsLine() {
     assertThatThrownBy(() -> parse("our stock"))
         .hasMessageContaining("a.yaml:3")
-        .hasMessageContaining("ASCII letters");
+        .hasMessageContaining("1 to 100 letters");
   }
 
   @Test

@@ -11,6 +11,8 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.quorate.trunk.TestTrunks.End;
+import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TlsConfig;
 import io.quorate.trunk.config.TrunkConfig;
 import io.quorate.trunk.tls.MutualTls;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,11 +55,20 @@ final class TlsTest {
           "-newkey ed25519 -days 90 -subj /CN=quorate-" + id + signed.replace("ca.", "short-ca."));
     }
     openssl("3", "-newkey ed25519 -subj /CN=quorate-3");
+    String host = " -subj /CN=host -addext subjectAltName=";
+    openssl("4", "-newkey rsa:2048" + host + "IP:127.0.0.1" + signed);
+    openssl("5", "-newkey ec -pkeyopt ec_paramgen_curve:P-256" + host + "DNS:localhost" + signed);
+    // These keys are bare, as Go's tools write them.
+    for (String key : List.of("4.key", "5.key")) {
+      run("openssl pkey -traditional -in " + key + " -out bare-" + key);
+    }
   }
 
   private static void openssl(String name, String options) throws InterruptedException {
-    String command =
-        "openssl req -x509 -noenc -keyout " + name + ".key -out " + name + ".pem " + options;
+    run("openssl req -x509 -noenc -keyout " + name + ".key -out " + name + ".pem " + options);
+  }
+
+  private static void run(String command) throws InterruptedException {
     try {
       assertThat(
               new ProcessBuilder(command.split(" ", -1))
@@ -80,6 +92,43 @@ final class TlsTest {
 
   private End secure(int id) {
     return trunks.open(config(id).withTls(files(id)));
+  }
+
+  private static Trunk.Builder namedByHost(int id) {
+    Path key = directory.resolve("bare-" + id + ".key");
+    return Trunk.builder(
+            config(id).withTls(new TlsConfig(files(id).certificate(), key, files(id).trust())))
+        .hostCertificates(true);
+  }
+
+  @Test
+  void aCertificateForAHostAdmitsOnlyAPeerWhoseAddressHasThatHost() {
+    End byIp = trunks.open(namedByHost(4));
+    End byName = trunks.open(namedByHost(5));
+    byIp.dial(byName);
+    byName.dial(byIp);
+    waitUntil(() -> byIp.refusals(Refusal.WRONG_CERTIFICATE) > 0);
+    assertThat(byIp.events).isEmpty();
+
+    byIp.trunk.putPeer(PeerConfig.of(5, new Address("localhost", byName.trunk.address().port())));
+    waitUntil(() -> byIp.trunk.isUp(5) && byName.trunk.isUp(4));
+  }
+
+  @Test
+  void onlyATrustedCertificateMayAskAndOnlyTheRightHostMayAnswer() throws IOException {
+    End asked = trunks.open(namedByHost(4).answers(CompletableFuture::completedFuture));
+    Address address = asked.trunk.address();
+    byte[] question = {1, 2, 3};
+
+    assertThat(namedByHost(5).ask(address, question)).isEqualTo(question);
+    assertThatThrownBy(() -> namedByHost(5).ask(new Address("localhost", address.port()), question))
+        .hasMessage("the certificate is not for id 4, or for its host localhost");
+    for (TrunkConfig stranger : List.of(config(3).withTls(files(3)), config(3))) {
+      assertThatThrownBy(() -> Trunk.builder(stranger).ask(address, question))
+          .isInstanceOf(IOException.class);
+    }
+    assertThatThrownBy(() -> namedByHost(4).ask(secure(1).trunk.address(), question))
+        .hasMessageContaining("it answers no questions");
   }
 
   @Test
@@ -153,7 +202,7 @@ final class TlsTest {
   @CsvSource({
     "1.pem, 1.key, ca.pem, 4, is not for id 3",
     "3.pem, ca.key, ca.pem, 5, is not the key of the certificate",
-    "3.pem, 3.pem, ca.pem, 5, has no unencrypted PKCS #8 key",
+    "3.pem, 3.pem, ca.pem, 5, has no unencrypted key",
     "3.pem, 3.key, ca.key, 6, has no certificate",
     "3.pem, 3.key, none.pem, 6, no such file"
   })
@@ -227,7 +276,7 @@ final class TlsTest {
   void aCertificateIsReportedFromTwoWeeksBeforeItsEnd(
       String name, String trust, int days, String problem) {
     TlsConfig files = named(directory, name, trust);
-    MutualTls tls = new MutualTls(1, files.certificate(), files.key(), files.trust());
+    MutualTls tls = new MutualTls(1, false, files.certificate(), files.key(), files.trust());
 
     assertThat(tls.files().refresh(Instant.now())).isEmpty();
     assertThat(tls.files().refresh(Instant.now().plus(Duration.ofDays(days))).orElseThrow())

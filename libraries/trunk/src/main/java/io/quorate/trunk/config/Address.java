@@ -1,6 +1,7 @@
 package io.quorate.trunk.config;
 
 import io.netty.util.NetUtil;
+import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -17,6 +18,11 @@ public record Address(String host, int port) {
 
   private static final Pattern HOST = Pattern.compile("[\\w.:%-]{1,253}");
   private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(.+)]|([^:]+)):(\\d{1,9})");
+  private static final Pattern NAME_AND_PORT = Pattern.compile("([^:]*[^\\p{ASCII}][^:]*)(:\\d+)");
+
+  /** Open vSwitch writes {@code tcp:host:port}. */
+  private static final Pattern URL =
+      Pattern.compile("(?i)(?:(https?|tcp)://|tcp:(?=.+:))([^/]*)/?");
 
   public Address {
     if (!HOST.matcher(host).matches()) {
@@ -36,6 +42,23 @@ public record Address(String host, int port) {
     }
     String host = parts.group(1) != null ? parts.group(1) : parts.group(2);
     return new Address(host, Integer.parseInt(parts.group(3)));
+  }
+
+  /**
+   * As {@link #parse}, for what people type: it may be a URL without a path, and its host may have
+   * accents.
+   *
+   * @param hasTls whether TLS is set up; if not, {@code https://} would be a false promise
+   */
+  public static Address parseUrl(String text, boolean hasTls) {
+    Matcher url = URL.matcher(text.strip());
+    boolean isUrl = url.matches();
+    if (isUrl && !hasTls && "https".equalsIgnoreCase(url.group(1))) {
+      throw new IllegalArgumentException("'" + text + "' asks for TLS, which is not set up");
+    }
+    String plain = isUrl ? url.group(2) : text;
+    Matcher name = NAME_AND_PORT.matcher(plain.strip());
+    return parse(name.matches() ? IDN.toASCII(name.group(1)) + name.group(2) : plain);
   }
 
   /** The IP address and port of a socket. */

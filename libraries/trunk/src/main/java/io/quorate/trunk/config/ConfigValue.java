@@ -32,6 +32,9 @@ public final class ConfigValue {
   /** A home directory or a variable, which only a shell would expand. */
   private static final Pattern SHELL_SYNTAX = Pattern.compile("^(~|\\$\\w|%\\w+%)|\\$\\{");
 
+  private static final Pattern WHOLE_NUMBER =
+      Pattern.compile("[-+]?(\\d{1,18}|[1-9]\\d{0,2}([,_'\u2019\\h])\\d{3}(\\2\\d{3}){0,4})");
+
   private final Entry entry;
 
   private ConfigValue(Entry entry) {
@@ -78,11 +81,19 @@ public final class ConfigValue {
     return values;
   }
 
-  /** The items of this list. */
+  /** The items of this list. One item needs no brackets. */
   public List<ConfigValue> list() {
+    if (!entry.isMissing() && (entry.isText() || entry.isTable())) {
+      return List.of(this);
+    }
     return entry.isMissing()
         ? List.of()
         : translated(() -> entry.list("a list")).stream().map(ConfigValue::new).toList();
+  }
+
+  /** Whether nothing follows the key, or only empty quotes. */
+  public boolean isEmpty() {
+    return entry.isMissing();
   }
 
   /** Text that is not empty, and is valid in the file's encoding. */
@@ -103,10 +114,10 @@ public final class ConfigValue {
     return translated(entry::yesOrNo);
   }
 
-  /** A whole number from {@code min} to {@code max}. */
+  /** A whole number from {@code min} to {@code max}, such as {@code 100000} or {@code 100,000}. */
   public int integer(int min, int max) {
-    if (text().matches("[-+]?\\d{1,18}")) {
-      long value = Long.parseLong(text());
+    if (WHOLE_NUMBER.matcher(text()).matches()) {
+      long value = Long.parseLong(text().replaceAll("[^-\\d]", ""));
       if (value >= min && value <= max) {
         return (int) value;
       }
@@ -128,9 +139,14 @@ public final class ConfigValue {
     return check(() -> Duration.ofNanos(TimeUnits.ns(text().replace('M', 'm'))));
   }
 
-  /** A {@code host:port}. */
+  /** A {@code host:port}, or a URL that does not ask for TLS. */
   public Address address() {
-    return check(() -> Address.parse(text()));
+    return address(false);
+  }
+
+  /** A {@code host:port} or a {@linkplain Address#parseUrl URL}. */
+  public Address address(boolean hasTls) {
+    return check(() -> Address.parseUrl(text(), hasTls));
   }
 
   /**
@@ -165,8 +181,12 @@ public final class ConfigValue {
 
   /** An exception that reports a problem at this value's position. */
   public ConfigException error(String problem) {
-    return new ConfigException(
-        entry.file() + ":" + entry.line() + ":" + entry.column() + ": " + problem);
+    return new ConfigException(position() + ": " + problem);
+  }
+
+  /** Where this value is, as {@code file:line:column}. */
+  public String position() {
+    return entry.file() + ":" + entry.line() + ":" + entry.column();
   }
 
   /** Runs a conversion, and reports its IllegalArgumentException at this value's position. */

@@ -1,7 +1,9 @@
 package io.quorate.trunk.config;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,9 +40,13 @@ public record TrunkConfig(
     if (id < 0) {
       throw new IllegalArgumentException("id " + id + " is negative");
     }
-    if (cluster != null && !cluster.matches("[\\w.-]{1,100}")) {
+    // Systems differ in how they store an accent, and a greeting has room for 255 bytes.
+    cluster = cluster == null ? null : Normalizer.normalize(cluster, Normalizer.Form.NFC);
+    if (cluster != null
+        && (!cluster.matches("[\\p{L}\\p{M}\\w.-]{1,100}")
+            || cluster.getBytes(StandardCharsets.UTF_8).length > 255)) {
       throw new IllegalArgumentException(
-          "a cluster's name must have 1 to 100 ASCII letters, digits, dots, hyphens and underscores");
+          "a cluster's name must have 1 to 100 letters, digits, dots, hyphens and underscores, and at most 255 bytes");
     }
     peers = peers.stream().filter(peer -> peer.id() != id).toList();
     Set<Integer> ids = new HashSet<>();

@@ -30,7 +30,7 @@ final class TrunkConfigReader {
             .map(value -> options(value.allowKeys(OPTION_KEYS), PeerOptions.DEFAULT))
             .orElse(PeerOptions.DEFAULT);
     TrunkConfig unnamed =
-        TrunkConfig.of(id, listen.address())
+        TrunkConfig.of(id, listen.address(root.find("tls").isPresent()))
             .withDefaults(defaults)
             .withLimits(
                 root.find("limits").map(TrunkConfigReader::limits).orElse(TrunkLimits.DEFAULT))
@@ -44,15 +44,17 @@ final class TrunkConfigReader {
       listen.check(config::resolveListen);
     }
     return root.find("peers")
-        .map(list -> list.check(() -> config.withPeers(peers(list, defaults))))
+        .map(list -> list.check(() -> config.withPeers(peers(list, config))))
         .orElse(config);
   }
 
-  private static List<PeerConfig> peers(ConfigValue list, PeerOptions defaults) {
+  private static List<PeerConfig> peers(ConfigValue list, TrunkConfig trunk) {
+    PeerOptions defaults = trunk.defaults();
     Map<Integer, PeerConfig> peers = new LinkedHashMap<>();
     for (ConfigValue entry : list.list()) {
       int id = entry.allowKeys(PEER_KEYS).get("id").integer(0, Integer.MAX_VALUE);
-      Address address = entry.find("address").map(ConfigValue::address).orElse(null);
+      Address address =
+          entry.find("address").map(value -> value.address(trunk.tls() != null)).orElse(null);
       PeerConfig peer = entry.check(() -> new PeerConfig(id, address, options(entry, defaults)));
       if (peers.put(id, peer) != null) {
         throw entry.get("id").error("peer " + id + " is listed twice");

@@ -1,12 +1,15 @@
 package io.quorate.trunk.tls;
 
+import io.netty.util.NetUtil;
 import io.quorate.net.tls.PemFiles;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -14,8 +17,10 @@ import javax.naming.ldap.Rdn;
 /** Decides which trunk a certificate identifies. */
 public final class CertificateNames {
 
-  /** The tag of uniformResourceIdentifier in GeneralName (RFC 5280, section 4.2.1.6). */
-  private static final Integer URI_TAG = 6;
+  // The tags of GeneralName (RFC 5280, section 4.2.1.6).
+  private static final int DNS_TAG = 2;
+  private static final int URI_TAG = 6;
+  private static final int IP_TAG = 7;
 
   private static final String SCHEME = "quorate:";
 
@@ -39,6 +44,10 @@ public final class CertificateNames {
               + " or CN=quorate-"
               + id);
     }
+    requireValid(certificate, file);
+  }
+
+  static void requireValid(X509Certificate certificate, Path file) {
     try {
       certificate.checkValidity();
     } catch (CertificateException e) {
@@ -49,7 +58,8 @@ public final class CertificateNames {
 
   static boolean identifies(X509Certificate certificate, int id) {
     try {
-      List<String> uris = uris(certificate);
+      List<String> uris =
+          names(certificate, URI_TAG).filter(uri -> uri.startsWith(SCHEME)).toList();
       if (!uris.isEmpty()) {
         return uris.contains(SCHEME + id);
       }
@@ -60,15 +70,30 @@ public final class CertificateNames {
     }
   }
 
-  private static List<String> uris(X509Certificate certificate) throws CertificateParsingException {
-    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-    if (names == null) {
-      return List.of();
+  /** Whether an alternative name is this IP address or host name, as RFC 9525 compares them. */
+  static boolean namesHost(X509Certificate certificate, String host) {
+    InetAddress ip = NetUtil.createInetAddressFromIpAddressString(host);
+    try {
+      if (ip != null) {
+        return names(certificate, IP_TAG)
+            .anyMatch(name -> ip.equals(NetUtil.createInetAddressFromIpAddressString(name)));
+      }
+      String exact = host.replaceFirst("\\.$", "");
+      String wildcard = exact.replaceFirst("^[^.]+\\.", "*.");
+      return names(certificate, DNS_TAG)
+          .anyMatch(name -> name.equalsIgnoreCase(exact) || name.equalsIgnoreCase(wildcard));
+    } catch (CertificateParsingException e) {
+      return false;
     }
-    return names.stream()
-        .filter(name -> URI_TAG.equals(name.get(0)))
-        .map(name -> String.valueOf(name.get(1)))
-        .filter(uri -> uri.startsWith(SCHEME))
-        .toList();
+  }
+
+  private static Stream<String> names(X509Certificate certificate, int tag)
+      throws CertificateParsingException {
+    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+    return names == null
+        ? Stream.empty()
+        : names.stream()
+            .filter(name -> name.get(0).equals(tag))
+            .map(name -> String.valueOf(name.get(1)));
   }
 }

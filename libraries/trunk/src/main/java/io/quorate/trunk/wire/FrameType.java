@@ -11,7 +11,11 @@ public enum FrameType {
   /** Why the sender closes the connection in good order, in UTF-8. */
   GOODBYE(4),
   /** Why the sender refuses the connection, in UTF-8. */
-  REFUSAL(5);
+  REFUSAL(5),
+  /** A question from a process that is no peer, in place of its {@link Hello}. */
+  INQUIRY(6),
+  /** The answer to that, after which the connection ends. */
+  ANSWER(7);
 
   private static final FrameType[] ALL = values();
 

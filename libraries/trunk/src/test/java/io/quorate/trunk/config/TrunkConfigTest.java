@@ -59,6 +59,24 @@ final class TrunkConfigTest {
         .isEqualTo(new TrunkLimits(1_572_864, 8_000_000, 100, 1024, 5, 6, Duration.ofMillis(500)));
   }
 
+  @Test
+  void urlsAccentsThousandsAndASingleItemAreReadAsTheyAreMeant() {
+    TrunkConfig config =
+        parse(
+            """
+            id: 100,000
+            listen: http://127.0.0.1:7400/
+            cluster: zu\u0308rich
+            peers: {id: 2, address: "tcp://b\u00fccher.example:7401"}
+            """);
+
+    assertThat(config)
+        .isEqualTo(
+            TrunkConfig.of(100_000, new Address("127.0.0.1", 7400))
+                .withCluster("z\u00fcrich")
+                .withPeer(PeerConfig.of(2, new Address("xn--bcher-kva.example", 7401))));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -74,6 +92,10 @@ final class TrunkConfigTest {
       id: 3        | batch: no    | 10:5: the key "id" is missing
       :7401        | :74010       | 7:14: port 74010
       example:7400 | example      | 5:22: expected host:port
+      a.example    | https://a    | 5:22: 'https://a:7400' asks for TLS, which is not set up
+      a.example    | http://a/b   | 5:22: expected host:port
+      peers: 5     | peers: 5,00  | 16:10: expected a whole number
+      peers: 5     | peers: 1.000 | 16:10: expected a whole number
       127.0.0.1    | 0.0.0.0      | 2:9: refusing to listen on 0.0.0.0:7400 without TLS
       1.5 MiB      | 1GiB         | 12:12: expected a size from 1B to 256MiB
       water: 100   | water: 2KiB  | 14:14: expected a size from 0B to 1023B
