@@ -57,6 +57,11 @@ public final class DataDirectory {
     return new DataDirectory(path);
   }
 
+  /** Whether a node has ever used the directory. */
+  public boolean exists() {
+    return DiskImage.exists(path);
+  }
+
   /** The id of the node that the directory belongs to. */
   public int node() {
     return DiskImage.nodeOf(path);

@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.quorate.node.engine.GroupContext;
@@ -9,13 +11,19 @@ import io.quorate.node.engine.LoopFuture;
 import io.quorate.node.engine.NodeEngine;
 import io.quorate.node.engine.SystemEnvironment;
 import io.quorate.node.membership.Roster;
+import io.quorate.node.peers.TrunkTransport;
 import io.quorate.node.snapshots.SnapshotOutput;
 import io.quorate.node.spi.Environment;
 import io.quorate.node.status.NodeMeters;
+import io.quorate.node.status.StatusCodec;
 import io.quorate.paxos.machine.StateMachine;
+import io.quorate.trunk.PeerStats;
 import io.quorate.trunk.config.Address;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -63,7 +71,9 @@ public final class Node implements AutoCloseable, MeterBinder {
    * whose message says why, and leaves nothing open.
    */
   public static Node open(NodeConfig config) {
-    Node node = open(config, SystemEnvironment.open(config));
+    SystemEnvironment system = SystemEnvironment.open(config);
+    Node node = open(config, system);
+    system.answerWith(node.control::describe);
     node.control.start();
     return node;
   }
@@ -79,6 +89,29 @@ public final class Node implements AutoCloseable, MeterBinder {
       environment.disk().close();
       throw e;
     }
+  }
+
+  /**
+   * Asks the node at an address what it knows of a group. So a node that was added can find its id
+   * before it opens. Blocks for at most some seconds.
+   *
+   * @param own of which only the TLS settings are used
+   * @throws IOException if that node does not answer, or has not joined the group
+   */
+  public static RunningGroup ask(NodeConfig own, Address address, String group) throws IOException {
+    byte[] answer = TrunkTransport.ask(own, address, group.getBytes(UTF_8));
+    try {
+      return StatusCodec.decode(answer).getFirst();
+    } catch (IllegalArgumentException | NoSuchElementException e) {
+      throw new IOException("its answer is not that of a node", e);
+    }
+  }
+
+  /** The connections to other nodes; none in a simulator. */
+  public List<PeerStats> peers() {
+    return environment instanceof SystemEnvironment system
+        ? system.trunkStats().peers()
+        : List.of();
   }
 
   public int id() {

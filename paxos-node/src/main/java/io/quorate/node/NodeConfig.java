@@ -50,6 +50,7 @@ public final class NodeConfig {
   private static final class Settings {
     List<Integer> founders = List.of();
     boolean autoCreate = true;
+    boolean hostCertificates;
     Duration requestTimeout = Duration.ofSeconds(10);
     Duration changeTimeout = Duration.ofMinutes(2);
     Duration electionTimeout = Duration.ofSeconds(1);
@@ -65,6 +66,7 @@ public final class NodeConfig {
       Settings copy = new Settings();
       copy.founders = founders;
       copy.autoCreate = autoCreate;
+      copy.hostCertificates = hostCertificates;
       copy.requestTimeout = requestTimeout;
       copy.changeTimeout = changeTimeout;
       copy.electionTimeout = electionTimeout;
@@ -190,6 +192,15 @@ public final class NodeConfig {
 
   public NodeConfig withAutoCreate(boolean autoCreate) {
     return with(next -> next.autoCreate = autoCreate);
+  }
+
+  /** Whether a certificate may name a node's host instead of its id; false by default. */
+  public boolean hostCertificates() {
+    return settings.hostCertificates;
+  }
+
+  public NodeConfig withHostCertificates(boolean accepted) {
+    return with(next -> next.hostCertificates = accepted);
   }
 
   /** The deadline of proposals and reads; 10 s by default. */

@@ -135,6 +135,20 @@ final class OwnerServer {
     return result;
   }
 
+  /** The status of the group with a name, for {@link Node#ask}. Does not block. */
+  CompletableFuture<byte[]> describe(byte[] name) {
+    String wanted = new String(name, UTF_8);
+    Group group =
+        groups()
+            .filter(each -> each.name().equals(wanted))
+            .findAny()
+            .orElseThrow(() -> new IllegalStateException("the node has not joined that group"));
+    return report(group)
+        .thenApply(
+            report ->
+                StatusCodec.encode(List.of(new RunningGroup(wanted, group.status(), report))));
+  }
+
   private static CompletableFuture<Optional<GroupReport>> report(Group group) {
     return group
         .report()

@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -63,6 +64,11 @@ public final class SystemEnvironment implements Environment {
 
   public Optional<String> certificateProblem() {
     return transport.certificateProblem();
+  }
+
+  /** Sets who answers processes that are no peers. */
+  public void answerWith(Function<byte[], CompletableFuture<byte[]>> answers) {
+    transport.answerWith(answers);
   }
 
   public TrunkStats trunkStats() {

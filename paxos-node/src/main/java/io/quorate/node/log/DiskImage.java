@@ -54,6 +54,10 @@ public final class DiskImage implements Disk {
     }
   }
 
+  public static boolean exists(Path path) {
+    return Files.exists(path.resolve(LogFolder.IDENTITY));
+  }
+
   /** The id of the node that a folder belongs to. Fails as {@link #of} does. */
   public static int nodeOf(Path path) {
     try {

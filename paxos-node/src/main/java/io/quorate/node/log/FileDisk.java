@@ -48,6 +48,11 @@ public final class FileDisk implements Disk {
     return log.figures();
   }
 
+  /** How many syncs have taken at most this long. For any thread. */
+  public long syncsWithin(long durationNs) {
+    return log.syncsWithin(durationNs);
+  }
+
   /** The time that all syncs have taken together. For any thread. */
   public long totalSyncNs() {
     return log.totalSyncNs();

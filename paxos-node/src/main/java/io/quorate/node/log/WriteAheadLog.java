@@ -340,6 +340,10 @@ public final class WriteAheadLog implements LogDisk, AutoCloseable {
     return counts.figures(folder.segmentBytes(), writer.syncNs().copy());
   }
 
+  long syncsWithin(long durationNs) {
+    return writer.syncNs().getCountBetweenValues(0, durationNs);
+  }
+
   long totalSyncNs() {
     return writer.totalSyncNs();
   }

@@ -12,11 +12,14 @@ import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.PeerOptions;
 import io.quorate.trunk.config.TrunkConfig;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sends frames over a {@link Trunk}, whose thread is also the node's event loop. */
@@ -32,15 +35,30 @@ public final class TrunkTransport implements Transport, EventLoop, PeerListener 
   private final Trunk trunk;
   private @Nullable Listener listener;
   private volatile @Nullable Thread thread;
+  private volatile Function<byte[], CompletableFuture<byte[]>> answers =
+      _ -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
 
   public TrunkTransport(NodeConfig node) {
     config = node.trunk();
     trunk =
         Trunk.builder(config)
             .application(APPLICATION, Formats.OLDEST, node.format())
+            .hostCertificates(node.hostCertificates())
+            .answers(question -> answers.apply(question))
             .listener(this)
             .bind(ENDPOINT, message -> listener().received(message.peer(), message.toByteArray()))
             .build();
+  }
+
+  /** Asks the node at an address, with the TLS files of a configuration. */
+  public static byte[] ask(NodeConfig node, Address address, byte[] question) throws IOException {
+    return Trunk.builder(node.trunk())
+        .hostCertificates(node.hostCertificates())
+        .ask(address, question);
+  }
+
+  public void answerWith(Function<byte[], CompletableFuture<byte[]>> answers) {
+    this.answers = answers;
   }
 
   private Listener listener() {

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** A node's Micrometer meters. They read counters on demand, and cost nothing otherwise. */
 public final class NodeMeters {
 
+  private static final long SYNC_MS_MAX = 8192;
+
   private final NodeContext node;
   private final List<GroupHost> groups = new ArrayList<>();
   private final List<Binding> bindings = new ArrayList<>();
@@ -95,6 +97,15 @@ public final class NodeMeters {
 
     private void addLog(FileDisk disk) {
       counter("log.syncs", "Completed syncs of the log", () -> disk.figures().syncs());
+      for (long ms = 1; ms <= SYNC_MS_MAX; ms *= 2) {
+        long ns = TimeUnit.MILLISECONDS.toNanos(ms);
+        counter(
+            "log.syncs.within",
+            "Syncs of the log that took at most so many seconds",
+            () -> disk.syncsWithin(ns),
+            "seconds",
+            Double.toString(ms / 1000.0));
+      }
       counter("log.written.bytes", "Data appended to the log", () -> disk.figures().bytes());
       meters.add(
           TimeGauge.builder(
