@@ -126,6 +126,6 @@ final class ControlVerb implements Callable<Integer> {
                   Objects.requireNonNullElse(openFlow, DriverConfig.USUAL_OPENFLOW)),
               DriverConfig.address(Objects.requireNonNullElse(ovsdb, DriverConfig.USUAL_OVSDB)));
     }
-    return listen == null ? config : config.withListen(Address.parse(listen));
+    return listen == null ? config : config.withListen(Address.parseUrl(listen, false));
   }
 }

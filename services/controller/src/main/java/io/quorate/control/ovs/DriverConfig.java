@@ -108,6 +108,6 @@ public record DriverConfig(
   public static SocketAddress address(String text) {
     return text.startsWith(UNIX)
         ? UnixDomainSocketAddress.of(text.substring(UNIX.length()))
-        : Address.parse(text).resolve();
+        : Address.parseUrl(text, false).resolve();
   }
 }

@@ -6,7 +6,6 @@ import io.quorate.control.etcd.EtcdLayout;
 import io.quorate.control.etcd.EtcdStore;
 import io.quorate.control.ovs.DriverConfig;
 import io.quorate.control.store.ControlStore;
-import io.quorate.control.store.StoreSettings;
 import io.quorate.net.http.ServerTls;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
@@ -15,6 +14,7 @@ import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import java.net.SocketAddress;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +43,10 @@ public final class ControlConfig {
     List<ControlModule> modules = ShippedModules.all();
     Consumer<String> log = _ -> {};
     DriverConfig switches = DriverConfig.NONE;
+
+    // Where a file has these, for mistakes that show only when the controller starts.
+    @Nullable ConfigValue listenSource;
+    @Nullable ConfigValue switchesSource;
 
     Settings copy() {
       try {
@@ -106,7 +110,7 @@ public final class ControlConfig {
     }
     for (Map.Entry<String, ConfigValue> entry : root.map().entrySet()) {
       ControlConfig before = config;
-      config = entry.getValue().check(() -> before.withSetting(entry.getKey(), entry.getValue()));
+      config = entry.getValue().check(() -> before.withSetting(root, entry.getKey()));
     }
     return config;
   }
@@ -127,33 +131,45 @@ public final class ControlConfig {
         : of(plugins.storeKind(settings).configure(settings));
   }
 
-  private ControlConfig withSetting(String key, ConfigValue value) {
+  private ControlConfig withSetting(ConfigValue root, String key) {
+    ConfigValue value = root.get(key);
     return switch (key) {
       case "name" -> withName(value.text());
-      case "listen" -> withListen(value.address());
+      case "listen" ->
+          withListen(value.address(root.find("tls").isPresent()))
+              .with(next -> next.listenSource = value);
       case "tls" -> {
-        value.allowKeys(List.of("certificate", "key"));
-        yield withTls(value.get("certificate").path(), value.get("key").path());
+        Path certificate = value.allowKeys(List.of("certificate", "key")).get("certificate").path();
+        Path secret = value.get("key").path();
+        yield with(
+            next -> next.tls = () -> value.check(() -> new ServerTls(certificate, secret, null)));
       }
-      case "tokens-file" ->
-          withTokens(
-              StoreSettings.lines(value).stream().filter(line -> !line.startsWith("#")).toList());
-      case "switches" -> with(next -> next.switches = DriverConfig.read(value));
+      case "tokens-file" -> withTokens(TokensFile.read(value));
+      case "switches" ->
+          with(
+              next -> {
+                next.switches = DriverConfig.read(value);
+                next.switchesSource = value;
+              });
       default -> this;
     };
   }
 
   /** Unique among the controllers of a store; letters, digits and {@code _ . -}. */
   public ControlConfig withName(String name) {
-    if (!name.matches("[\\w.-]{1,64}")) {
+    if (!name.matches("[\\p{L}\\p{M}\\w.-]{1,64}")) {
       throw new IllegalArgumentException("a name has 1 to 64 letters, digits and _ . -");
     }
-    return with(next -> next.name = name);
+    return with(next -> next.name = Normalizer.normalize(name, Normalizer.Form.NFC));
   }
 
   /** Where the API and the page are served; beyond loopback only with TLS and tokens. */
   public ControlConfig withListen(Address address) {
-    return with(next -> next.listen = address);
+    return with(
+        next -> {
+          next.listen = address;
+          next.listenSource = null;
+        });
   }
 
   /** PEM files for the API. */

@@ -8,11 +8,14 @@ import io.quorate.control.store.ControlStore;
 import io.quorate.control.web.WebServer;
 import io.quorate.net.http.ServerTls;
 import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running controller. Thread-safe.
@@ -46,11 +49,14 @@ public final class ControlServer implements AutoCloseable {
       closers.push(loop::close);
       core = new ControlCore(settings.name, settings.modules, store, loop);
       closers.push(this::resign);
-      SwitchDriver switches = SwitchDriver.open(settings.switches, settings.name, core, loop);
+      SwitchDriver switches =
+          at(
+              settings.switchesSource,
+              () -> SwitchDriver.open(settings.switches, settings.name, core, loop));
       closers.push(switches::close);
       var _ = core.failure().thenAccept(failure::complete);
       WebApi api = new WebApi(settings.modules, core);
-      endpoint = serve(settings, api);
+      endpoint = at(settings.listenSource, () -> serve(settings, api));
       // Last, because a start stops any other controller of this name.
       ready = loop.call(core::start).thenRun(switches::admit);
       var _ =
@@ -59,6 +65,11 @@ public final class ControlServer implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  /** Reports a mistake at the line of the file that has the setting, if one has. */
+  private static <T> T at(@Nullable ConfigValue source, Supplier<T> use) {
+    return source == null ? use.get() : source.check(use);
   }
 
   /** Returns the endpoint. */

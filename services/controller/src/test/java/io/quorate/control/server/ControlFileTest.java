@@ -3,6 +3,7 @@ package io.quorate.control.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.control.inventory.ControllerRecord;
 import io.quorate.trunk.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,12 +51,58 @@ final class ControlFileTest {
         .hasLineCount(1);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          listen: 0.0.0.0:0           | {openflow: 127.0.0.1:0, ovsdb: 127.0.0.1:0} | 2 | needs TLS and tokens
+          listen: https://127.0.0.1:0 | {openflow: 127.0.0.1:0, ovsdb: 127.0.0.1:0} | 2 | asks for TLS
+          listen: 127.0.0.1:0 | {openflow: 127.0.0.1:0, ovsdb: 127.0.0.1:0, tls: {certificate: c, key: k, trust: t}} | 3 | no such file
+          """)
+  void aMistakeThatShowsAtTheStartHasItsLineToo(
+      String listen, String switches, int line, String cause) throws IOException {
+    Path file = file("data: d\n" + listen + "\nswitches: " + switches);
+
+    assertThatThrownBy(() -> ControlServer.open(ControlConfig.read(file)).close())
+        .hasMessageContainingAll("c1.yaml:" + line + ":", cause);
+  }
+
   @Test
   void tokensSurviveAnEditorOnWindows() throws IOException {
-    Files.writeString(folder.resolve("tokens"), "\uFEFF# the team\r\nfirst \r\n\r\nsecond");
+    Files.writeString(
+        folder.resolve("tokens"),
+        "\uFEFF# the team\r\nfirst \r\n\r\nsecond  # for the build\r\nthi#rd");
 
     assertThat(ControlConfig.read(file("data: d\ntokens-file: tokens\n")).settings().tokens)
-        .containsExactly("first", "second");
+        .containsExactly("first", "second", "thi#rd");
+  }
+
+  @Test
+  void aTokenThatNoHeaderCanHoldIsRefusedByItsLineAndNotShown() throws IOException {
+    Files.writeString(folder.resolve("tokens"), "first\n\nsésame");
+    Path file = file("data: d\ntokens-file: tokens\n");
+
+    assertThatThrownBy(() -> ControlConfig.read(file))
+        .hasMessageContainingAll("c1.yaml:2", "tokens:3: a token must be printable ASCII")
+        .hasMessageNotContaining("sésame");
+  }
+
+  @Test
+  void aNameMayHaveAccentsAndAnAddressMayBeAUrl() throws Exception {
+    Path file =
+        file(
+            """
+            name: zürich
+            data: d
+            listen: http://127.0.0.1:0/
+            switches: {openflow: "tcp:127.0.0.1:0", ovsdb: "tcp://127.0.0.1:0"}
+            """);
+    try (ControlServer server = ControlServer.open(ControlConfig.read(file))) {
+      server.ready().get();
+      assertThat(server.transact(edit -> edit.get(ControllerRecord.key("zürich"))).get())
+          .contains("zürich");
+    }
   }
 
   @Test
