@@ -9,6 +9,7 @@ import io.quorate.node.GroupReport;
 import io.quorate.node.GroupStatus;
 import io.quorate.node.NewGroup;
 import io.quorate.node.RunningGroup;
+import io.quorate.store.machine.RevisionClock;
 import io.quorate.store.transfer.StoreContents;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,7 +69,14 @@ final class NodeReport {
 
   /** Adds a store that was restored or imported at some nodes. */
   NodeReport founded(StoreContents.Founded store, List<Integer> nodes, boolean isFirst) {
-    return fact("revision", "revision", store.revision())
+    NodeReport report = fact("revision", "revision", store.revision());
+    if (store.revision() >= RevisionClock.SMALL_MAX) {
+      report =
+          report.line(
+              "WARNING",
+              "revisions have 16 digits, which some clients round; the old ones were large already, or this machine's clock is far behind");
+    }
+    return report
         .fact("cluster", "clusterId", hex(store.group().clusterId()))
         .fact("founders", "founders", store.group().founders())
         .next(store.group(), store.token(), nodes, isFirst);

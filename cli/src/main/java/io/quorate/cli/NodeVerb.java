@@ -9,10 +9,12 @@ import io.quorate.node.NewGroup;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.transfer.SavedSnapshot;
+import io.quorate.store.transfer.StoreContents;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,11 +218,36 @@ final class NodeVerb implements Runnable {
 
     @Override
     NodeReport report() {
+      return Files.isRegularFile(file) ? restore(file) : fromBackup(file, false, this::restoreCopy);
+    }
+
+    /** A pipe can be read only once. */
+    private NodeReport restoreCopy(InputStream in) {
+      try {
+        Path copy = Files.createTempFile("quorate-", ".backup");
+        try (OutputStream out = Files.newOutputStream(copy)) {
+          in.transferTo(out);
+          return restore(copy);
+        } finally {
+          Files.delete(copy);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e.getMessage(), e);
+      }
+    }
+
+    private NodeReport restore(Path backup) {
+      if (StoreContents.isStore(backup)) {
+        throw BadFile.whole(
+            file.toString(),
+            "it is the backup of a store, whose revisions would be used again",
+            "use `quorate store restore`");
+      }
       List<NodeConfig> nodes = nodeFiles.stream().map(NodeConfig::read).toList();
       String given = token;
       NewGroup group =
           fromBackup(
-              file,
+              backup,
               false,
               in -> given == null ? Backup.restore(in, nodes) : Backup.restore(in, nodes, given));
       return NodeReport.restored(group, nodes.stream().map(NodeConfig::id).toList(), given == null);
@@ -253,6 +280,12 @@ final class NodeVerb implements Runnable {
     NodeReport report() {
       DataDirectory directory = directory(path);
       String name = group(path, group);
+      if (StoreContents.isStore(directory, name)) {
+        throw BadFile.whole(
+            path.toString(),
+            "it is a member of a store, whose revisions would be used again",
+            "write a backup with `quorate node backup`, and give that to `quorate store restore`");
+      }
       if (acceptLoss) {
         return NodeReport.recovered(directory.recover(name));
       }

@@ -26,7 +26,10 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
       description = "The YAML files of founders. Default: a store of one member.")
   List<Path> files = List.of();
 
-  @Option(names = "--data", paramLabel = "DIRECTORY", description = StoreVerb.DATA)
+  @Option(
+      names = {"--data", "--data-dir"},
+      paramLabel = "DIRECTORY",
+      description = StoreVerb.DATA)
   @Nullable Path data;
 
   StoreFoundingVerb(Console console) {

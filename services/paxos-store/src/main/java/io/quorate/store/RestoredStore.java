@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A store that was founded from a backup. It has the backup's keys, leases and users, and continues
  * at a revision that no client has seen, so that every older watch ends as compacted.
  *
- * @param revision the store's first: the time of the restore, in microseconds since 1970
+ * @param revision the store's first: beyond all that it had before, and below 10^13 unless those
+ *     were not
  * @param keys how many it has
  * @param token what founders on other machines need; not a secret
  */

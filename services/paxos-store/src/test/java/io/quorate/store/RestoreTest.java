@@ -8,8 +8,11 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.node.Backup;
 import io.quorate.node.DataDirectory;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.machine.FirstState;
+import io.quorate.store.machine.RevisionClock;
 import io.quorate.store.machine.StoreMachine;
 import io.quorate.store.transfer.SnapshotPadding;
+import io.quorate.store.transfer.StoreContents;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
@@ -19,6 +22,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -56,7 +61,7 @@ final class RestoreTest {
     }
     for (String name : List.of("first", "second")) {
       RestoredStore restored = RestoredStore.from(backup, List.of(member(name)));
-      assertThat(restored.revision()).isGreaterThan(seen);
+      assertThat(restored.revision()).isGreaterThan(seen).isLessThan(10_000_000_000_000L);
       assertThat(restored.keys()).isOne();
       try (Store store = Store.open(member(name));
           StoreWatch old = store.watch("", seen + 1);
@@ -68,6 +73,41 @@ final class RestoreTest {
         assertThat(fresh.next().join()).extracting(StoreEntry::revision).containsExactly(seen);
       }
     }
+  }
+
+  private Path backupAt(long revision) {
+    Path file = folder.resolve(revision + ".backup");
+    new StoreContents(FirstState.after(new StoreMachine(), revision, 0), 1, 0).write(file);
+    return file;
+  }
+
+  /** An earlier version continued at the time in microseconds. */
+  @Test
+  void aStoreWithLargeRevisionsGoesOnBeyondThem() {
+    long large = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now().minusSeconds(60));
+    long restored = RestoredStore.from(backupAt(large), List.of(member("new"))).revision();
+
+    assertThat(restored).isGreaterThan(large + 59_000_000);
+    try (Store store = Store.open(member("new"))) {
+      assertThat(store.put("a", UP).join()).isEqualTo(restored + 1);
+    }
+  }
+
+  @Test
+  void aRestoreWaitsForTheClockOrSaysHowLongThatTakes() {
+    long soon = RevisionClock.revision(1, Instant.now().plusMillis(300));
+    long late = RevisionClock.revision(1, Instant.now().plusSeconds(7200));
+
+    assertThat(RestoredStore.from(backupAt(soon), List.of(member("soon"))).revision())
+        .isBetween(soon + 1, late);
+    assertThatThrownBy(() -> RestoredStore.from(backupAt(late), List.of(member("late"))))
+        .hasMessageMatching("revision \\d+ is \\d{4} s ahead of this machine's clock.*");
+  }
+
+  @Test
+  void revisionsStaySmallForThirtyYears() {
+    assertThat(RevisionClock.revision(1, Instant.parse("2056-01-01T00:00:00Z")))
+        .isLessThan(10_000_000_000_000L);
   }
 
   @Test

@@ -5,10 +5,12 @@ import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.node.Backup;
+import io.quorate.node.DataDirectory;
 import io.quorate.node.NewGroup;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.keys.KeyRange;
 import io.quorate.store.machine.FirstState;
+import io.quorate.store.machine.RevisionClock;
 import io.quorate.store.machine.StoreMachine;
 import io.quorate.store.service.Backend;
 import java.io.BufferedOutputStream;
@@ -20,9 +22,11 @@ import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a backup or another store held, from which a new group can be founded.
  *
- * <p>Nothing tells how far the old store got afterwards, or whether the same contents have founded
- * a group before. So the new group's revision is the time in microseconds, which is beyond all of
- * those unless a store makes a million revisions a second. It stays exact in a JavaScript number.
+ * <p>The new group continues at a revision of the {@link RevisionClock}.
  *
  * @param slot the first that the machine has not applied
  * @param timeMs the logged time at that slot
@@ -47,6 +49,8 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
   public record Founded(NewGroup group, long revision, String token) {}
 
   private static final String USE_ANOTHER = "use a whole and undamaged backup of a store";
+
+  private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
   private static final Pattern TOKEN =
       Pattern.compile("(\\p{XDigit}{8}-\\p{XDigit}{8})-(\\d{1,18})");
@@ -67,6 +71,34 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
     } catch (IOException e) {
       throw bad(file, e, USE_ANOTHER);
     }
+  }
+
+  /** Whether a file is the backup of a store, and not of a program's own group with its name. */
+  public static boolean isStore(Path backup) {
+    try {
+      return hasRun(read(backup).machine());
+    } catch (BadFile _) {
+      return false;
+    }
+  }
+
+  /** As {@link #isStore(Path)}, for a group in a data directory. */
+  public static boolean isStore(DataDirectory directory, String group) {
+    if (!group.equals(Backend.GROUP)) {
+      return false;
+    }
+    try (InputStream in = piped(out -> directory.backup(group, out))) {
+      StoreMachine machine = new StoreMachine();
+      Backup.load(in, machine);
+      return hasRun(machine);
+    } catch (IOException | UncheckedIOException _) {
+      return false;
+    }
+  }
+
+  /** Another machine's commands are no error to this one, but change nothing. */
+  private static boolean hasRun(StoreMachine machine) {
+    return machine.keys().revision() > 1 || machine.cluster().state().getMembersCount() > 0;
   }
 
   private static BadFile bad(Path file, IOException failure, String remedy) {
@@ -103,25 +135,37 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
   public Founded found(List<NodeConfig> nodes, @Nullable String token) {
     long old = machine.keys().revision();
     if (token == null) {
-      long revision = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-      if (revision <= old) {
-        throw new IllegalArgumentException(
-            "revision %d is ahead of this machine's clock in microseconds, so revisions could be reused; correct the clock"
-                .formatted(old));
-      }
-      return found(nodes, revision, null);
+      return found(nodes, revisionAfter(old), null);
     }
     Matcher parts = TOKEN.matcher(token);
     if (!parts.matches() || Long.parseLong(parts.group(2)) <= old) {
       throw new IllegalArgumentException(
-          "the token is malformed; it looks like 1a2b3c4d-5e6f7a8b-1798285600000000");
+          "the token is malformed; it looks like 1a2b3c4d-5e6f7a8b-627000000000");
     }
     return found(nodes, Long.parseLong(parts.group(2)), parts.group(1));
   }
 
+  /** A store that was written in a burst just after its own restore may be ahead of the clock. */
+  private static long revisionAfter(long old) {
+    while (true) {
+      Instant now = Instant.now();
+      Duration lead = RevisionClock.lead(old, now);
+      if (lead.isZero()) {
+        return RevisionClock.revision(old, now);
+      }
+      if (lead.compareTo(WAIT_MAX) > 0) {
+        throw new IllegalArgumentException(
+            "revision %d is %d s ahead of this machine's clock, so revisions could be reused; correct the clock, or wait that long"
+                .formatted(old, lead.toSeconds()));
+      }
+      LockSupport.parkNanos(lead.toNanos());
+    }
+  }
+
   /** The node's token covers the whole state, so it also detects a mistyped revision. */
   private Founded found(List<NodeConfig> nodes, long revision, @Nullable String nodeToken) {
-    try (InputStream in = backupOf(FirstState.after(machine, revision, timeMs))) {
+    StoreMachine first = FirstState.after(machine, revision, timeMs);
+    try (InputStream in = piped(out -> Backup.write(Backend.GROUP, slot, timeMs, first, out))) {
       NewGroup group =
           nodeToken == null ? Backup.restore(in, nodes) : Backup.restore(in, nodes, nodeToken);
       return new Founded(group, revision, group.token() + "-" + revision);
@@ -131,14 +175,14 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
   }
 
   /** Through a pipe, so that a large state needs no second copy in memory or on a disk. */
-  private InputStream backupOf(StoreMachine first) throws IOException {
+  private static InputStream piped(Consumer<OutputStream> writer) throws IOException {
     Pipe pipe = Pipe.open();
     Thread.startVirtualThread(
         () -> {
           try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(pipe.sink()))) {
-            Backup.write(Backend.GROUP, slot, timeMs, first, out);
-          } catch (IOException | UncheckedIOException _) {
-            // The reader has given up, and reports why.
+            writer.accept(out);
+          } catch (IOException | UncheckedIOException | BadFile _) {
+            // The reader has given up, or finds the stream cut short, and reports that.
           }
         });
     return Channels.newInputStream(pipe.source());
