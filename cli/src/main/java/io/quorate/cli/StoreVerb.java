@@ -3,30 +3,41 @@ package io.quorate.cli;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
-import io.quorate.trunk.config.Address;
+import io.quorate.store.flags.EtcdFlags;
+import io.quorate.store.flags.EtcdMember;
+import io.quorate.store.service.Services;
 import io.quorate.trunk.config.ConfigException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate store}: runs one member of a store. */
 @Command(
     name = "store",
     description = {
-      "Serves etcd's v3 API, as gRPC and as JSON on one port. Without FILE, the store has one member. Logs to standard error, and exits with 1 if the member stops for good (docs/store.md)."
+      "Serves etcd's v3 API, as gRPC and as JSON on one port. Without FILE, the store has one member. Also takes the flags and variables of etcd (docs/etcd-flags.md). Logs to standard error, and exits with 1 if the member stops for good (docs/store.md)."
     },
     footer = {
       "  ./quorate store",
       "  ./quorate store --data /srv/store --listen 127.0.0.1:12379",
       "  ./quorate store a.yaml",
+      "  ./quorate store --name a --data-dir a.etcd --auto-compaction-retention 1h",
       "  ./quorate store restore snapshot.db"
     })
 final class StoreVerb implements Callable<Integer> {
@@ -35,7 +46,10 @@ final class StoreVerb implements Callable<Integer> {
 
   private static final Path USUAL_DATA = Path.of("store");
 
+  private static final Duration JOINING_TIME = Duration.ofMinutes(1);
+
   private final Console console;
+  private final EtcdFlags etcd = new EtcdFlags();
 
   @Parameters(paramLabel = "FILE", arity = "0..1", description = "The member's configuration.")
   private @Nullable Path file;
@@ -54,6 +68,16 @@ final class StoreVerb implements Callable<Integer> {
       description = "Serve clients beyond the loopback interface without TLS.")
   private boolean insecure;
 
+  @Option(
+      names = "--etcd-defaults",
+      description = "Use etcd's defaults for the name, the directory and the ports.")
+  private boolean hasEtcdDefaults;
+
+  @Option(
+      names = {"--version", "-version"},
+      hidden = true)
+  private boolean showsVersion;
+
   @Mixin private RunningTime time = new RunningTime();
 
   StoreVerb(Console console) {
@@ -61,19 +85,54 @@ final class StoreVerb implements Callable<Integer> {
   }
 
   static CommandLine commandLine(Console console) {
-    return new CommandLine(new StoreVerb(console))
-        .addSubcommand(new StoreFoundingVerb.Restore(console))
-        .addSubcommand(new StoreFoundingVerb.Import(console));
+    StoreVerb verb = new StoreVerb(console);
+    CommandLine line =
+        new CommandLine(verb)
+            .addSubcommand(new StoreFoundingVerb.Restore(console))
+            .addSubcommand(new StoreFoundingVerb.Import(console));
+    line.getCommandSpec()
+        .preprocessor(
+            (words, _, _, _) -> {
+              verb.takeEtcdFlags(words, line);
+              return false;
+            });
+    return line;
+  }
+
+  /** They are too many for the help, and follow the rules of another parser. */
+  private void takeEtcdFlags(List<String> stack, CommandLine line) {
+    if (!stack.isEmpty() && !line.getSubcommands().containsKey(stack.getLast())) {
+      try {
+        List<String> others = etcd.take(stack.reversed());
+        stack.clear();
+        stack.addAll(others.reversed());
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(line, String.valueOf(e.getMessage()));
+      }
+    }
   }
 
   @Override
   public Integer call() throws InterruptedException, ExecutionException {
+    if (showsVersion) {
+      // Test harnesses read the third word.
+      console
+          .out()
+          .print(
+              "etcd Version: "
+                  + Services.ETCD_VERSION
+                  + "\nServed by "
+                  + new Version().getVersion()[0]
+                  + "\n");
+      return ExitCode.FINE;
+    }
     if (console.err().equals(System.err)) {
       LogLines.collect();
     }
     Store store;
+    List<String> notes = new ArrayList<>();
     try {
-      store = Store.open(config());
+      store = Store.open(config(notes));
     } catch (ConfigException
         | IllegalArgumentException
         | IllegalStateException
@@ -81,17 +140,66 @@ final class StoreVerb implements Callable<Integer> {
       console.complain(String.valueOf(e.getMessage()));
       return ExitCode.BAD_INPUT;
     }
+    notes.forEach(console::complain);
     LogLines.print();
     try (store;
         ShutdownWork _ = new ShutdownWork(store::close)) {
       console.out().print("serving clients on " + store.endpoint() + "\n");
-      return time.await("the member", store.failure(), console);
+      String socket = System.getenv(ServiceManager.VARIABLE);
+      if (socket != null) {
+        sayReady(store, new ServiceManager(socket));
+      }
+      int code = time.await("the member", store.failure(), console);
+      // As etcd, so that no supervisor starts it again.
+      return store.isRemoved() ? ExitCode.FINE : code;
     }
   }
 
-  private StoreConfig config() {
-    StoreConfig config = config(file, data);
-    config = listen == null ? config : config.withListen(Address.parse(listen));
+  /** As etcd, a member is ready once it has read with a majority. */
+  private void sayReady(Store store, ServiceManager manager) {
+    var _ =
+        store
+            .get("ready")
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure != null) {
+                    CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
+                        .execute(() -> sayReady(store, manager));
+                    return;
+                  }
+                  try {
+                    manager.sayReady();
+                  } catch (IOException e) {
+                    console.complain(
+                        ServiceManager.VARIABLE + "=" + manager.socket() + ": " + e.getMessage());
+                  }
+                });
+  }
+
+  private StoreConfig config(List<String> notes) {
+    etcd.addVariables(System.getenv());
+    Optional<String> described =
+        hasEtcdDefaults ? Optional.of("--etcd-defaults") : etcd.describingMember();
+    if (described.isPresent() && file != null) {
+      throw BadFile.whole(
+          file.toString(),
+          "it describes the member, and so does " + described.get(),
+          "use only one of them");
+    }
+    EtcdMember member = new EtcdMember(etcd, notes::add, JOINING_TIME);
+    StoreConfig config;
+    if (described.isPresent()) {
+      if (data != null) {
+        etcd.add("data-dir", "--data", data.toString());
+      }
+      if (listen != null) {
+        etcd.add("listen-client-urls", "--listen", listen);
+      }
+      config = member.config();
+    } else {
+      config = member.withSettings(config(file, data));
+      config = listen == null ? config : config.withListenUrls(List.of(listen));
+    }
     return insecure ? config.withInsecure(true) : config;
   }
 

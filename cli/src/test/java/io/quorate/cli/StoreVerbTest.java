@@ -2,6 +2,9 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.Node;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.engine.EmptyMachine;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import java.io.IOException;
@@ -26,11 +29,16 @@ final class StoreVerbTest {
 
   @BeforeEach
   void writeFiles() throws IOException {
-    Files.writeString(folder.resolve("a.yaml"), MEMBER + "name: zürich-1");
+    Files.writeString(
+        folder.resolve("a.yaml"),
+        MEMBER.replace("s: 127", "s: http://127")
+            + "name: zürich-1\nfounders: 1\nwatches: 100,000\nhistory: 10,000 revisions");
     Files.writeString(
         folder.resolve("half.yaml"), MEMBER + "peers: [{id: 2, address: '127.0.0.1:1'}]");
     Files.writeString(folder.resolve("typo.yaml"), MEMBER + "memroy: 1GiB");
     Files.writeString(folder.resolve("huge.yaml"), MEMBER + "memory: 1000000GiB");
+    Files.writeString(folder.resolve("open.yaml"), MEMBER.replace("s: 127.0.0.1", "s: 0.0.0.0"));
+    Files.writeString(folder.resolve("https.yaml"), MEMBER.replace("s: 127", "s: https://127"));
     Files.writeString(folder.resolve("zero.yaml"), MEMBER + "watches: 0");
     Files.writeString(
         folder.resolve("tls.yaml"), MEMBER + "client-tls: {certificate: c.pem, key: k.pem}");
@@ -58,8 +66,15 @@ final class StoreVerbTest {
           store @none.yaml                                    | none.yaml
           store @typo.yaml                                    | typo.yaml:5
           store @zero.yaml                                    | zero.yaml:5
-          store @huge.yaml                                    | does not fit into two thirds of Java's heap
-          store @tls.yaml                                     | c.pem
+          store @huge.yaml                                    | huge.yaml:5:9: a store of 1024000000 MiB does not fit
+          store @tls.yaml                                     | tls.yaml:5:13:
+          store @open.yaml                                    | open.yaml:4:10: refusing to serve clients
+          store @https.yaml                                   | https.yaml:4:10: https://127.0.0.1:0 asks for TLS
+          store @a.yaml --name b                              | and so does --name
+          store @a.yaml --wal-dir @wal                        | --wal-dir: the store does not support this
+          store --data @data --data-dir @other                | --data says the same
+          store --data-dir                                    | --data-dir needs a value
+          store --data-dri @data                              | --data-dri
           store @a.yaml --data @data                          | leave out --data
           store @a.yaml --listen nowhere                      | nowhere
           store @a.yaml --listen 0.0.0.0:0 --duration 1ms     | without TLS
@@ -95,10 +110,24 @@ final class StoreVerbTest {
     }
     assertThat(call("node inspect @a.yaml").field("problem")).isEqualTo("none");
     assertRefused("store restore @a.backup @a.yaml", "it already has a group store");
+    assertRefused("node restore @a.backup @half.yaml", "use `quorate store restore`");
+    assertRefused("node recover @a.yaml --accept-loss", "it is a member of a store");
     assertRefused("store import " + address + " --data @other", "no connection");
     assertThat(call("store restore @a.backup --data @other").field("keys")).isEqualTo("1");
     assertThat(call("store --data @other --listen 127.0.0.1:0 --duration 1ms"))
         .matches(done -> done.exitCode() == 0 && done.out().startsWith("serving clients on"));
+  }
+
+  @Test
+  void aProgramsOwnGroupMayHaveTheStoresName() throws IOException {
+    Files.writeString(folder.resolve("own.yaml"), "id: 1\nlisten: 127.0.0.1:0\ndata: own");
+    try (Node node = Node.open(NodeConfig.read(folder.resolve("own.yaml")))) {
+      node.join("store", new EmptyMachine()).propose(new byte[] {42}).join();
+    }
+    assertThat(call("node backup @own @own.backup").exitCode()).isZero();
+    assertThat(call("node recover @own --accept-loss").exitCode()).isZero();
+    Files.move(folder.resolve("own"), folder.resolve("former"));
+    assertThat(call("node restore @own.backup @own.yaml").exitCode()).isZero();
   }
 
   @Test

@@ -11,11 +11,15 @@ import io.quorate.store.rpc.Backlogs;
 import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.service.Backend;
 import io.quorate.store.service.CallCounts;
+import io.quorate.store.service.Compactor;
 import io.quorate.store.service.LeaderGuard;
 import io.quorate.store.service.MetricsPage;
+import io.quorate.store.service.PeerUrls;
+import io.quorate.store.service.RemovalWatch;
 import io.quorate.store.service.Services;
 import io.quorate.store.service.StoreLimits;
 import io.quorate.store.service.StoreMeters;
+import io.quorate.store.service.Url;
 import io.quorate.store.status.EtcdError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +30,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -40,12 +46,16 @@ final class RunningStore {
   private static final int WAITING_PASSWORDS_MAX = 256;
   private static final int WAITING_SCRAPES_MAX = 16;
 
+  /** Apart from that of clients, so that a busy member still passes its probes. */
+  private static final HttpServer.Capacity PROBES = new HttpServer.Capacity(64, 16);
+
   private static final long BACKLOG_CHECK_MS = 50;
   private static final Duration CLOSING_TIME = Duration.ofSeconds(5);
 
   private final Deque<Runnable> closing = new ArrayDeque<>();
   private final HttpServer server;
   private final Services services;
+  private final RemovalWatch removal;
   private final String endpoint;
 
   /** If it throws, nothing stays open. */
@@ -53,10 +63,12 @@ final class RunningStore {
     try {
       StoreLimits limits = config.limits();
       ServerTls tls = config.tls();
-      this.server =
-          new HttpServer(
-              "quorate-store", config.resolveListen(tls != null), config.capacity(), tls);
+      Ports.Listening clients = config.clientPorts(tls).listen("quorate-store", config.capacity());
+      this.server = clients.server();
       closing.push(server::close);
+      Optional<HttpServer> probes =
+          config.probePorts(tls).map(ports -> ports.listen("quorate-probes", PROBES).server());
+      probes.ifPresent(each -> closing.push(each::close));
       NodeConfig nodeConfig = config.budget().limit(config.node().orElseGet(this::temporaryNode));
       Node node = Node.open(nodeConfig);
       closing.push(node::close);
@@ -65,45 +77,68 @@ final class RunningStore {
       this.services =
           Services.of(
               backend, pool("reader", READERS, WAITING_READS_MAX), config.progressInterval());
-      this.endpoint =
-          (tls == null ? "http://" : "https://")
-              + config.advertised(server.address(), hostOf(nodeConfig));
+      this.removal = new RemovalWatch(backend, nodeConfig);
+      closing.push(removal::close);
+      List<Url> advertised = config.advertised(tls != null);
+      List<Url> urls = advertised.isEmpty() ? clients.urls(hostOf(nodeConfig)) : advertised;
+      this.endpoint = urls.getFirst().toString();
       Member self =
           Member.newBuilder()
               .setID(node.id())
               .setName(config.name(node.id()))
-              .addClientURLs(endpoint)
+              .addAllClientURLs(urls.stream().map(Url::toString).toList())
               .build();
       if (!config.servesClients()) {
         server.stopListening();
       }
-      serve(self, node, nodeConfig, config.servesClients());
+      PeerUrls peerUrls =
+          new PeerUrls(nodeConfig.trunk().tls() != null, node.address(), config.peerAddress());
+      RpcRoutes routes = routes(node, nodeConfig, probes);
+      services.addTo(routes, self, peerUrls, pool("passwords", 1, WAITING_PASSWORDS_MAX));
+      start(self, config, nodeConfig);
+      if (config.servesClients()) {
+        server.serve(routes);
+      }
+      closing.push(this::finishCalls);
     } catch (RuntimeException e) {
       close();
       throw e;
     }
   }
 
-  private void serve(Member self, Node node, NodeConfig config, boolean servesClients) {
+  /** Those of clients, so far with the meters only. Probes are served from now on. */
+  private RpcRoutes routes(Node node, NodeConfig config, Optional<HttpServer> probes) {
     Backend backend = services.backend();
     CallCounts calls = new CallCounts();
-    RpcRoutes routes =
-        new RpcRoutes(
-            calls.andThen(new LeaderGuard(backend, config.electionTimeout())), backlogs());
-    routes.page(
-        "/metrics",
+    MetricsPage meters =
         new MetricsPage(
-            () -> new StoreMeters(node, backend, calls, server::connections),
-            pool("metrics", 1, WAITING_SCRAPES_MAX)));
-    services.addTo(routes, self, pool("passwords", 1, WAITING_PASSWORDS_MAX));
-    if (config.trunk().peers().isEmpty() && backend.group().status().voters().size() <= 1) {
+            () -> new StoreMeters(node, backend, calls, server),
+            pool("metrics", 1, WAITING_SCRAPES_MAX));
+    Backlogs backlogs = backlogs();
+    probes.ifPresent(
+        each -> {
+          RpcRoutes pages = new RpcRoutes(_ -> {}, backlogs);
+          pages.page("/metrics", meters);
+          services.addHealthTo(pages);
+          each.serve(pages);
+        });
+    RpcRoutes routes =
+        new RpcRoutes(calls.andThen(new LeaderGuard(backend, config.electionTimeout())), backlogs);
+    routes.page("/metrics", meters);
+    return routes;
+  }
+
+  private void start(Member self, StoreConfig config, NodeConfig node) {
+    Backend backend = services.backend();
+    if (config.isNewStore()) {
+      var _ = backend.group().create(); // The declaration outlasts this future's deadline.
+    }
+    if (node.trunk().peers().isEmpty() && backend.group().status().voters().size() <= 1) {
       backend.awaitLeadership();
     }
     services.start(self, server.loops());
-    if (servesClients) {
-      server.serve(routes);
-    }
-    closing.push(this::finishCalls);
+    config.retention().ifPresent(each -> new Compactor(services, each).start(server.loops()));
+    removal.start();
   }
 
   private Backlogs backlogs() {
@@ -179,6 +214,10 @@ final class RunningStore {
 
   HttpServer server() {
     return server;
+  }
+
+  boolean isRemoved() {
+    return removal.isRemoved();
   }
 
   String endpoint() {

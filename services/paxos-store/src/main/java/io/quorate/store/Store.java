@@ -86,11 +86,17 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Completes with the reason if this member stops for good, as it does when its disk fails. It
-   * then answers no more writes: close it. The future of a member that works never completes.
+   * Completes with the reason if this member stops for good, as it does when its disk fails or it
+   * is removed. It then answers no more writes: close it. The future of a member that works never
+   * completes.
    */
   public CompletableFuture<String> failure() {
     return services.backend().failure().thenApplyAsync(reason -> reason, CALLBACKS);
+  }
+
+  /** Whether its {@link #failure} is that it was removed, so that no restart would help. */
+  public boolean isRemoved() {
+    return running.isRemoved();
   }
 
   public CompletableFuture<Optional<StoreEntry>> get(String key) {

@@ -3,20 +3,24 @@ package io.quorate.store;
 import io.quorate.net.http.HttpServer;
 import io.quorate.net.http.ServerTls;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.service.Retention;
 import io.quorate.store.service.StoreLimits;
+import io.quorate.store.service.Url;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import io.quorate.trunk.config.TrunkConfig;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,18 +41,27 @@ public final class StoreConfig {
           "streams",
           "request-rate",
           "watches",
-          "progress-interval");
+          "progress-interval",
+          "history",
+          "probes");
 
   /** Where etcd's clients look by default. */
   public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 2379);
 
+  private static final Pattern REVISIONS =
+      Pattern.compile("(?i)(\\d{1,15}|\\d{1,3}([,_' ]\\d{3}){1,4}) *revisions?");
   private static final Duration IDLE = Duration.ofMinutes(10);
   private static final Address ANY_LOCAL_PORT = new Address("127.0.0.1", 0);
 
   /** Changed only before a configuration is made from it. */
   private static final class Settings implements Cloneable {
-    Address listen = ANY_LOCAL_PORT;
-    @Nullable Address advertised;
+    List<Url> listen = List.of(Url.of(ANY_LOCAL_PORT));
+    List<Url> advertised = List.of();
+    List<Url> probes = List.of();
+    @Nullable Address peerAddress;
+    boolean certificateUsers = true;
+    boolean isNewStore;
+    Supplier<Optional<Retention>> retention = Optional::empty;
     @Nullable String name;
     Supplier<@Nullable ServerTls> tls = () -> null;
     boolean insecure;
@@ -60,6 +73,14 @@ public final class StoreConfig {
     int requestRate = 250_000;
     int watches = 100_000;
     Duration progressInterval = Duration.ofMinutes(10);
+
+    /** Where a file has the keys, for mistakes that show only when the member starts. */
+    Map<String, ConfigValue> sources = Map.of();
+
+    void forgetSource(String key) {
+      sources = new HashMap<>(sources);
+      sources.remove(key);
+    }
 
     Settings copy() {
       try {
@@ -110,13 +131,15 @@ public final class StoreConfig {
       StoreConfig before = config;
       config = entry.getValue().check(() -> before.withSetting(entry.getKey(), entry.getValue()));
     }
-    return config;
+    return config.with(next -> next.sources = root.map());
   }
 
   private StoreConfig withSetting(String key, ConfigValue value) {
     return switch (key) {
-      case "clients" -> withListen(value.address());
-      case "advertise" -> withAdvertised(value.address());
+      case "clients" -> withListenUrls(texts(value));
+      case "advertise" -> withAdvertisedUrls(texts(value));
+      case "probes" -> withProbeUrls(texts(value));
+      case "history" -> withHistory(value);
       case "name" -> withName(value.text());
       case "client-tls" -> withTls(value.allowKeys(List.of("certificate", "key", "trust")));
       case "insecure-clients" -> withInsecure(value.bool());
@@ -131,6 +154,18 @@ public final class StoreConfig {
     };
   }
 
+  /** etcd's files separate URLs by commas. */
+  private static List<String> texts(ConfigValue list) {
+    return list.list().stream().flatMap(each -> Stream.of(each.text().split(",", -1))).toList();
+  }
+
+  private StoreConfig withHistory(ConfigValue value) {
+    Matcher count = REVISIONS.matcher(value.text());
+    return count.matches()
+        ? withHistoryRevisions(Long.parseLong(count.group(1).replaceAll("\\D", "")))
+        : withHistory(value.duration());
+  }
+
   private StoreConfig withTls(ConfigValue files) {
     Path trust = files.find("trust").map(ConfigValue::path).orElse(null);
     return withTls(files.get("certificate").path(), files.get("key").path(), trust);
@@ -142,12 +177,78 @@ public final class StoreConfig {
 
   /** Where clients connect; port 0 means any free one. */
   public StoreConfig withListen(Address address) {
-    return with(next -> next.listen = Objects.requireNonNull(address));
+    return withListenUrls(List.of(address.toString()));
+  }
+
+  /**
+   * As {@link #withListen}, for several. Each is a URL, or a {@code host:port} that has TLS if that
+   * is {@linkplain #withTls set up}.
+   */
+  public StoreConfig withListenUrls(List<String> urls) {
+    if (urls.isEmpty()) {
+      throw new IllegalArgumentException("give at least one address for clients");
+    }
+    return with(
+        next -> {
+          next.listen = parse(urls);
+          next.forgetSource("clients");
+        });
   }
 
   /** The address that the list of members gives clients, if it is not the one listened on. */
   public StoreConfig withAdvertised(Address address) {
-    return with(next -> next.advertised = Objects.requireNonNull(address));
+    return withAdvertisedUrls(List.of(address.toString()));
+  }
+
+  /** As {@link #withAdvertised}, for several. */
+  public StoreConfig withAdvertisedUrls(List<String> urls) {
+    return with(next -> next.advertised = parse(urls));
+  }
+
+  /** Serves health and meters, and no keys, also at these; with TLS only after {@code https://}. */
+  public StoreConfig withProbeUrls(List<String> urls) {
+    return with(
+        next -> {
+          next.probes = parse(urls);
+          next.forgetSource("probes");
+        });
+  }
+
+  private static List<Url> parse(List<String> urls) {
+    return urls.stream().map(Url::parse).toList();
+  }
+
+  /** Where this founder's peers reach it, for its list of members; by default where it listens. */
+  public StoreConfig withPeerAddress(Address address) {
+    return with(next -> next.peerAddress = Objects.requireNonNull(address));
+  }
+
+  /**
+   * Declares that the store is new, as {@link io.quorate.node.Group#create} does, for a founder
+   * with {@code auto-create} off. Set it only for a first start.
+   */
+  public StoreConfig withNewStore(boolean isNew) {
+    return with(next -> next.isNewStore = isNew);
+  }
+
+  /** Compacts the history that is older than this. By default, or with zero, only clients do. */
+  public StoreConfig withHistory(Duration kept) {
+    if (!kept.isZero()) {
+      positive("history in milliseconds", kept.toMillis());
+    }
+    return with(
+        next ->
+            next.retention =
+                () -> kept.isZero() ? Optional.empty() : Optional.of(Retention.of(kept)));
+  }
+
+  /** Compacts all but so many revisions, every five minutes. With zero, only clients compact. */
+  public StoreConfig withHistoryRevisions(long kept) {
+    if (kept == 0) {
+      return withHistory(Duration.ZERO);
+    }
+    positive("history", kept);
+    return with(next -> next.retention = () -> Optional.of(Retention.ofRevisions(kept)));
   }
 
   /** The member's name in the list of members; by default {@code member-ID}. */
@@ -165,7 +266,16 @@ public final class StoreConfig {
    * @param trust the authorities of clients' certificates; null if clients need none
    */
   public StoreConfig withTls(Path certificate, Path key, @Nullable Path trust) {
-    return with(next -> next.tls = () -> new ServerTls(certificate, key, trust));
+    return with(
+        next -> {
+          next.tls = () -> new ServerTls(certificate, key, trust);
+          next.forgetSource("client-tls");
+        });
+  }
+
+  /** Whether the common name in a client's certificate names its user; true by default. */
+  public StoreConfig withCertificateUsers(boolean areUsers) {
+    return with(next -> next.certificateUsers = areUsers);
   }
 
   /** Whether it may listen beyond the loopback interface without TLS; false by default. */
@@ -178,7 +288,11 @@ public final class StoreConfig {
    * less. At the limit, puts fail until keys are deleted and the history is compacted.
    */
   public StoreConfig withMemoryBytes(long bytes) {
-    return with(next -> next.memoryBytes = positive("memory", bytes));
+    return with(
+        next -> {
+          next.memoryBytes = positive("memory", bytes);
+          next.forgetSource("memory");
+        });
   }
 
   /** The most compares, and operations in each branch, of a transaction; 128 by default. */
@@ -239,29 +353,44 @@ public final class StoreConfig {
     return Optional.ofNullable(node);
   }
 
+  /** Reports a mistake at the line of a key, if a file has set that. */
+  private <T> T at(String key, Supplier<T> use) {
+    ConfigValue source = settings.sources.get(key);
+    return source == null ? use.get() : source.check(use);
+  }
+
   /** Loads the files. */
   @Nullable ServerTls tls() {
-    return settings.tls.get();
+    ServerTls tls = at("client-tls", () -> Optional.ofNullable(settings.tls.get())).orElse(null);
+    return tls == null || settings.certificateUsers ? tls : tls.withoutClientNames();
   }
 
-  InetSocketAddress resolveListen(boolean hasTls) {
-    InetSocketAddress resolved = settings.listen.resolve();
-    if (!hasTls && !settings.insecure && !resolved.getAddress().isLoopbackAddress()) {
-      throw new IllegalArgumentException(
-          "refusing to serve clients on "
-              + settings.listen
-              + " without TLS, because anyone who reaches it could read and change all keys; set up client-tls, or allow insecure clients on a network that you trust");
-    }
-    return resolved;
+  Ports clientPorts(@Nullable ServerTls tls) {
+    return at(
+        "clients", () -> Ports.of(settings.listen, tls != null, tls).safeFor(settings.insecure));
   }
 
-  /** For a member that listens on all interfaces, the host is that of its node's address. */
-  Address advertised(InetSocketAddress bound, String nodeHost) {
-    if (settings.advertised != null) {
-      return settings.advertised;
-    }
-    boolean isAny = bound.getAddress().isAnyLocalAddress();
-    return new Address(isAny ? nodeHost : settings.listen.host(), bound.getPort());
+  Optional<Ports> probePorts(@Nullable ServerTls tls) {
+    return settings.probes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(at("probes", () -> Ports.of(settings.probes, false, tls)));
+  }
+
+  /** Empty if they are those listened on. */
+  List<Url> advertised(boolean hasTls) {
+    return settings.advertised.stream().map(url -> url.orElse(hasTls)).toList();
+  }
+
+  Optional<Address> peerAddress() {
+    return Optional.ofNullable(settings.peerAddress);
+  }
+
+  boolean isNewStore() {
+    return settings.isNewStore;
+  }
+
+  Optional<Retention> retention() {
+    return settings.retention.get();
   }
 
   String name(int id) {
@@ -273,6 +402,10 @@ public final class StoreConfig {
   }
 
   StoreLimits limits() {
+    return at("memory", this::checkedLimits);
+  }
+
+  private StoreLimits checkedLimits() {
     long heapBytes = Runtime.getRuntime().maxMemory();
     if (settings.memoryBytes > heapBytes / 3 * 2) {
       throw new IllegalArgumentException(

@@ -2,9 +2,13 @@ package io.quorate.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
+@Timeout(300)
 final class MetricsTest {
 
   private static final String PUTS =
@@ -36,6 +40,41 @@ final class MetricsTest {
               "quorate_store_keys 2.0")
           .noneMatch(line -> line.endsWith("NaN"));
     }
+  }
+
+  @Test
+  void theStandardAlertsFindTheirMetersAndSeeAMemberThatIsDown(@TempDir Path folder)
+      throws InterruptedException {
+    try (LocalCluster cluster = new LocalCluster(folder)) {
+      int leader = cluster.leader();
+      int follower = leader % 3 + 1;
+      Gateway client = Gateway.of(cluster.member(leader));
+      client.post("kv/put", "{'key':<a>}");
+      awaitPositive(client, "grpc_server_handling_seconds_count{grpc_method='Put'");
+      awaitPositive(client, "etcd_disk_wal_fsync_duration_seconds_bucket{le='8.192'}");
+      awaitPositive(client, "etcd_network_peer_round_trip_time_seconds_count{To='" + follower);
+      String unsent = "etcd_network_peer_sent_failures_total{To='" + follower;
+      double before = value(client, unsent);
+
+      cluster.close(follower);
+      while (value(client, unsent) < before + 2) {
+        Thread.sleep(50);
+      }
+      assertThat(scrape(client).stream().filter(line -> line.startsWith("# TYPE")))
+          .doesNotHaveDuplicates();
+    }
+  }
+
+  private static void awaitPositive(Gateway client, String meter) throws InterruptedException {
+    while (value(client, meter) == 0) {
+      Thread.sleep(50);
+    }
+  }
+
+  private static double value(Gateway client, String meter) {
+    String line =
+        scrape(client).stream().filter(each -> each.startsWith(meter)).findFirst().orElseThrow();
+    return Double.parseDouble(line.substring(line.lastIndexOf(' ')));
   }
 
   private static List<String> scrape(Gateway client) {

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class Backend {
   private final StopGuard stopGuard;
   private final LargeAnswers largeAnswers;
   private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
+  private final LongAdder failedCommands = new LongAdder();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
 
   /** The header without its revision. */
@@ -192,11 +194,27 @@ public final class Backend {
     }
     CompletableFuture<?> ready = readyFor(from, command);
     if (ready.isDone() && !ready.isCompletedExceptionally()) {
-      return response(from, ticket, () -> group.propose(bytes), prototype);
+      return response(from, ticket, () -> log(bytes), prototype);
     }
     return ready.thenComposeAsync(
-        _ -> from.ifWaiting(() -> response(from, ticket, () -> group.propose(bytes), prototype)),
+        _ -> from.ifWaiting(() -> response(from, ticket, () -> log(bytes), prototype)),
         from.executor());
+  }
+
+  private CompletableFuture<byte[]> log(byte[] command) {
+    CompletableFuture<byte[]> result = group.propose(command);
+    var _ =
+        result.whenComplete(
+            (_, thrown) -> {
+              if (thrown != null) {
+                failedCommands.increment();
+              }
+            });
+    return result;
+  }
+
+  long failedCommands() {
+    return failedCommands.sum();
   }
 
   /** How versions are counted must not change, so what long keys waste comes off the limit. */

@@ -17,7 +17,7 @@ public final class CallCounts implements Consumer<RpcCall> {
    *
    * @param ended by the number of their code
    */
-  record Counts(AtomicLong started, AtomicLongArray ended) {}
+  record Counts(AtomicLong started, AtomicLongArray ended, Durations durations) {}
 
   private final Map<MethodDescriptor, Counts> byMethod = new ConcurrentHashMap<>();
 
@@ -26,9 +26,16 @@ public final class CallCounts implements Consumer<RpcCall> {
     Counts counts =
         byMethod.computeIfAbsent(
             call.descriptor(),
-            _ -> new Counts(new AtomicLong(), new AtomicLongArray(Code.values().length)));
+            _ ->
+                new Counts(
+                    new AtomicLong(), new AtomicLongArray(Code.values().length), new Durations()));
     counts.started().incrementAndGet();
-    call.whenClosed(() -> counts.ended().incrementAndGet(call.outcome().number()));
+    long startNs = System.nanoTime();
+    call.whenClosed(
+        () -> {
+          counts.durations().add(System.nanoTime() - startNs);
+          counts.ended().incrementAndGet(call.outcome().number());
+        });
   }
 
   /** A live view of the methods that have been called. */

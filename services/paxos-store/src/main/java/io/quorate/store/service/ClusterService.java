@@ -27,13 +27,15 @@ final class ClusterService {
   private final Backend backend;
   private final Group group;
   private final Member self;
+  private final PeerUrls peerUrls;
 
   /**
    * Serves one member.
    *
    * @param self what it says of itself
    */
-  ClusterService(Backend backend, Member self) {
+  ClusterService(Backend backend, Member self, PeerUrls peerUrls) {
+    this.peerUrls = peerUrls;
     this.backend = backend;
     this.group = backend.group();
     this.self = self;
@@ -73,7 +75,7 @@ final class ClusterService {
             : backend.machine().cluster().member(member.id());
     return published.orElse(Member.getDefaultInstance()).toBuilder()
         .setID(member.id())
-        .addAllPeerURLs(member.address().map(address -> "http://" + address).stream().toList())
+        .addAllPeerURLs(member.address().map(peerUrls::of).stream().toList())
         .setIsLearner(member.role() == GroupReport.Role.LEARNER)
         .build();
   }
@@ -206,18 +208,24 @@ final class ClusterService {
         .orElseThrow(EtcdError.MEMBER_NOT_FOUND::exception);
   }
 
-  private static void requireUnused(Address address, int except, GroupReport report) {
+  private void requireUnused(Address address, int except, GroupReport report) {
     if (report.members().stream()
-        .anyMatch(each -> each.id() != except && each.address().equals(Optional.of(address)))) {
+        .anyMatch(
+            each ->
+                each.id() != except
+                    && each.address().map(peerUrls::shown).equals(Optional.of(address)))) {
       throw EtcdError.PEER_URL_EXISTS.exception();
     }
   }
 
-  /** A node has one address. The scheme means nothing, but etcd's clients insist on one. */
+  /**
+   * A node has one address. Its own settings say whether it has TLS, but etcd's clients insist on a
+   * scheme.
+   */
   private static Address address(List<String> urls) {
     try {
       if (urls.size() == 1) {
-        return Address.parse(urls.getFirst().replaceFirst("^https?://", ""));
+        return Url.parse(urls.getFirst()).address();
       }
     } catch (IllegalArgumentException _) {
       // The same error as for none, or several.

@@ -9,6 +9,9 @@ import java.util.concurrent.ScheduledExecutorService;
 /** The services of one member that others, and programs in the same process, build on. */
 public record Services(Backend backend, KvService kv, LeaseService leases, WatchService watches) {
 
+  /** The version of etcd as which the store reports itself. */
+  public static final String ETCD_VERSION = MaintenanceService.ETCD_VERSION;
+
   /**
    * Creates them.
    *
@@ -32,15 +35,20 @@ public record Services(Backend backend, KvService kv, LeaseService leases, Watch
    *
    * @param hashing hashes passwords
    */
-  public void addTo(RpcRoutes routes, Member self, Executor hashing) {
+  public void addTo(RpcRoutes routes, Member self, PeerUrls peerUrls, Executor hashing) {
     kv.addTo(routes);
     leases.addTo(routes);
     watches.addTo(routes);
     new LockService(this).addTo(routes);
     new ElectionService(this).addTo(routes);
-    new ClusterService(backend, self).addTo(routes);
+    new ClusterService(backend, self, peerUrls).addTo(routes);
     new MaintenanceService(backend).addTo(routes);
     new AuthService(backend, hashing).addTo(routes);
+    addHealthTo(routes);
+  }
+
+  /** Adds the pages for probes. */
+  public void addHealthTo(RpcRoutes routes) {
     new HealthPages(backend).addTo(routes);
   }
 }

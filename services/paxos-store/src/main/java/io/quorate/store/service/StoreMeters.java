@@ -4,10 +4,12 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorate.net.http.HttpServer;
+import io.quorate.node.GroupStatus;
+import io.quorate.node.Node;
 import io.quorate.store.keys.KeyRange;
 import io.quorate.store.keys.Keyspace;
 import io.quorate.store.status.Code;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,16 +32,25 @@ public final class StoreMeters {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final Backend backend;
   private final CallCounts calls;
+  private final AlertMeters alerts;
   private final Set<Tags> registered = new HashSet<>();
 
-  public StoreMeters(MeterBinder node, Backend backend, CallCounts calls, IntSupplier connections) {
+  public StoreMeters(Node node, Backend backend, CallCounts calls, HttpServer server) {
     this.backend = backend;
     this.calls = calls;
+    this.alerts = new AlertMeters(node, registry, calls);
     node.bindTo(registry);
     new JvmMemoryMetrics().bindTo(registry);
     addLeader();
     addKeys();
-    gauge("quorate.store.connections", "Open connections of clients", connections::getAsInt);
+    gauge("quorate.store.connections", "Open connections of clients", server::connections);
+    gauge("quorate.store.clients.bytes", "The memory that clients take", server::memoryBytes);
+    FunctionCounter.builder("quorate.store.clients.dropped", server, HttpServer::dropped)
+        .description("Connections and requests that were refused or dropped at a limit")
+        .register(registry);
+    FunctionCounter.builder("etcd.server.proposals.failed", backend, Backend::failedCommands)
+        .description("Commands that were refused by the log, or got no answer from it")
+        .register(registry);
     gauge(
         "quorate.store.alarms", "Active alarms", () -> backend.machine().cluster().alarms().size());
   }
@@ -51,6 +61,11 @@ public final class StoreMeters {
         "etcd.server.is.leader",
         "1 if this member leads",
         () -> backend.group().status().isLeader() ? 1 : 0);
+    gauge(
+        "etcd.server.is.learner",
+        "1 if this member does not vote",
+        () ->
+            backend.group().status().learners().contains(backend.group().status().self()) ? 1 : 0);
     FunctionCounter changes = registry.get("quorate.leader.changes").functionCounter();
     FunctionCounter.builder("etcd.server.leader.changes.seen", changes, FunctionCounter::count)
         .description("New leaders that this member has seen")
@@ -87,7 +102,10 @@ public final class StoreMeters {
 
   String scrape() {
     calls.byMethod().forEach(this::addCalls);
-    return registry.scrape();
+    GroupStatus status = backend.group().status();
+    return registry.scrape()
+        + alerts.scrape(
+            Stream.concat(status.voters().stream(), status.learners().stream()).toList());
   }
 
   /** Adds those counters of a method that have left zero since the last scrape. */

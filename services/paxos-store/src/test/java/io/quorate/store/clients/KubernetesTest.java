@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.store.Gateway;
 import io.quorate.store.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kubernetes' API server keeps its objects in the store. */
+/** Kubernetes' API server keeps its objects in the store, and compacts it by its own timer. */
 @Tag("long")
 class KubernetesTest {
   /** Where {@code build/kubernetes} installs them. */
@@ -31,12 +30,7 @@ class KubernetesTest {
               System.getenv("XDG_CACHE_HOME"), System.getenv("HOME") + "/.cache"),
           "quorate/kubernetes-1.34.3/bin");
 
-  /**
-   * Watches end after three election timeouts without a leader, even if the machine is to blame.
-   */
-  private static final String SETTINGS = "request-timeout: 60s\nelection-timeout: 7s";
-
-  private static final int ROUNDS = 3;
+  private static final String COMPACTED = "etcd_debugging_mvcc_compact_revision";
   private static final int OBJECTS_PER_ROUND = 5;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -44,18 +38,16 @@ class KubernetesTest {
 
   private final int port = LocalCluster.freeAddresses(1).getFirst().port();
 
-  /**
-   * It has no cache for secrets, so their watches and the pages of their lists reach the store. It
-   * does not compact: by its timer, it could pass a quiet watch, which must then end.
-   */
-  private Program apiServer(StoreProcesses store) throws Exception {
+  /** It has no cache for secrets, so their watches and the pages of their lists reach the store. */
+  private Program apiServer(ControlPlane store) throws Exception {
     Program.start(folder, "openssl genrsa -out accounts.key 2048").succeeds();
     Files.writeString(folder.resolve("tokens.csv"), "secret,admin,admin,system:masters\n");
     return Program.start(
         folder,
         PROGRAMS.resolve("kube-apiserver"),
         """
-        --etcd-servers=%s --etcd-compaction-interval=0 --watch-cache-sizes=secrets#0
+        --etcd-servers=%s --etcd-compaction-interval=15s --watch-cache-sizes=secrets#0
+        --etcd-cafile=ca.crt --etcd-certfile=client.crt --etcd-keyfile=client.key
         --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port=%d --cert-dir=certs
         --endpoint-reconciler-type=none --service-cluster-ip-range=10.0.0.0/24
         --token-auth-file=tokens.csv --service-account-issuer=test
@@ -72,50 +64,79 @@ class KubernetesTest {
         "--server=https://127.0.0.1:" + port + options + command);
   }
 
+  /** Something that happens to the store. */
+  private interface Step {
+    void run() throws Exception;
+  }
+
   @Test
-  void watchesMissNothingWhileLeadersAreKilledAndHistoryIsCompacted() throws Exception {
+  void watchesMissNothingThroughAKillARollingRestartAndAReplacement() throws Exception {
     assumeTrue(
         Files.isExecutable(PROGRAMS.resolve("kube-apiserver")),
         "kube-apiserver is not installed; build/kubernetes needs micromamba for that");
-    Program.assumeInstalled("openssl");
-    try (StoreProcesses store = new StoreProcesses(folder, 3, SETTINGS);
-        Program _ = apiServer(store)) {
-      eventually(() -> kubectl("get --raw /readyz").succeeds());
-      kubectl("create namespace test").succeeds();
-      List<String> expected = new ArrayList<>(create(0));
-      String watch =
-          "-n test --watch --output-watch-events --no-headers -o custom-columns=TYPE:.type,NAME:.object.metadata.name";
-      try (Program cached = kubectl("get configmaps " + watch);
-          Program direct = kubectl("get secrets " + watch)) {
-        awaitEvents(expected, cached, direct);
-        for (int round = 1; round <= ROUNDS; round++) {
-          int leader = store.leader();
-          store.kill(leader);
-          expected.addAll(create(round));
-          expected.addAll(change("label --overwrite %s changed=yes", "MODIFIED", round - 1));
-          Gateway gateway = new Gateway(store.endpoint(store.leader()), List.of());
-          String revision = Gateway.field("revision", gateway.post("kv/range", "{'key':</>}"));
-          expected.addAll(change("delete --wait=false %s", "DELETED", round - 1));
-          store.start(leader);
-          awaitEvents(expected, cached, direct);
-          assertThat(gateway.post("kv/compaction", "{'revision':" + revision + "}"))
-              .startsWith("200");
-        }
+    Program.assumeInstalled("openssl", "etcdctl");
+    try (ControlPlane store = new ControlPlane(folder)) {
+      store.found();
+      try (Program _ = apiServer(store)) {
+        eventually(() -> kubectl("get --raw /readyz").succeeds());
+        kubectl("create namespace test").succeeds();
+        create(0);
+        int leader = store.leader();
+        watchThrough(store, 1, () -> store.stop(leader, "KILL"), () -> store.start(leader));
+        watchThrough(store, 2, () -> store.stop(1, "TERM"), () -> restartAllButTheFirst(store));
+        watchThrough(store, 3, () -> store.remove(1), () -> store.add(1));
+        eventually(() -> assertThat(store.meter(1, COMPACTED)).isPositive());
+        assertThat(
+                kubectl("get secrets,configmaps -n test --chunk-size=2 -o name").succeeds().lines())
+            .hasSize(2 * OBJECTS_PER_ROUND)
+            .doesNotHaveDuplicates();
       }
-      assertThat(
-              kubectl("get secrets,configmaps -n test --chunk-size=2 -o name").succeeds().lines())
-          .hasSize(2 * OBJECTS_PER_ROUND)
-          .doesNotHaveDuplicates();
     }
   }
 
-  private static void awaitEvents(List<String> expected, Program... watches) throws Exception {
-    for (Program watch : watches) {
-      eventually(
-          () ->
-              assertThat(byObject(watch.output().lines()))
-                  .as(watch.errors())
-                  .isEqualTo(byObject(expected.stream())));
+  private static void restartAllButTheFirst(ControlPlane store) throws Exception {
+    store.start(1);
+    for (int host : List.of(2, 3)) {
+      store.stop(host, "TERM");
+      store.start(host);
+    }
+  }
+
+  /** Changes objects while a member is away, and again after it is back. */
+  private void watchThrough(ControlPlane store, int round, Step away, Step back) throws Exception {
+    long revision = store.meter(2, "etcd_debugging_mvcc_current_revision");
+    String watch =
+        "-n test --watch --output-watch-events --no-headers -o custom-columns=TYPE:.type,NAME:.object.metadata.name";
+    try (Program cached = kubectl("get configmaps " + watch);
+        Program direct = kubectl("get secrets " + watch)) {
+      List<String> expected = new ArrayList<>(events("ADDED", round - 1));
+      for (Program each : List.of(cached, direct)) {
+        each.awaitOutput(names(round - 1).toList().getLast());
+      }
+      away.run();
+      expected.addAll(create(round));
+      expected.addAll(change("label --overwrite %s changed=yes", "MODIFIED", round - 1));
+      back.run();
+      expected.addAll(change("delete --wait=false %s", "DELETED", round - 1));
+      for (Program each : List.of(cached, direct)) {
+        eventually(() -> assertEvents(expected, each, store.meter(2, COMPACTED) >= revision));
+      }
+    }
+  }
+
+  /** The timer may compact past a quiet watch, as in etcd. It must then end, and skip nothing. */
+  private static void assertEvents(List<String> expected, Program watch, boolean mayHaveEnded)
+      throws IOException {
+    boolean hasEnded = !watch.isRunning();
+    Map<String, List<String>> all = byObject(expected.stream());
+    Map<String, List<String>> seen =
+        byObject(watch.output().lines().filter(line -> !line.startsWith("ERROR")));
+    if (hasEnded && mayHaveEnded) {
+      System.out.println("a watch has ended after a compaction: " + watch.errors());
+      seen.forEach(
+          (name, events) -> assertThat(all.get(name)).startsWith(events.toArray(String[]::new)));
+    } else {
+      assertThat(seen).as(watch.errors()).isEqualTo(all);
     }
   }
 

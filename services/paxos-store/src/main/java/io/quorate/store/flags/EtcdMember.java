@@ -1,0 +1,151 @@
+package io.quorate.store.flags;
+
+import io.quorate.store.StoreConfig;
+import io.quorate.store.service.Url;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/** The configuration that etcd's flags mean. A mistake is an IllegalArgumentException. */
+public final class EtcdMember {
+
+  private final EtcdFlags flags;
+  private final Consumer<String> notes;
+  private final Duration patience;
+
+  /**
+   * Refuses flags that ask for what the store lacks.
+   *
+   * @param notes takes a line for what is ignored, or obeyed only in part
+   * @param patience how long a new member tries to reach the others
+   */
+  public EtcdMember(EtcdFlags flags, Consumer<String> notes, Duration patience) {
+    this.flags = flags;
+    this.notes = notes;
+    this.patience = patience;
+    flags.requireSupported();
+    if (!flags.ignored().isEmpty()) {
+      notes.accept("these have no effect on the store: " + String.join(", ", flags.ignored()));
+    }
+  }
+
+  /** A member with etcd's defaults. One that joins a store asks the others for its id. */
+  public StoreConfig config() {
+    Flag name = flags.get("name", "default");
+    StoreConfig member = new InitialCluster(flags, name.text(), notes).config(patience);
+    return withSettings(withClients(name.check(() -> member.withName(name.text()))));
+  }
+
+  private StoreConfig withClients(StoreConfig config) {
+    List<Url> urls =
+        new ArrayList<>(urls(flags.get("listen-client-urls", "http://localhost:2379")));
+    flags.find("listen-client-http-urls").map(EtcdMember::urls).ifPresent(urls::addAll);
+    List<Url> plain = urls.stream().filter(Url::isPlain).toList();
+    plain.stream()
+        .filter(url -> !url.address().resolve().getAddress().isLoopbackAddress())
+        .forEach(url -> notes.accept("clients connect to " + url + " without TLS"));
+    StoreConfig listening =
+        config.withListenUrls(texts(urls)).withInsecure(urls.stream().allMatch(Url::hasScheme));
+    listening =
+        set(listening, "advertise-client-urls", (to, flag) -> to.withAdvertisedUrls(flag.list()));
+    boolean needsTls =
+        urls.stream().anyMatch(Url::isSecure)
+            || flags.find("listen-metrics-urls").stream()
+                .flatMap(flag -> urls(flag).stream())
+                .anyMatch(Url::isSecure);
+    if (needsTls || (plain.isEmpty() && flags.find("cert-file").isPresent())) {
+      return withTls(listening);
+    }
+    flags
+        .find("cert-file")
+        .ifPresent(
+            flag ->
+                notes.accept(
+                    flag.origin() + " is not used, since no client URL begins with https://"));
+    return listening;
+  }
+
+  /** As in etcd, an authority makes certificates necessary, and the switch makes them users. */
+  private StoreConfig withTls(StoreConfig config) {
+    Flag certificate = required(flags, "cert-file");
+    Path key = required(flags, "key-file").path();
+    boolean namesUsers = flags.get("client-cert-auth", "false").bool();
+    Path trust =
+        (namesUsers
+                ? Optional.of(required(flags, "trusted-ca-file"))
+                : flags.find("trusted-ca-file"))
+            .map(Flag::path)
+            .orElse(null);
+    return config.withTls(certificate.path(), key, trust).withCertificateUsers(namesUsers);
+  }
+
+  static Flag required(EtcdFlags flags, String name) {
+    return flags
+        .find(name)
+        .orElseThrow(
+            () -> new IllegalArgumentException("with these URLs and flags, TLS needs --" + name));
+  }
+
+  static List<Url> urls(Flag flag) {
+    List<String> items = flag.list();
+    return flag.check(() -> items.stream().map(Url::parse).toList());
+  }
+
+  private static List<String> texts(List<Url> urls) {
+    return urls.stream().map(Url::toString).toList();
+  }
+
+  /** Adds the flags that say nothing of who a member is. */
+  public StoreConfig withSettings(StoreConfig member) {
+    StoreConfig config =
+        set(member, "listen-metrics-urls", (to, flag) -> to.withProbeUrls(flag.list()));
+    config = set(config, "max-txn-ops", (to, flag) -> to.withTxnOperations(flag.limit()));
+    config = set(config, "max-concurrent-streams", (to, flag) -> to.withStreams(flag.limit()));
+    config = set(config, "quota-backend-bytes", this::withQuota);
+    config =
+        set(
+            config,
+            "watch-progress-notify-interval",
+            (to, flag) -> flag.duration().isZero() ? to : to.withProgressInterval(flag.duration()));
+    Flag mode = flags.get("auto-compaction-mode", "periodic");
+    if (!List.of("periodic", "revision").contains(mode.text())) {
+      throw mode.expected("periodic or revision");
+    }
+    return set(config, "auto-compaction-retention", (to, flag) -> withHistory(to, mode, flag));
+  }
+
+  /** etcd's quota is for a disk, so it is often more than the heap. 0 means the default. */
+  private StoreConfig withQuota(StoreConfig config, Flag quota) {
+    long bytes = quota.number(-1);
+    long most = Runtime.getRuntime().maxMemory() / 2;
+    if (bytes < 0 || bytes > most) {
+      notes.accept(
+          "%s: keys are kept in memory, so the limit is %d MiB, half of Java's heap; raise -Xmx in QUORATE_JAVA_OPTIONS for more"
+              .formatted(quota.origin(), most >> 20));
+      return config.withMemoryBytes(most);
+    }
+    return bytes == 0 ? config : config.withMemoryBytes(bytes);
+  }
+
+  private static StoreConfig withHistory(StoreConfig config, Flag mode, Flag retention) {
+    if (mode.text().equals("revision")) {
+      return config.withHistoryRevisions(retention.number(0));
+    }
+    return config.withHistory(
+        retention.isNumber()
+            ? new Flag(retention.origin(), retention.text() + "h").duration()
+            : retention.duration());
+  }
+
+  private StoreConfig set(
+      StoreConfig config, String name, BiFunction<StoreConfig, Flag, StoreConfig> setting) {
+    return flags
+        .find(name)
+        .map(flag -> flag.check(() -> setting.apply(config, flag)))
+        .orElse(config);
+  }
+}
