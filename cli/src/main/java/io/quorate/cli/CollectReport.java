@@ -6,20 +6,22 @@ import io.quorate.fabric.collector.Estimate;
 import io.quorate.fabric.export.DatagramDecoder;
 import io.quorate.fabric.export.Sample;
 import io.quorate.fabric.export.Statistic;
+import io.quorate.fabric.report.Columns;
+import io.quorate.fabric.report.Document;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** One table of {@code collect}. If it covers no time, it has counts in place of rates. */
 record CollectReport(
-    boolean total, Estimate seconds, List<Collector.Row> rows, DatagramDecoder decoder) {
+    boolean total, Estimate seconds, List<Collector.Row> rows, DatagramDecoder decoder, int top)
+    implements Document {
 
-  String text(int top) {
+  @Override
+  public String text() {
     String time =
         seconds.low() < seconds.high()
             ? seconds.text(1)
@@ -41,7 +43,7 @@ record CollectReport(
         List.of("agent", "sampler", "samples", "packets" + unit, "bytes" + unit, "of", "flow"));
     rows.stream().limit(top).map(this::cells).forEach(lines::add);
     return heading
-        + aligned(lines)
+        + Columns.leftAligned(lines)
         + (rows.size() > top ? "and " + (rows.size() - top) + " more; see --top\n" : "")
         + (total ? "" : "\n");
   }
@@ -63,20 +65,8 @@ record CollectReport(
     return key.layer().name().toLowerCase(Locale.ROOT);
   }
 
-  private static String aligned(List<List<String>> lines) {
-    String format =
-        IntStream.range(0, lines.getFirst().size() - 1)
-            .map(
-                column ->
-                    lines.stream().mapToInt(line -> line.get(column).length()).max().orElseThrow())
-            .mapToObj(width -> "%-" + width + "s  ")
-            .collect(Collectors.joining("", "", "%s\n"));
-    return lines.stream()
-        .map(line -> format.formatted(line.toArray()))
-        .collect(Collectors.joining());
-  }
-
-  String json(int top) {
+  @Override
+  public String json() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("total", total);
     document.put("seconds", seconds.value());

@@ -160,12 +160,9 @@ final class CollectVerb implements Callable<Integer> {
             total,
             seconds,
             total ? collector.totals() : collector.endInterval(),
-            collector.decoder());
-    if (json) {
-      console.out().printJson(report.json(Objects.requireNonNullElse(top, Integer.MAX_VALUE)));
-    } else {
-      console.out().print(report.text(Objects.requireNonNullElse(top, TOP_DEFAULT)));
-    }
+            collector.decoder(),
+            Objects.requireNonNullElse(top, json ? Integer.MAX_VALUE : TOP_DEFAULT));
+    console.out().print(report, json);
     warn(collector.decoder().statistics(), total);
   }
 

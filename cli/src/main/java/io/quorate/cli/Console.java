@@ -58,11 +58,7 @@ record Console(
 
   /** Prints a report as text or JSON, and returns its exit code. */
   int print(Report report, boolean json) {
-    if (json) {
-      out.printJson(report.json());
-    } else {
-      out.print(report.text());
-    }
+    out.print(report, json);
     return ExitCode.of(report.outcome());
   }
 

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.base.unit.SizeUnits;
+import io.quorate.fabric.report.Document;
 import io.quorate.node.Backup;
 import io.quorate.node.GroupOnDisk;
 import io.quorate.node.GroupReport;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code quorate node} prints: labelled lines, and the same facts as JSON. */
-final class NodeReport {
+final class NodeReport implements Document {
 
   private final StringBuilder text = new StringBuilder();
   private final Map<String, @Nullable Object> json = new LinkedHashMap<>();
@@ -223,11 +224,13 @@ final class NodeReport {
     return hasProblem;
   }
 
-  void print(StandardOutput out, boolean asJson) {
-    if (asJson) {
-      out.printJson(JsonText.write(json) + "\n");
-    } else {
-      out.print(text.toString());
-    }
+  @Override
+  public String text() {
+    return text.toString();
+  }
+
+  @Override
+  public String json() {
+    return JsonText.write(json) + "\n";
   }
 }

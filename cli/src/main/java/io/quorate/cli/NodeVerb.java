@@ -117,7 +117,7 @@ final class NodeVerb implements Runnable {
     abstract NodeReport report();
 
     void print(NodeReport report) {
-      report.print(console.out(), json);
+      console.out().print(report, json);
     }
 
     @Override

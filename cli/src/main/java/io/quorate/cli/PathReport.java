@@ -8,6 +8,7 @@ import io.quorate.fabric.network.PacketPath;
 import io.quorate.fabric.network.PacketPath.Hop;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.pipeline.PipelineDesign;
+import io.quorate.fabric.report.Document;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,10 +22,17 @@ import java.util.stream.Collectors;
  * @param names the port names of each switch
  * @param allMisses true for a nearest miss in every table, not only where a lost packet ends
  */
-record PathReport(PipelineDesign design, Function<String, Names> names, boolean allMisses) {
-
-  String text(List<PacketPath> paths) {
-    return paths.stream().map(this::text).collect(Collectors.joining("\nthe answer:\n"));
+record PathReport(
+    List<PacketPath> paths,
+    boolean isUnanswered,
+    PipelineDesign design,
+    Function<String, Names> names,
+    boolean allMisses)
+    implements Document {
+  @Override
+  public String text() {
+    return paths.stream().map(this::text).collect(Collectors.joining("\nthe answer:\n"))
+        + (isUnanswered ? "no host sends an answer\n" : "");
   }
 
   private String text(PacketPath path) {
@@ -79,7 +87,8 @@ record PathReport(PipelineDesign design, Function<String, Names> names, boolean 
     return flow.text(names.apply(hop.node())).replaceFirst("^((table|cookie)=\\w+, ?)+", "");
   }
 
-  String json(List<PacketPath> paths) {
+  @Override
+  public String json() {
     return JsonText.writeIndented(paths.stream().map(this::json).toList()) + "\n";
   }
 

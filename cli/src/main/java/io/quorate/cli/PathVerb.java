@@ -78,15 +78,10 @@ final class PathVerb implements Callable<Integer> {
     earlier.forEach(each -> tracer.trace(from, each, true));
     List<PacketPath> paths = tracer.trace(from, packet, back);
     network.channels().warnings().forEach(each -> console.complain("warning: " + each));
-    PathReport report = new PathReport(fabric.apps(), network.controller()::names, near);
-    if (json) {
-      console.out().printJson(report.json(paths));
-    } else {
-      console
-          .out()
-          .print(
-              report.text(paths) + (back && paths.size() == 1 ? "no host sends an answer\n" : ""));
-    }
+    PathReport report =
+        new PathReport(
+            paths, back && paths.size() == 1, fabric.apps(), network.controller()::names, near);
+    console.out().print(report, json);
     network
         .violations()
         .forEach(each -> console.complain("VIOLATION " + each.invariant() + ": " + each.what()));

@@ -4,6 +4,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.fabric.network.PingAll;
 import io.quorate.fabric.reach.Difference;
 import io.quorate.fabric.reach.Reachability;
+import io.quorate.fabric.report.Document;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** What {@code ping} prints: a matrix, and its comparisons with other results. */
-final class PingReport {
+final class PingReport implements Document {
 
   private static final int DIFFERENCES_SHOWN_MAX = 40;
 
@@ -39,7 +40,8 @@ final class PingReport {
         .allMatch(each -> each.differences().isEmpty() && each.violations().isEmpty());
   }
 
-  String text() {
+  @Override
+  public String text() {
     List<String> lines = new ArrayList<>();
     if (result.violations().isEmpty()) {
       lines.addAll(result.reachability().matrix());
@@ -80,7 +82,8 @@ final class PingReport {
         + (comparison.probes() == 1 ? " probe" : " probes");
   }
 
-  String json() {
+  @Override
+  public String json() {
     Map<String, Object> leases = new LinkedHashMap<>();
     result.addresses().forEach((host, config) -> leases.put(host, config.toString()));
     Map<String, Object> object = new LinkedHashMap<>();

@@ -72,11 +72,7 @@ final class PingVerb implements Callable<Integer> {
     if (eachLinkDown && result.violations().isEmpty()) {
       compareLinkFailures(report, fabric, probes, result.reachability());
     }
-    if (json) {
-      console.out().printJson(report.json());
-    } else {
-      console.out().print(report.text());
-    }
+    console.out().print(report, json);
     return report.isFine() ? ExitCode.FINE : ExitCode.VIOLATION;
   }
 

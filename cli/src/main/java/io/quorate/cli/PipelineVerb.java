@@ -9,12 +9,14 @@ import io.quorate.fabric.pipeline.PipelineFile;
 import io.quorate.fabric.pipeline.PipelinePicture;
 import io.quorate.fabric.pipeline.PipelineSource;
 import io.quorate.fabric.plan.PaxosApps;
+import io.quorate.fabric.report.Columns;
 import io.quorate.fabric.switchapp.AppPipeline;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -99,18 +101,13 @@ final class PipelineVerb implements Callable<Integer> {
               String.join(", ", app.lookups()),
               loaded.code(app).owns()));
     }
-    StringBuilder text = new StringBuilder();
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder();
-      for (int column = 0; column < row.size(); column++) {
-        int at = column;
-        int width = rows.stream().mapToInt(each -> each.get(at).length()).max().orElse(0);
-        boolean empty = rows.stream().skip(1).allMatch(each -> each.get(at).isEmpty());
-        line.append(empty ? "" : ("%-" + width + "s  ").formatted(row.get(column)));
-      }
-      text.append(line.toString().stripTrailing()).append('\n');
-    }
-    return text.toString();
+    List<Integer> used =
+        IntStream.range(0, rows.getFirst().size())
+            .filter(at -> rows.stream().skip(1).anyMatch(row -> !row.get(at).isEmpty()))
+            .boxed()
+            .toList();
+    return Columns.leftAligned(
+        rows.stream().map(row -> used.stream().map(row::get).toList()).toList());
   }
 
   private static String then(App app) {

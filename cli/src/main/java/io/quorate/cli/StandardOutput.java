@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.text.Printable;
+import io.quorate.fabric.report.Document;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -34,6 +35,14 @@ final class StandardOutput extends Writer {
   /** Writes JSON and flushes; never throws. */
   void printJson(String json) {
     printExactly(json);
+  }
+
+  void print(Document document, boolean asJson) {
+    if (asJson) {
+      printJson(document.json());
+    } else {
+      print(document.text());
+    }
   }
 
   private void printExactly(String text) {

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.json.JsonText;
 import io.quorate.base.unit.SizeUnits;
+import io.quorate.fabric.report.Columns;
 import io.quorate.trunk.ClockSample;
 import io.quorate.trunk.PeerStats;
 import io.quorate.trunk.Traffic;
@@ -14,8 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,18 +125,8 @@ final class TrunkStatus {
   }
 
   private static String table(String headings, Stream<List<String>> body) {
-    List<List<String>> rows =
-        Stream.concat(Stream.of(List.of(headings.split(" ", -1))), body).toList();
-    String format =
-        IntStream.range(0, rows.getFirst().size())
-            .map(
-                column ->
-                    rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow())
-            .mapToObj(width -> "%" + width + "s")
-            .collect(Collectors.joining("  "));
-    return rows.stream()
-        .map(row -> format.formatted(row.toArray()).stripTrailing() + "\n")
-        .collect(Collectors.joining());
+    return Columns.rightAligned(
+        Stream.concat(Stream.of(List.of(headings.split(" ", -1))), body).toList());
   }
 
   static String json(RelayStats stats) {

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
  * @param outcome decides the exit code
  * @param indented false if the JSON is a single line
  */
-public record Report(RunOutcome outcome, boolean indented, List<Line> lines) {
-
+public record Report(RunOutcome outcome, boolean indented, List<Line> lines) implements Document {
   public Report {
     lines = List.copyOf(lines);
   }
@@ -35,7 +34,7 @@ public record Report(RunOutcome outcome, boolean indented, List<Line> lines) {
     return new Report(outcome, indented, Stream.concat(lines.stream(), more.stream()).toList());
   }
 
-  /** Each line ends with a newline. */
+  @Override
   public String text() {
     StringBuilder text = new StringBuilder();
     for (Line line : lines) {
@@ -45,7 +44,7 @@ public record Report(RunOutcome outcome, boolean indented, List<Line> lines) {
     return text.toString();
   }
 
-  /** One object, followed by a newline. */
+  @Override
   public String json() {
     Map<String, Object> object = new LinkedHashMap<>();
     lines.forEach(line -> object.putAll(line.fields()));
