@@ -223,6 +223,7 @@ public enum Field {
   final Form form;
   private final Use use;
   private final String names;
+  private final String matchName;
 
   Field(
       int word, int shift, int bits, Prerequisite prerequisite, Form form, Use use, String names) {
@@ -233,11 +234,12 @@ public enum Field {
     this.form = form;
     this.use = use;
     this.names = names;
+    this.matchName = names.split(" ", 2)[0];
   }
 
   /** The name under which matches print it. */
   public String matchName() {
-    return names.substring(0, (names + " ").indexOf(' '));
+    return matchName;
   }
 
   /** How many bits it has, where actions name a part of it. */

@@ -1,9 +1,13 @@
 package io.quorate.fabric.flow;
 
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Prints matches as OVS does: the protocol's short name first, then registers, then the rest. */
 final class MatchText {
+  private static final Field[] REGISTERS =
+      Stream.of(Field.values()).filter(Field::isRegister).toArray(Field[]::new);
+
   private static final Field[] ANYWHERE = {
     Field.METADATA,
     Field.TUN_ID,
@@ -49,11 +53,7 @@ final class MatchText {
     if (protocol != null) {
       text.add(protocol.name());
     }
-    for (Field field : Field.values()) {
-      if (field.isRegister()) {
-        field(field);
-      }
-    }
+    fields(REGISTERS);
     fields(ANYWHERE);
     vlan();
     fields(LINK);
