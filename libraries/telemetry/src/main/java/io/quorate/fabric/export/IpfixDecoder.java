@@ -40,8 +40,15 @@ final class IpfixDecoder {
       read(message, in.slice(Math.min(bytes, in.remaining())), 0, whole);
       apply(message);
       countLosses(message.session, sequence, message.records, false);
-    } while (ExportFormat.of(in) == ExportFormat.IPFIX && in.remaining() >= HEADER_BYTES);
-    statistics.add(Statistic.UNKNOWN_RECORDS, in.isZero() ? 0 : 1);
+    } while (beginsWithMessage(in));
+    boolean mayBeCut = ExportFormat.of(in) == ExportFormat.IPFIX && in.remaining() > HEADER_BYTES;
+    statistics.add(
+        mayBeCut ? Statistic.UNREADABLE_ENDS : Statistic.UNKNOWN_RECORDS, in.isZero() ? 0 : 1);
+  }
+
+  private static boolean beginsWithMessage(Cursor in) {
+    int bytes = ExportFormat.of(in) == ExportFormat.IPFIX ? in.rest().i32() & 0xffff : 0;
+    return bytes >= HEADER_BYTES && bytes <= in.remaining();
   }
 
   void decodeNetflow9(Endpoint sender, Cursor in) {
@@ -76,6 +83,7 @@ final class IpfixDecoder {
   private void apply(IpfixMessage message) {
     ExportSession session = message.session;
     statistics.add(Statistic.UNKNOWN_RECORDS, message.unknownSets);
+    statistics.add(Statistic.UNREADABLE_ENDS, message.hasUnreadableEnd ? 1 : 0);
     for (IpfixMessage.DataSet set : message.data) {
       statistics.add(
           Statistic.SETS_WITHOUT_TEMPLATE,

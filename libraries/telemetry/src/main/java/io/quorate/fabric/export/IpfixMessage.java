@@ -22,6 +22,9 @@ final class IpfixMessage {
   int records;
   int unknownSets;
 
+  /** True if bytes that are neither a set nor padding follow the last set. */
+  boolean hasUnreadableEnd;
+
   private final Templates templates;
 
   IpfixMessage(ExportSession session, int sequence, Templates templates) {
@@ -31,14 +34,16 @@ final class IpfixMessage {
   }
 
   /**
-   * Reads sets until only padding is left. If that throws, {@link #defined} has every template that
-   * the message began to define.
+   * Reads sets until only padding is left, or bytes that are no set. If that throws, {@link
+   * #defined} has every template that the message began to define.
    *
    * @param announced the records and templates after which a NetFlow datagram may hold anything
    */
   void read(Cursor in, int announced) {
     int padding = Math.max(in.trailingZeros(), SET_HEADER_BYTES - 1);
-    while (in.remaining() > padding) {
+    int templateSet = session.netflow9() ? NETFLOW_TEMPLATE_SET : Ipfix.TEMPLATE_SET;
+    int optionsSet = session.netflow9() ? NETFLOW_OPTIONS_TEMPLATE_SET : Ipfix.OPTIONS_TEMPLATE_SET;
+    for (boolean isFirst = true; in.remaining() > padding; isFirst = false) {
       int id = in.u16();
       int bytes = in.u16() - SET_HEADER_BYTES;
       boolean whole = bytes >= 0 && bytes <= in.remaining();
@@ -47,11 +52,14 @@ final class IpfixMessage {
         return;
       }
       Cursor content = in.slice(whole ? bytes : in.remaining());
-      if (id == (session.netflow9() ? NETFLOW_TEMPLATE_SET : Ipfix.TEMPLATE_SET)) {
-        readTemplates(content, false);
-      } else if (id
-          == (session.netflow9() ? NETFLOW_OPTIONS_TEMPLATE_SET : Ipfix.OPTIONS_TEMPLATE_SET)) {
-        readTemplates(content, true);
+      boolean hasTemplates = id == templateSet || id == optionsSet;
+      // A template that is cut short must withdraw the older one, so it is no spare bytes.
+      if (!whole && !isFirst && !(hasTemplates && beginsWithTemplate(content))) {
+        hasUnreadableEnd = true;
+        return;
+      }
+      if (hasTemplates) {
+        readTemplates(content, id == optionsSet);
       } else if (id < Ipfix.FIRST_DATA_SET) {
         unknownSets++;
       } else {
@@ -59,6 +67,10 @@ final class IpfixMessage {
       }
       Cursor.require(whole);
     }
+  }
+
+  private static boolean beginsWithTemplate(Cursor content) {
+    return content.remaining() >= Integer.BYTES && content.rest().u16() >= Ipfix.FIRST_DATA_SET;
   }
 
   private void readData(int id, Cursor content) {

@@ -32,8 +32,12 @@ final class Netflow5Decoder {
     Engine engine = new Engine(sender, in.u16());
     int sampling = in.u16();
     Cursor records = in.slice(count * RECORD_BYTES);
-    // What follows is padding, unless it could be a record that the header does not count.
-    Cursor.require(count > 0 && in.remaining() - in.trailingZeros() < RECORD_BYTES);
+    Cursor.require(count > 0);
+    // What follows may be a record that the header does not count.
+    int spare = in.remaining() - in.trailingZeros();
+    statistics.add(
+        spare < RECORD_BYTES ? Statistic.UNKNOWN_RECORDS : Statistic.UNREADABLE_ENDS,
+        spare == 0 ? 0 : 1);
 
     LossDetector losses = sequences.computeIfAbsent(engine, _ -> new LossDetector());
     statistics.add(Statistic.LOST_RECORDS, losses.received(sequence, count, false));

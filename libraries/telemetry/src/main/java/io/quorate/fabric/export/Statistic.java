@@ -48,7 +48,10 @@ public enum Statistic {
   INCOMPLETE_DATAGRAMS(
       "datagrams that lack an IP fragment were ignored;"
           + " filter the capture by host, because a filter by port drops fragments"),
-  CUT_CAPTURES("the capture is cut short or damaged, and was read up to that point");
+  CUT_CAPTURES("the capture is cut short or damaged, and was read up to that point"),
+  UNREADABLE_ENDS(
+      "datagrams end in bytes that cannot be read, and were used up to there;"
+          + " if those bytes held records, the totals lack them");
 
   private final String warning;
 

@@ -169,7 +169,7 @@ final class DatagramDecoderTest {
     for (int length = 0; length < whole.length; length++) {
       decoder.decode(SENDER, whole, length);
     }
-    decode(ipfix(0, TEMPLATE + DATA + "0100 0000"));
+    decode(ipfix(0, TEMPLATE + DATA + "0002 0020 0101 0005"));
 
     assertThat(count(Statistic.MALFORMED)).isEqualTo(whole.length + 1);
     assertThat(count(Statistic.TEMPLATES)).isZero();

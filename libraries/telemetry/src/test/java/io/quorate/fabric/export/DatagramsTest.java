@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Templates, padding, duplicates and limits. */
@@ -100,7 +101,23 @@ final class DatagramsTest {
     assertThat(collected.send(netflow9(1, 1, 2, flows9(256, ONE), "00323556")).total())
         .isEqualTo("1 100");
     assertThat(collected.send(netflow9(1, 2, 3, flows9(256, ONE), "00323556")).warnings())
-        .containsExactly(Statistic.MALFORMED);
+        .containsExactly(Statistic.UNREADABLE_ENDS);
+    assertThat(collected.total()).isEqualTo("2 200");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ff, 1", "ff, 4", "41, 7", "0102, 4", "000a, 8", "000a, 30", "00020008, 1"})
+  void spareBytesCostNoRecordInAnyFormat(String pattern, int times) {
+    String spare = pattern.repeat(times);
+    collected.send(hex(hex(ipfix(1, 0, flows(256, ONE))) + spare));
+    collected.send(ipfix(2, 0, flows(256, ONE), spare));
+    collected.send(netflow9(1, 1, 0, flows9(256, ONE), spare));
+    collected.send(hex(hex(netflow5(0, 0)) + spare)).send(hex(hex(sflow(1, 1, FRAME)) + spare));
+    assertThat(collected.total()).isEqualTo("115 19300");
+    assertThat(collected.warnings()).isSubsetOf(Statistic.UNREADABLE_ENDS);
+    assertThat(
+            collected.count(Statistic.UNKNOWN_RECORDS) + collected.count(Statistic.UNREADABLE_ENDS))
+        .isGreaterThanOrEqualTo(spare.length() < 8 ? 3 : 5);
   }
 
   @Test
