@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -111,7 +110,6 @@ class TutorialTest {
   private static String failure() {
     Trial trial = Trial.service(BuggySeats::new).model(new SeatsModel()).runs(5);
     trial.named("SeatsTest.followsTheModel").keptIn(PROJECT.resolve("runs"));
-    trial.shrinking(Duration.ofMinutes(10)); // A busy machine must reach the same minimum.
     return String.valueOf(catchThrowableOfType(AssertionError.class, trial::check));
   }
 

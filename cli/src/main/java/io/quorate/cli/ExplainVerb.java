@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = {
-      "Prints the steps that led to the failure, in at most 40 lines, and then the rule that broke."
-          + " Shrink the run first for the clearest story; see docs/explain.md."
+      "Prints the rule that broke, the faults that this needs and the step at which the run went"
+          + " wrong, and then the story, in at most 40 lines. Shrink the run first for the clearest story; see docs/explain.md."
     },
     footer = {"  ./quorate explain runs/wan-three-1"})
 final class ExplainVerb implements Callable<Integer> {
@@ -24,14 +24,20 @@ final class ExplainVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print the outcome and the cause as JSON.")
   private boolean json;
 
+  @Option(names = "--steps", description = "Give each step of a routine exchange its own line.")
+  private boolean steps;
+
   ExplainVerb(Console console) {
     this.console = console;
   }
 
   @Override
   public Integer call() {
-    CauseText explanation = CauseText.of(run);
-    String text = json ? explanation.json() : String.join("\n", explanation.lines());
+    CauseText explanation = CauseText.of(ExplainedRuns.open(run));
+    String text =
+        json
+            ? explanation.json()
+            : String.join("\n", steps ? explanation.steps() : explanation.lines());
     console.out().print(text + "\n");
     return ExitCode.FINE;
   }

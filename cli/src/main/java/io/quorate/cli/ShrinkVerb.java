@@ -9,6 +9,7 @@ import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
+import io.quorate.fabric.shrink.FaultsNeeded;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
 import io.quorate.ovs.run.LiveRunDirectory;
@@ -16,6 +17,7 @@ import io.quorate.ovs.run.LiveScenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  ./quorate shrink runs/wan-three-4711",
-      "  ./quorate shrink runs/wan-three-4711 --for 10min --out small"
+      "  ./quorate shrink runs/wan-three-4711 --runs 50000 --out small"
     })
 final class ShrinkVerb implements Callable<Integer> {
 
@@ -51,8 +53,15 @@ final class ShrinkVerb implements Callable<Integer> {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Real-time limit for the search, which then returns the best result so far. Default: 60s.")
-  private long limitNs = 60_000_000_000L;
+          "Real-time limit for the search, instead of the default of --runs. The result then depends on the machine.")
+  private @Nullable Long limitNs;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description =
+          "Limit on the search's runs; one of more than 10,000 events counts as several. Default: 5000.")
+  private @Nullable Integer runsMax;
 
   @Option(
       names = "--out",
@@ -64,8 +73,9 @@ final class ShrinkVerb implements Callable<Integer> {
       names = "--budget",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Real-time limit for checking a history. Default: 10s.")
-  private long budgetNs = 10_000_000_000L;
+      description =
+          "Real-time limit for checking a history. Default: as many steps as take about 10s.")
+  private @Nullable Long budgetNs;
 
   @Mixin private TrialClasses classes = new TrialClasses();
 
@@ -78,6 +88,9 @@ final class ShrinkVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (runsMax != null && runsMax < 1) {
+      throw BadFile.whole("--runs " + runsMax, "is not positive", "give a number such as 5000");
+    }
     RunDirectory.Recorded recorded = LiveRunDirectory.isOne(run) ? null : classes.read(run);
     Scenario original =
         recorded == null ? simulated(LiveRunDirectory.scenario(run)) : recorded.scenario();
@@ -87,7 +100,7 @@ final class ShrinkVerb implements Callable<Integer> {
           "is a run of a plain network, and shrink is for Paxos fabrics",
           "remove lines from a copy of its faults.yaml, and pass that to run --faults");
     }
-    Budget budget = Budget.of(Duration.ofNanos(budgetNs));
+    Budget budget = budgetNs == null ? countedBudget() : Budget.of(Duration.ofNanos(budgetNs));
     SimulatedRuns runs = new SimulatedRuns(console, budget);
     RunResult result = runs.run(original, !json);
     if (result.outcome() != RunResult.Outcome.VIOLATION) {
@@ -107,6 +120,7 @@ final class ShrinkVerb implements Callable<Integer> {
             ? runs.runNumbered(shrunk.scenario(), besideTheOriginal(), !json)
             : runs.run(shrunk.scenario(), out, !json);
     TrialClasses.copyOrigin(run, saved.place());
+    FaultsNeeded.saveIn(saved.place(), shrunk.scenario(), saved.result(), budget);
     // The text has shown the original run; the JSON describes the shrunk one.
     Report report =
         json
@@ -117,13 +131,19 @@ final class ShrinkVerb implements Callable<Integer> {
     return ExitCode.VIOLATION;
   }
 
+  /** For the check of a history, the same on every machine. */
+  static Budget countedBudget() {
+    return Shrinker.inSteps(Budget.of(Duration.ofSeconds(10)));
+  }
+
   private static Scenario simulated(LiveScenario live) {
     return new Scenario(
         live.fabric(), live.workload(), live.faults(), live.seed(), live.durationNs());
   }
 
-  private static List<Line> lines(Shrunk shrunk) {
-    String more = shrunk.isFinished() ? "" : "; the search is incomplete, --for gives it more time";
+  private List<Line> lines(Shrunk shrunk) {
+    String option = limitNs == null ? "--runs gives it more" : "--for gives it more time";
+    String more = shrunk.isFinished() ? "" : "; the search is incomplete, " + option;
     return List.of(
         Line.of("shrunk to", shrunk.describe().strip())
             .with("failure", shrunk.failure().toString())
@@ -172,8 +192,9 @@ final class ShrinkVerb implements Callable<Integer> {
                             scenario.faults().faults().size()));
             return simulator.apply(scenario);
           },
-          Shrinker.RUNS_MAX,
-          Budget.of(Duration.ofNanos(limitNs)));
+          Objects.requireNonNullElse(
+              runsMax, limitNs == null ? Shrinker.RUNS_DEFAULT : Shrinker.RUNS_MAX),
+          limitNs == null ? Budget.unlimitedTime() : Budget.of(Duration.ofNanos(limitNs)));
     }
   }
 }

@@ -59,7 +59,7 @@ final class ViewVerb implements Callable<Integer> {
     Path page = out == null ? run.resolve(RunPage.NAME) : out;
     requireHarmless(page);
     try {
-      RunPage.write(run, page, fromNs, RunPage.EVENTS_MAX);
+      RunPage.write(ExplainedRuns.open(run), page, fromNs, RunPage.EVENTS_MAX);
     } catch (UncheckedIOException e) {
       throw BadFile.whole(
           page.toString(),

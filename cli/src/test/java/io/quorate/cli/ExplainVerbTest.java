@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonObject;
@@ -7,6 +8,7 @@ import io.quorate.base.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,9 +37,40 @@ final class ExplainVerbTest {
         JsonText.object(Invocation.of("explain", temp, "--json").out()).object("cause");
 
     assertThat(text.exitCode()).isEqualTo(ExitCode.FINE);
-    assertThat(text.out()).endsWith("S1 delivers slot 3 = no-op.\nBroken rule: odd: slot 3\n");
+    assertThat(text.out())
+        .startsWith("Broken rule: odd: slot 3.\n")
+        .endsWith("S1 delivers slot 3 = no-op.\n");
     assertThat(cause.number("slot")).isEqualTo(3);
     assertThat(cause.objects("story").getFirst().number("time-ns")).isEqualTo(9);
+  }
+
+  @Test
+  void aStaleReadIsTracedToItsLeaseAndItsFaults() {
+    Path run = ShrinkVerbTest.staleRead(temp);
+
+    String text = Invocation.of("explain", run).out();
+
+    List<String> lines = text.lines().toList();
+    assertThat(lines.get(0)).startsWith("Broken rule: fresh reads").contains("S1 answers", "c1.0");
+    assertThat(lines.get(1)).contains("holds without any one", "clock-rate", "partition");
+    assertThat(lines.get(2))
+        .contains("relies on its lease", "has run out by the clocks of S2 and S3");
+    assertThat(text).doesNotContainPattern("[0-9a-f]{8}");
+    assertThat(lines.stream().dropWhile(line -> !line.isEmpty()))
+        .filteredOn(line -> line.contains("ACCEPT"))
+        .as("a line for each of the two writes")
+        .hasSize(2);
+    assertThat(Invocation.of("explain", run, "--steps").out().lines())
+        .hasSizeGreaterThan(lines.size())
+        .hasSizeLessThanOrEqualTo(40);
+  }
+
+  @Test
+  void aRunThatNamesAServiceIsNotRepeated() throws IOException {
+    Path run = ShrinkVerbTest.staleRead(temp);
+    Files.writeString(run.resolve("scenario.yaml"), "Service: NoSuchClass\n", APPEND);
+
+    assertThat(Invocation.of("explain", run).out()).contains("It is not known which of the faults");
   }
 
   @Test

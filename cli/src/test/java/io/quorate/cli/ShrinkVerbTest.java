@@ -14,7 +14,7 @@ final class ShrinkVerbTest {
   @TempDir private Path temp = Path.of("");
 
   /** Clocks beyond the bound that leases rely on make reads stale. */
-  private Path failed() {
+  static Path staleRead(Path temp) {
     Path place = temp.resolve("failed");
     Invocation run =
         Invocation.of(
@@ -32,7 +32,7 @@ final class ShrinkVerbTest {
 
   @Test
   void aFailedRunIsToldAndThenMadeSmaller() throws IOException {
-    Path run = failed();
+    Path run = staleRead(temp);
     Invocation shrink = Invocation.of("shrink", run, "--for", "5s");
 
     assertThat(shrink.exitCode()).as(shrink.err()).isEqualTo(ExitCode.VIOLATION);
@@ -46,6 +46,21 @@ final class ShrinkVerbTest {
     assertThat(replay.field("VIOLATION")).startsWith("fresh reads");
     assertThat(replay.field("replay")).startsWith("the same digest");
     assertThat(Files.readString(Path.of(run + "-shrunk", "faults.yaml"))).contains("clock-rate");
+  }
+
+  @Test
+  void theSameRunsGiveTheSameResultAndItsNeededFaults() {
+    Path run = staleRead(temp);
+    Invocation once = Invocation.of("shrink", run, "--runs", 50);
+    Invocation again = Invocation.of("shrink", run, "--runs", 50);
+
+    assertThat(once.field("fails")).endsWith("--runs gives it more");
+    assertThat(Path.of(again.field("run directory"), "scenario.yaml"))
+        .hasSameTextualContentAs(Path.of(once.field("run directory"), "scenario.yaml"));
+    assertThat(Path.of(once.field("run directory"), "needed-faults.json"))
+        .content()
+        .contains("partition");
+    assertThat(Invocation.of("shrink", run, "--runs", 0).exitCode()).isEqualTo(ExitCode.BAD_INPUT);
   }
 
   @Test

@@ -156,7 +156,7 @@ public final class Exploration<P extends OrderingProtocol> {
           "the exploration found a violation\n"
               + explored.report().plus(RunLines.directory(place)).text()
               + "\n"
-              + String.join("\n", CauseText.of(place).lines()));
+              + String.join("\n", CauseText.of(place).steps()));
     }
     if (explored.ending() != Explored.Ending.COMPLETE) {
       throw new AssertionError(

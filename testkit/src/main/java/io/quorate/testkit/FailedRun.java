@@ -10,11 +10,13 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.shrink.FaultsNeeded;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
 import io.quorate.fabric.view.RunPage;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Saves, shrinks and reports a failed run. */
@@ -69,20 +71,29 @@ final class FailedRun {
                 Trial.SEED_PROPERTY,
                 scenario.seed(),
                 place);
-    if (trial.shrinking.isZero()) {
+    if (Duration.ZERO.equals(trial.shrinking)) {
       return error(original + "\n" + story(place));
     }
     // Print the failure now, in case the user interrupts shrinking.
     System.err.println(original);
+    Duration time = trial.shrinking;
+    Budget checks = time == null ? Shrinker.inSteps(budget) : budget;
     Shrunk shrunk =
         Shrinker.shrink(
             scenario,
             result,
-            Shrinker.simulator(result, budget),
-            Shrinker.RUNS_MAX,
-            Budget.of(trial.shrinking));
+            Shrinker.simulator(result, checks),
+            time == null ? Shrinker.RUNS_DEFAULT : Shrinker.RUNS_MAX,
+            time == null ? Budget.unlimitedTime() : Budget.of(time));
     Path smaller = saved.place(scenario.seed(), SavedRuns.SHRUNK);
     RunResult left = keep(shrunk.scenario(), smaller);
+    if (shrunk.isFinished() || time == null) {
+      FaultsNeeded.saveIn(smaller, shrunk.scenario(), left, checks);
+    }
+    String limit =
+        time == null
+            ? "\nShrinking ran out of runs; shrinking(Duration) limits its time instead."
+            : "\nShrinking ran out of time; shrinking(Duration) gives it more.";
     return error(
         """
         %s
@@ -96,19 +107,17 @@ final class FailedRun {
                 problems(left),
                 smaller,
                 story(smaller),
-                shrunk.isFinished()
-                    ? ""
-                    : "\nShrinking ran out of time; shrinking(Duration) gives it more."));
+                shrunk.isFinished() ? "" : limit));
   }
 
-  /** Writes the run's page, and returns the end of its story and the page's path. */
+  /** Writes the run's page, and returns its cause and the page's path. */
   private static String story(Path place) {
     Path page = place.resolve(RunPage.NAME);
     try {
-      List<String> ending = CauseText.of(place).ending(STORY_SENTENCES);
+      List<String> brief = CauseText.of(place).brief(STORY_SENTENCES);
       RunPage.write(place, page);
-      return "The last steps (quorate explain prints more):\n  %s\nThe run's page is %s"
-          .formatted(String.join("\n  ", ending), page.toAbsolutePath());
+      return "Why (quorate explain prints more):\n  %s\nThe run's page is %s"
+          .formatted(String.join("\n  ", brief), page.toAbsolutePath());
     } catch (BadFile | UncheckedIOException e) {
       return "The run cannot be explained: " + e.getMessage();
     }

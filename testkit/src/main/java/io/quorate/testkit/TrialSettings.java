@@ -35,7 +35,10 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   @Nullable Path schedule;
   Duration longestRun = Duration.ofSeconds(4);
   boolean isLongestRunGiven;
-  Duration shrinking = Duration.ofSeconds(60);
+
+  /** Null if shrinking is limited by its runs. */
+  @Nullable Duration shrinking;
+
   Path directory = Path.of("runs");
 
   TrialSettings() {}
@@ -122,7 +125,10 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
     return self();
   }
 
-  /** Limits the real time for shrinking a failed run; the default is 60 seconds. */
+  /**
+   * Limits the real time for shrinking a failed run; zero turns shrinking off. By default the
+   * search is limited to 5,000 runs instead, and so has the same result on every machine.
+   */
   public T shrinking(Duration time) {
     shrinking = time;
     return self();

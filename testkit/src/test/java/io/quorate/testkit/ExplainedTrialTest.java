@@ -41,7 +41,7 @@ final class ExplainedTrialTest {
   }
 
   private String story() {
-    return String.join("\n", CauseText.of(runs.resolve("case-1")).lines());
+    return String.join("\n", CauseText.of(runs.resolve("case-1")).steps());
   }
 
   @Test
@@ -54,7 +54,7 @@ final class ExplainedTrialTest {
     Path page = runs.resolve("case-1/view.html");
 
     assertThatThrownBy(raft(Comparator.comparingInt(Raft.LogEnd::length))::check)
-        .hasMessageContainingAll("In the end, ", "Broken rule: agreement", page.toString());
+        .hasMessageContainingAll("It has gone wrong by", "Broken rule: agreement", page.toString());
 
     assertThat(page).isNotEmptyFile();
     assertThat(story())
@@ -104,7 +104,7 @@ final class ExplainedTrialTest {
             """);
 
     assertThatThrownBy(quick(Trial.protocol(Fragile::new)).faults(faults)::check)
-        .hasMessageContaining("0.050001 s  S2 receives 2 bytes from S1 (held back by a fault)");
+        .hasMessageContaining("0.050001 s: S2 receives 2 bytes from S1 (held back by a fault)");
 
     assertThat(Files.readAllLines(runs.resolve("case-1/timeline.jsonl")))
         .filteredOn(line -> line.contains("\"text\":\"1 bytes") && !line.contains("\"send\""))
@@ -185,6 +185,6 @@ final class ExplainedTrialTest {
         .hasMessageContaining("the real bug");
 
     assertThat(story()).contains("no description", "no state");
-    assertThat(story().lines().toList().getLast()).contains("the real bug");
+    assertThat(story().lines().toList().getFirst()).contains("the real bug");
   }
 }

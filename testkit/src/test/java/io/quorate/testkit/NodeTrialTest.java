@@ -381,7 +381,7 @@ class NodeTrialTest {
     Budget unlimited = Budget.unlimitedTime();
     RunResult result = Run.execute(saved, Outputs.NONE, Progress.NONE, unlimited);
     Shrunk shrunk =
-        Shrinker.shrink(saved, result, Shrinker.simulator(result, unlimited), 28, unlimited);
+        Shrinker.shrink(saved, result, Shrinker.simulator(result, unlimited), 70, unlimited);
     assertThat(shrunk.scenario().faults().faults())
         .map(TimedFault::fault)
         .containsExactly(new Fault.DiskLost("S1"), new Fault.DiskLost("S2"));

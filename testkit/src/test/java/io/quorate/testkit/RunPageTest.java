@@ -69,14 +69,14 @@ final class RunPageTest {
   }
 
   private static Path run(String fabricName, String faults) {
+    return run(fabricName, "kv:clients=1,think=5ms", "faults:\n" + faults, 200 * MS);
+  }
+
+  private static Path run(String fabricName, String workload, String faults, long durationNs) {
     Fabric fabric = TestFabrics.shipped(fabricName);
     Scenario scenario =
         new Scenario(
-            fabric,
-            Workload.parse("kv:clients=1,think=5ms"),
-            TestFabrics.faults("faults:\n" + faults, fabric),
-            1,
-            200 * MS);
+            fabric, Workload.parse(workload), TestFabrics.faults(faults, fabric), 1, durationNs);
     try (RunDirectory directory = RunDirectory.create(temp.resolve(fabricName), scenario)) {
       directory.finish(
           Run.execute(
@@ -113,6 +113,53 @@ final class RunPageTest {
   }
 
   @Test
+  void aRunThatPassedOpensOnMessagesThatCanBeRead() {
+    Browser page = open(crashed, "");
+
+    assertThat(page.count("events")).isBetween(20, 150);
+    assertThat(overlappingLabels(page)).isEmpty();
+  }
+
+  @Test
+  void aViolationOpensWithItsOperationsAndItsPartition() throws IOException {
+    String faults = Files.readString(TestFabrics.root().resolve("faults/clock-runs-away.yaml"));
+    Browser page =
+        open(run("wan-three-kv-leases", "kv:clients=1,reads=98,keys=1", faults, 1_000 * MS), "");
+
+    assertThat(page.count("drawn")).as("the read and the writes around it").isEqualTo(3);
+    assertThat(page.count("cut")).isEqualTo(2);
+    assertThat(page.text("#topology")).contains("partition WAN0 S1 | S2 S3 WAN1");
+    assertThat(page.text("#pane")).contains("relies on its lease");
+    assertThat(overlappingLabels(page)).isEmpty();
+  }
+
+  /** Has the page drawn again, and compares the boxes of all texts on each canvas. */
+  private static String overlappingLabels(Browser page) {
+    page.evaluate(
+        """
+        (() => {
+          const draw = CanvasRenderingContext2D.prototype.fillText;
+          window.labels = new Map();
+          CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+            const size = this.measureText(text);
+            const box = [x - size.actualBoundingBoxLeft, y - size.actualBoundingBoxAscent,
+              x + size.actualBoundingBoxRight, y + size.actualBoundingBoxDescent];
+            labels.set([this.canvas.ariaLabel, text, x, y].join(), { on: this.canvas, text, box });
+            draw.call(this, text, x, y);
+          };
+        })()""");
+    page.press("d");
+    page.press("d");
+    assertThat(Integer.parseInt(page.evaluate("labels.size"))).isGreaterThan(30);
+    return page.evaluate(
+        """
+        d3.cross(labels.values(), labels.values())
+          .filter(([a, b]) => a !== b && a.on === b.on
+            && [0, 1].every((i) => a.box[i] < b.box[i + 2] && b.box[i] < a.box[i + 2]))
+          .map(([a, b]) => a.text + ' over ' + b.text).join('; ')""");
+  }
+
+  @Test
   void aSlotHasItsVotesAndARequestItsWayToTheAnswer() {
     Browser page = open(crashed, "#only=slot:2&select=slot:2");
 
@@ -131,6 +178,7 @@ final class RunPageTest {
     Path file = temp.resolve("short.html");
     RunPage.write(crashed, file, 150 * MS, 400);
     browser().open(file);
+    browser().press("0");
 
     assertThat(browser().text("#headline")).contains("leaves out", "all messages from 15");
     assertThat(browser().count("events")).isBetween(400, 500);

@@ -66,6 +66,7 @@ function drawRow({ surface, x, y, rowHeight }, row) {
   const density = new Uint32Array(surface.width + 1);
   const visible = row.slice(byEnd.left(row, state.from), byStart.right(row, state.to));
   const few = visible.length <= FEW;
+  let freeFrom = GUTTER;
   for (const operation of visible) {
     const [left, right] = [Math.max(GUTTER - 4, x(operation.from)), Math.min(surface.width + 4, x(operation.end))];
     if (right - left < BAR_WIDTH_MIN && !operation.blocked && !few && !highlighted()?.operations.has(operation.id)) {
@@ -80,7 +81,13 @@ function drawRow({ surface, x, y, rowHeight }, row) {
     const room = right - textX - 4;
     const wantsAbove = rowHeight >= ROOMY + 16 && few && surface.measure(text) > room;
     const isAbove = wantsAbove && surface.label(text, [6, 18].filter((up) => up < (rowHeight - height) / 2).map((up) => ({ x: left + width / 2, y: top - up })), { width: 260 });
-    if (!isAbove && height >= 11 && room > 20) surface.text(text, textX, top + height / 2, { width: room });
+    const needed = Math.min(260, surface.measure(text));
+    const middle = top + height / 2;
+    const isFreeBefore = few && needed > room && left - needed - 8 > freeFrom;
+    const isBefore = !isAbove && isFreeBefore && surface.label(text, [{ x: left - 5 - needed / 2, y: middle }], { width: 260 });
+    const isInside = !isAbove && !isBefore && height >= 11 && room > 20;
+    if (isInside && surface.reserve(textX, middle - 4, Math.min(room, surface.measure(text)), 8)) surface.text(text, textX, middle, { width: room });
+    freeFrom = left + width;
   }
   return { drawn: visible.length, density, top, height };
 }

@@ -205,6 +205,11 @@ export class Surface {
     this.pen.fillText(fitted, x, y);
   }
 
+  /** Keeps labels off a mark. @param {Point} point */
+  keepClear({ x, y }) {
+    this.#taken.push([x - 4, y - 4, x + 4, y + 4]);
+  }
+
   /** Keeps labels out of a box; returns false if one is there already. @param {number} x @param {number} y @param {number} w @param {number} h */
   reserve(x, y, w, h) {
     const free = this.#taken.every(([a, b, c, d]) => x > c || x + w < a || y > d || y + h < b);
@@ -220,7 +225,7 @@ export class Surface {
     const width = Math.min(this.measure(text, style.bold), style.width ?? 200);
     for (const { x, y } of places) {
       const left = Math.max(this.labelsFrom + 3, Math.min(x - width / 2, this.width - width - 4));
-      if (x >= this.labelsFrom && x < this.width && this.reserve(left - 2, y - 5.5, width + 4, 11)) {
+      if (x >= this.labelsFrom && x < this.width && this.reserve(left - 4, y - 7, width + 8, 14)) {
         this.text(text, left, y, { ...style, width: width + 1, halo: true });
         return true;
       }

@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes Paxos for timelines. Frames are whole Ethernet frames. */
 public final class PaxosLabels implements Traceable {
+  /** The note of a leader that answers a read without asking the others. */
+  public static final String BY_LEASE = "relies on its lease";
+
   private static final int VOTES_SHOWN = 3;
+  private static final int ROUND_COUNT_BITS = 16;
 
   private final Supplier<Replica> replica;
   private final Function<Value, String> values;
@@ -152,8 +156,12 @@ public final class PaxosLabels implements Traceable {
         + known(promise.known());
   }
 
+  /** A round of heartbeats is the leader's tick, and a count within that tick. */
   private static String round(long round) {
-    return round == 0 ? "" : ", round " + round;
+    long count = round & ((1L << ROUND_COUNT_BITS) - 1);
+    return round == 0
+        ? ""
+        : ", heartbeat of tick " + (round >>> ROUND_COUNT_BITS) + (count == 0 ? "" : "+" + count);
   }
 
   private static String known(Incarnations known) {

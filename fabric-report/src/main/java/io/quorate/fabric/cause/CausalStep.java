@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +115,46 @@ final class CausalStep {
 
   boolean has(Kind kind) {
     return has(each -> each.kind() == kind);
+  }
+
+  /** The position of its first event. */
+  int start() {
+    return first().position;
+  }
+
+  boolean becomes(String role) {
+    return has(each -> each.becomes(role));
+  }
+
+  boolean restarts() {
+    return has(Occurrence::restarts);
+  }
+
+  boolean endsAFault() {
+    return first().event.text().startsWith(Narration.OVER);
+  }
+
+  /** The type of the last message that it sends; empty if none. */
+  String lastSent() {
+    return events.reversed().stream()
+        .filter(each -> each.kind() == Kind.SEND)
+        .map(Occurrence::type)
+        .findFirst()
+        .orElse("");
+  }
+
+  String roleBefore() {
+    return first().state == null
+        ? ""
+        : first().state.event.detail().role().toLowerCase(Locale.ROOT);
+  }
+
+  String stateBefore() {
+    return first().state == null ? "" : first().state.event.detail().state();
+  }
+
+  String stateAfter() {
+    return last().state == null ? "" : last().state.event.detail().state();
   }
 
   /** Equal for steps that repeat each other, as heartbeats and retransmissions do. */

@@ -2,12 +2,15 @@ package io.quorate.fabric.cause;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Why a run failed. An event is named by its position among the events of {@code timeline.jsonl},
  * counted from 0.
  *
+ * @param summary at most three sentences: the rule, the faults that the failure needs, and the step
+ *     at which the run went wrong
  * @param rule the rule that broke, as a sentence
  * @param timeNs when the failure showed
  * @param slot the guilty slot, or {@code TraceEvent.NO_SLOT}
@@ -15,9 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param history the name of the history file that has the operations, or empty
  * @param operations the ids of the guilty operations in that history
  * @param events the events of the cause, ascending
+ * @param keySteps the few steps that show why that step is wrong, in order
  * @param story what happened, in order
+ * @param outline the story with one sentence for each routine exchange
  */
 public record Cause(
+    List<String> summary,
     String rule,
     long timeNs,
     long slot,
@@ -25,9 +31,11 @@ public record Cause(
     String history,
     List<Integer> operations,
     List<Integer> events,
-    List<Sentence> story) {
+    List<Sentence> keySteps,
+    List<Sentence> story,
+    List<Sentence> outline) {
 
-  /** With a heading and the rule, a story fits in 40 lines. */
+  /** With the summary and a heading, a story fits in 40 lines. */
   static final int SENTENCES_MAX = 35;
 
   /** A sentence of the story, its time, and the events that it is about. */
@@ -40,7 +48,17 @@ public record Cause(
   public Cause {
     operations = List.copyOf(operations);
     events = List.copyOf(events);
+    summary = List.copyOf(summary);
+    keySteps = List.copyOf(keySteps);
     story = List.copyOf(story);
+    outline = List.copyOf(outline);
+  }
+
+  /** The step's sentence may be empty. */
+  static List<String> summary(String rule, String faults, String step) {
+    return Stream.of("Broken rule: " + rule + (rule.endsWith(".") ? "" : "."), faults, step)
+        .filter(each -> !each.isEmpty())
+        .toList();
   }
 
   /**

@@ -2,20 +2,20 @@ package io.quorate.fabric.cause;
 
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.Fabric;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A run's {@link Cause} as at most 40 lines of printable text. */
 public final class CauseText {
-  private static final int LINE_CHARS_MAX = 600;
+  private static final int LINE_CHARS_MAX = 800;
+  private static final int LINES_MAX = 40;
 
   private final SavedRun run;
   private final @Nullable Cause cause;
@@ -31,7 +31,12 @@ public final class CauseText {
    * @throws io.quorate.fabric.file.BadFile if it is not a run directory, or a file is damaged
    */
   public static CauseText of(Path directory) {
-    return new CauseText(SavedRun.open(directory));
+    return of(SavedRun.open(directory));
+  }
+
+  /** As {@link #of(Path)}, for a run that is already open. */
+  public static CauseText of(SavedRun run) {
+    return new CauseText(run);
   }
 
   /** The run's verdict and its cause, as {@code docs/explain.md} describes them. */
@@ -42,8 +47,11 @@ public final class CauseText {
     return JsonText.write(document);
   }
 
-  private static Map<String, Object> fields(Cause cause) {
-    Map<String, Object> fields = new LinkedHashMap<>();
+  private Map<String, @Nullable Object> fields(Cause cause) {
+    NeededFaults needed = run.neededFaults();
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put("summary", cause.summary());
+    fields.put("needed-faults", needed == null ? null : needed.fields());
     fields.put("rule", cause.rule());
     fields.put("time-ns", cause.timeNs());
     fields.put("slot", cause.slot());
@@ -51,11 +59,12 @@ public final class CauseText {
     fields.put("history", cause.history());
     fields.put("operations", cause.operations());
     fields.put("events", cause.events());
-    fields.put("story", cause.story().stream().map(CauseText::fields).toList());
+    fields.put("key-steps", cause.keySteps().stream().map(CauseText::sentence).toList());
+    fields.put("story", cause.story().stream().map(CauseText::sentence).toList());
     return fields;
   }
 
-  private static Map<String, Object> fields(Cause.Sentence sentence) {
+  private static Map<String, Object> sentence(Cause.Sentence sentence) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("time-ns", sentence.timeNs());
     fields.put("text", sentence.text());
@@ -63,43 +72,66 @@ public final class CauseText {
     return fields;
   }
 
-  /** The whole text, which for a failed run ends with the rule that broke. */
+  /** The summary, the key steps, and the story with a line for each routine exchange. */
   public List<String> lines() {
-    if (cause == null) {
-      return withoutCause();
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add("The run failed at " + seconds(cause.timeNs()) + "." + legend(cause));
-    if (!run.hasTimeline()) {
-      lines.add("It has no timeline, so the members' steps are not known.");
-    }
-    lines.add("");
-    lines.addAll(ending(Cause.SENTENCES_MAX));
-    return lines.stream().map(CauseText::printable).toList();
+    return cause == null ? withoutCause() : withStory(cause, opening(), cause.outline());
   }
 
-  /** The story's last sentences and the rule; nothing if the run did not fail. */
-  public List<String> ending(int sentences) {
+  /** The summary, and the story with a line for each step. */
+  public List<String> steps() {
+    return cause == null ? withoutCause() : withStory(cause, cause.summary(), cause.story());
+  }
+
+  /** The summary and the key steps, in at most ten lines; nothing if the run did not fail. */
+  private List<String> opening() {
     if (cause == null) {
       return List.of();
     }
-    List<Cause.Sentence> story = cause.story();
-    List<String> lines = new ArrayList<>();
-    for (Cause.Sentence each : story.subList(Math.max(0, story.size() - sentences), story.size())) {
-      lines.add(seconds(each.timeNs()) + "  " + each.text());
+    List<String> lines = new ArrayList<>(cause.summary());
+    if (!cause.keySteps().isEmpty()) {
+      lines.add("Key steps:");
+      cause.keySteps().forEach(each -> lines.add(line(each)));
     }
-    lines.add("Broken rule: " + cause.rule());
     return lines.stream().map(CauseText::printable).toList();
   }
 
-  private String legend(Cause failure) {
-    if (!failure.history().isEmpty()) {
+  /** The summary with the key steps or, if there are none, with the story's last sentences. */
+  public List<String> brief(int sentences) {
+    if (cause == null || !cause.keySteps().isEmpty()) {
+      return opening();
+    }
+    return Stream.concat(cause.summary().stream(), last(cause.outline(), sentences))
+        .map(CauseText::printable)
+        .toList();
+  }
+
+  private List<String> withStory(Cause failure, List<String> opening, List<Cause.Sentence> story) {
+    List<String> lines = new ArrayList<>(opening);
+    if (!run.hasTimeline()) {
+      lines.add("The run has no timeline, so the members' steps are not known.");
+    }
+    if (!story.isEmpty()) {
+      lines.add("");
+      lines.add("The run failed at " + Words.seconds(failure.timeNs()) + "." + legend());
+      last(story, LINES_MAX - lines.size()).forEach(lines::add);
+    }
+    return lines.stream().map(CauseText::printable).toList();
+  }
+
+  private static Stream<String> last(List<Cause.Sentence> story, int count) {
+    return story.stream().skip(Math.max(0, story.size() - count)).map(CauseText::line);
+  }
+
+  private static String line(Cause.Sentence sentence) {
+    return Words.seconds(sentence.timeNs()) + "  " + sentence.text();
+  }
+
+  private String legend() {
+    if (run.violations().isEmpty()) {
       return " These operations matter, in the longest order that the model accepts; times are"
           + " those of the requests.";
     }
-    Fabric fabric = run.fabric();
-    List<String> members =
-        fabric == null ? List.of() : Suspects.of(fabric, run.violations().getFirst()).members();
+    List<String> members = Suspects.of(run.fabric(), run.violations().getFirst()).members();
     if (members.isEmpty()) {
       return "";
     }
@@ -122,10 +154,6 @@ public final class CauseText {
       lines.add(printable(each.file() + ": " + verdict));
     }
     return lines.subList(0, Math.min(lines.size(), Cause.SENTENCES_MAX));
-  }
-
-  private static String seconds(long timeNs) {
-    return String.format(Locale.ROOT, "%.6f s", timeNs / 1e9);
   }
 
   private static String printable(String line) {

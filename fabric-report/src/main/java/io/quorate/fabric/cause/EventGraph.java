@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A timeline up to a failure, ordered by Lamport's "happened before": events at one node follow
@@ -57,6 +58,7 @@ final class EventGraph {
   /** The frames that wait at each paused switch. */
   private final Map<String, List<Occurrence>> paused = new LinkedHashMap<>();
 
+  private @Nullable TraceEvent violation;
   private boolean hasFrames;
   private boolean isOver;
 
@@ -73,6 +75,9 @@ final class EventGraph {
   }
 
   private void add(TraceEvent event, int position) {
+    if (violation == null && event.isViolation()) {
+      violation = event;
+    }
     isOver |= event.isViolation() || event.timeNs() > suspects.timeNs();
     if (isOver) {
       return;
@@ -158,6 +163,7 @@ final class EventGraph {
       case FAULT -> trackCondition(event);
       default -> {}
     }
+    next.state = states.get(event.node());
   }
 
   private void trackCondition(TraceEvent event) {
@@ -179,6 +185,11 @@ final class EventGraph {
               .forEach(hop -> forward(hop, event.timeNs()));
       default -> {}
     }
+  }
+
+  /** The timeline's note of the first violation, which has requests by their names. */
+  @Nullable TraceEvent violation() {
+    return violation;
   }
 
   List<Occurrence> events() {

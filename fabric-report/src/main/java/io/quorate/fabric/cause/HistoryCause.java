@@ -5,16 +5,14 @@ import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
 import io.quorate.check.report.Findings;
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.cause.Requests.Request;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the operations that show why a history is not linearizable: the refused one, the one that
@@ -26,23 +24,12 @@ final class HistoryCause {
   private static final int OTHERS_MAX = 6;
   private static final int REFUSED_MAX = 2;
 
-  /** The events of one request; {@code executed} is the first delivery. */
-  private static final class Request {
-    final Occurrence sent;
-    @Nullable Occurrence executed;
-    @Nullable Occurrence answered;
-
-    Request(Occurrence sent) {
-      this.sent = sent;
-    }
-  }
-
   private final SavedRun.CheckedHistory checked;
   private final History history;
   private final Findings findings;
   private final Suspects suspects;
   private final EventGraph graph;
-  private final Map<Long, List<Request>> requestsByTime = new LinkedHashMap<>();
+  private final Requests requests;
   private final List<Integer> told = new ArrayList<>();
   private final List<Cause.Sentence> story = new ArrayList<>();
 
@@ -56,51 +43,22 @@ final class HistoryCause {
             .reduce(0, Math::max);
     this.suspects = Suspects.none(run.fabric(), checked.group(), timeNs);
     this.graph = EventGraph.read(run, suspects);
-    findRequests();
+    this.requests = new Requests(history, graph);
   }
 
   static Cause of(SavedRun run, SavedRun.CheckedHistory checked) {
-    return new HistoryCause(run, checked).cause();
-  }
-
-  private void findRequests() {
-    Map<String, Request> byName = new LinkedHashMap<>();
-    for (Occurrence each : graph.events()) {
-      if (each.kind() == Kind.REQUEST) {
-        Request request = new Request(each);
-        byName.put(each.event.requestName(), request);
-        requestsByTime.computeIfAbsent(each.event.timeNs(), _ -> new ArrayList<>()).add(request);
-      } else if (each.kind() == Kind.DELIVERED || each.kind() == Kind.REPLY) {
-        Request request = byName.get(each.event.requestName());
-        if (request != null && each.kind() == Kind.REPLY) {
-          request.answered = each;
-        } else if (request != null && request.executed == null) {
-          request.executed = each;
-        }
-      }
-    }
-  }
-
-  /** Requests are logged in the order of their operations. */
-  private @Nullable Request requestOf(int id) {
-    long timeNs = history.operation(id).invokedNs();
-    int rank = 0;
-    while (rank < id && history.operation(id - rank - 1).invokedNs() == timeNs) {
-      rank++;
-    }
-    List<Request> sameTime = requestsByTime.getOrDefault(timeNs, List.of());
-    return rank < sameTime.size() ? sameTime.get(rank) : null;
+    return new HistoryCause(run, checked).cause(run);
   }
 
   /** Orders operations as the members executed them, and puts the others last. */
   private int executedAt(int id) {
-    Request request = requestOf(id);
+    Request request = requests.of(id);
     return request == null || request.executed == null
         ? Integer.MAX_VALUE
         : request.executed.position;
   }
 
-  private Cause cause() {
+  private Cause cause(SavedRun run) {
     List<Findings.Blocked> refused =
         findings.blocked().stream()
             .filter(Findings.Blocked::refused)
@@ -110,6 +68,7 @@ final class HistoryCause {
             .toList();
     String key = findings.orders().isEmpty() ? "" : findings.orders().getFirst().key();
     String rule = findings.explanation().lines().findFirst().orElse("");
+    String step = "";
     if (refused.isEmpty() || findings.orders().isEmpty()) {
       findings.involved().stream().limit(ORDERED_MAX).forEach(id -> tell(id, ""));
     } else {
@@ -117,6 +76,8 @@ final class HistoryCause {
       tellOrder(order, executedAt(refused.getFirst().operation()));
       tellPreceding(refused);
       refused.forEach(each -> tell(each.operation(), refusal(each, order)));
+      Cause.Sentence first = story.get(story.size() - refused.size());
+      step = "It shows at " + Words.seconds(first.timeNs()) + ": " + oneSentence(first.text());
       rule =
           "linearizability (the answers fit one order of the operations that respects real time): "
               + "no order explains the answer to "
@@ -125,7 +86,22 @@ final class HistoryCause {
     }
     story.addAll(0, surroundings());
     return new Cause(
-        rule, suspects.timeNs(), TraceEvent.NO_SLOT, key, checked.file(), told, events(), story);
+        Cause.summary(rule, FaultSentence.of(run.neededFaults(), graph), step),
+        rule,
+        suspects.timeNs(),
+        TraceEvent.NO_SLOT,
+        key,
+        checked.file(),
+        told,
+        events(),
+        List.of(),
+        story,
+        story);
+  }
+
+  private static String oneSentence(String refused) {
+    return Character.toLowerCase(refused.charAt(0))
+        + refused.substring(1).replace(". The model refuses this", ", which the model refuses");
   }
 
   /**
@@ -191,7 +167,7 @@ final class HistoryCause {
   }
 
   private String name(int id) {
-    Request request = requestOf(id);
+    Request request = requests.of(id);
     return request == null || Narration.isOfNode(request.sent.event)
         ? "operation " + id + " of client " + history.operation(id).process()
         : "request " + request.sent.event.requestName();
@@ -199,7 +175,7 @@ final class HistoryCause {
 
   private void tell(int id, String remark) {
     Operation operation = history.operation(id);
-    Request request = requestOf(id);
+    Request request = requests.of(id);
     List<Integer> events = new ArrayList<>();
     String slot = "";
     if (request != null) {

@@ -18,6 +18,7 @@ final class Narration {
   static final String OVER = "over: ";
 
   private static final int CLAUSES_MAX = 6;
+  private static final int CONTENT_CHARS_MAX = 100;
 
   private final Suspects suspects;
   private final boolean hasStates;
@@ -29,21 +30,39 @@ final class Narration {
   }
 
   Cause.Sentence sentence(CausalStep step) {
+    return sentence(step, step.node(), step.repeats);
+  }
+
+  /** With the state in which the node takes the step, for a reader who has seen no other. */
+  Cause.Sentence standingAlone(CausalStep step) {
+    Occurrence state = step.first().state;
+    boolean isKnown = state != null && step.first().kind() != Kind.STATE && !step.has(Kind.FAULT);
+    String before = isKnown ? (step.roleBefore() + ", " + step.stateBefore()) : "";
+    before = before.replaceAll("^, |, $", "");
+    return sentence(step, step.node() + (before.isEmpty() ? "" : " (" + before + ")"), 0);
+  }
+
+  /** With members' names for their numbers. */
+  String named(String text) {
+    return Words.ofStep(text, suspects.members());
+  }
+
+  private Cause.Sentence sentence(CausalStep step, String who, int repeats) {
     List<List<Occurrence>> all = actions(step);
     List<List<Occurrence>> told = all.size() <= CLAUSES_MAX ? all : chief(all);
-    String text = step.node().isEmpty() ? ofFabric(step.first().event) : ofNode(step, told);
+    String text = step.node().isEmpty() ? ofFabric(step.first().event) : ofNode(step, who, told);
     if (told.size() < all.size()) {
       text += " (" + (all.size() - told.size()) + " more actions not shown)";
     }
-    if (step.repeats > 0) {
-      text += "; this happens " + (step.repeats + 1) + " more times";
+    if (repeats > 0) {
+      text += "; this happens " + (repeats + 1) + " more times";
     }
     List<Integer> events =
         Stream.concat(Stream.of(step.first()), told.stream().flatMap(List::stream))
             .map(each -> each.position)
             .distinct()
             .toList();
-    return new Cause.Sentence(step.timeNs(), text + ".", events);
+    return new Cause.Sentence(step.timeNs(), named(text) + ".", events);
   }
 
   private static String ofFabric(TraceEvent event) {
@@ -58,7 +77,7 @@ final class Narration {
     };
   }
 
-  private String ofNode(CausalStep step, List<List<Occurrence>> actions) {
+  private String ofNode(CausalStep step, String who, List<List<Occurrence>> actions) {
     Occurrence first = step.first();
     List<String> clauses = new ArrayList<>();
     String lastFate = "";
@@ -73,16 +92,16 @@ final class Narration {
           at >= 0 && fate.equals(lastFate) ? clause.substring(0, at) + " likewise" : clause);
       lastFate = fate;
     }
-    String does = list(clauses);
+    String does = Words.list(clauses);
     boolean atClient = List.of(Kind.REQUEST, Kind.RETRY, Kind.REPLY).contains(first.kind());
     if (atClient) {
       return atClient(first.event) + (does.isEmpty() ? "" : "; " + step.node() + " " + does);
     }
     if (first.kind() == Kind.RECEIVE) {
-      return step.node() + " receives " + arrival(first) + (does.isEmpty() ? "" : "; it " + does);
+      return who + " receives " + arrival(first) + (does.isEmpty() ? "" : "; it " + does);
     }
     return (first.kind() == Kind.TIMER ? "On a timer, " : "")
-        + step.node()
+        + who
         + " "
         + (does.isEmpty() ? text(first.event) : does);
   }
@@ -142,9 +161,12 @@ final class Narration {
     String text = text(event);
     return switch (event.kind()) {
       case SEND ->
-          "sends " + text + " to " + list(action.stream().map(this::receiver).distinct().toList());
+          "sends "
+              + text
+              + " to "
+              + Words.list(action.stream().map(this::receiver).distinct().toList());
       case CHOSEN -> "completes the quorum that chooses slot " + event.slot() + inBallot(event);
-      case DELIVERED -> delivery(event, text);
+      case DELIVERED -> delivery(event);
       case STATE -> state(head);
       case DISK ->
           text.replaceFirst("^synced", "syncs").replaceFirst("^syncs, except", "syncs all but");
@@ -175,7 +197,7 @@ final class Narration {
     };
   }
 
-  private static String state(Occurrence change) {
+  static String state(Occurrence change) {
     TraceEvent.Detail detail = change.event.detail();
     if (detail.role().isEmpty()) {
       return "is in state (" + detail.state() + ")";
@@ -189,7 +211,8 @@ final class Narration {
     return (detail.role() + (detail.state().isEmpty() ? "" : " (" + detail.state() + ")")).strip();
   }
 
-  private static String delivery(TraceEvent event, String text) {
+  static String delivery(TraceEvent event) {
+    String text = text(event);
     String prefix = "delivered: ";
     if (text.startsWith("installed")) {
       return text.replace(
@@ -246,7 +269,7 @@ final class Narration {
     return event.text() + slot + inBallot(event) + " from " + frame.sender();
   }
 
-  private static String atClient(TraceEvent event) {
+  static String atClient(TraceEvent event) {
     String name = event.requestName();
     String rest = content(event);
     if (isOfNode(event)) {
@@ -274,7 +297,10 @@ final class Narration {
   /** The command or answer in a client's event. */
   private static String content(TraceEvent event) {
     String[] words = event.text().split(" ", 3);
-    return words.length < 3 ? "" : words[2];
+    String content = words.length < 3 ? "" : words[2];
+    return content.length() > CONTENT_CHARS_MAX
+        ? content.substring(0, CONTENT_CHARS_MAX) + "..."
+        : content;
   }
 
   /** The members' roles and progress at the failure. */
@@ -288,22 +314,15 @@ final class Narration {
       } else if (state != null || next != null) {
         each.add(
             member
-                + " is"
-                + (state == null ? "" : " " + roleAndState(state.event.detail()))
-                + (next == null ? "" : " and delivers slot " + next + " next"));
+                + (state == null ? "" : " is " + roleAndState(state.event.detail()))
+                + (state == null || next == null ? "" : " and")
+                + (next == null ? "" : " delivers slot " + next + " next"));
       }
     }
-    return String.join("; ", each);
+    return Words.ofStep(String.join("; ", each), members);
   }
 
   private static String text(TraceEvent event) {
     return Suspects.GROUP.matcher(event.text()).replaceFirst("");
-  }
-
-  private static String list(List<String> items) {
-    int last = items.size() - 1;
-    return last < 1
-        ? String.join("", items)
-        : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
   }
 }

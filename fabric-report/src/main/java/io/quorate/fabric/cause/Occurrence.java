@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An event of the timeline, linked to the other events of its message. */
 final class Occurrence {
+  private static final String WRITES = "writes ";
+
   final TraceEvent event;
   final int position;
 
@@ -23,6 +25,9 @@ final class Occurrence {
 
   /** For a state event, the role before it; empty after a start. */
   String formerRole = "";
+
+  /** The node's last state event up to this one, since it started. */
+  @Nullable Occurrence state;
 
   /** True if a member without roles sends its clients' requests to itself. */
   boolean followsItself;
@@ -91,6 +96,28 @@ final class Occurrence {
 
   boolean isSync() {
     return kind() == Kind.DISK && event.text().startsWith("synced");
+  }
+
+  boolean isWrite() {
+    return kind() == Kind.DISK && event.text().startsWith(WRITES);
+  }
+
+  /** What a write stores. */
+  String record() {
+    return Suspects.GROUP.matcher(event.text().substring(WRITES.length())).replaceFirst("");
+  }
+
+  /** True if the node starts again or installs a snapshot. */
+  boolean replacesState() {
+    return kind() == Kind.DELIVERED ? type().equals("installed") : restarts();
+  }
+
+  boolean restarts() {
+    return kind() == Kind.FAULT && type().matches("starts|restarted|reboot");
+  }
+
+  boolean becomes(String role) {
+    return kind() == Kind.STATE && changesRole() && event.detail().role().equalsIgnoreCase(role);
   }
 
   boolean changesRole() {

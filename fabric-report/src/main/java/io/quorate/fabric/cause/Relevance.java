@@ -1,5 +1,6 @@
 package io.quorate.fabric.cause;
 
+import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -154,7 +155,9 @@ final class Relevance {
         each ->
             switch (each.kind()) {
               case STATE -> !each.formerRole.isEmpty();
-              case NOTE -> each.event.ballot().isEmpty();
+              case NOTE ->
+                  each.event.ballot().isEmpty()
+                      && !each.event.text().startsWith(PaxosLabels.BY_LEASE);
               case DELIVERED -> each.type().equals("installed") || each.type().equals("applies");
               default -> false;
             });

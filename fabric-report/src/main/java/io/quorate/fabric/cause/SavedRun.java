@@ -47,6 +47,7 @@ public final class SavedRun {
   private final List<CheckedHistory> histories = new ArrayList<>();
   private String outcome = "unknown";
   private long endNs;
+  private @Nullable NeededFaults neededFaults;
 
   private SavedRun(Path directory) {
     this.directory = directory;
@@ -64,6 +65,7 @@ public final class SavedRun {
           "name a directory that a run left, such as runs/wan-three-1");
     }
     SavedRun run = new SavedRun(directory);
+    run.neededFaults = NeededFaults.savedIn(directory);
     Path file = run.file(run.isLive() ? LIVE : SUMMARY);
     try {
       JsonObject summary = JsonText.object(Files.exists(file) ? TextFile.read(file).text() : "{}");
@@ -160,6 +162,16 @@ public final class SavedRun {
   /** One for each service; none for a plain network. */
   public List<CheckedHistory> histories() {
     return histories;
+  }
+
+  /** Null if the run has not been repeated without its faults. */
+  public @Nullable NeededFaults neededFaults() {
+    return neededFaults;
+  }
+
+  /** Takes what the caller has found by repeating the run. */
+  public void setNeededFaults(NeededFaults found) {
+    neededFaults = found;
   }
 
   public boolean hasTimeline() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeNs when the failure showed
  * @param group the group's id, or 0 if the failure names none
  * @param members the group's members, in the order of their node ids
+ * @param namedRequests those of the requests that the violation itself names
  */
 record Suspects(
     long timeNs,
@@ -27,7 +28,8 @@ record Suspects(
     List<String> members,
     Set<String> nodes,
     Set<Long> slots,
-    Set<String> requests) {
+    Set<String> requests,
+    Set<String> namedRequests) {
   static final Pattern GROUP = Pattern.compile(" ?\\(group (\\d{1,9})\\)$");
 
   private static final Pattern SLOT =
@@ -40,22 +42,27 @@ record Suspects(
 
   /** Suspects nothing yet. */
   static Suspects none(@Nullable Fabric fabric, int group, long timeNs) {
-    List<String> members =
-        fabric == null || !fabric.hasPaxos()
-            ? List.of()
-            : fabric.services().stream()
-                .map(service -> service.group())
-                .filter(each -> group == 0 || each.id() == group)
-                .findFirst()
-                .map(PaxosGroup::members)
-                .orElse(List.of());
+    PaxosGroup found = group(fabric, group);
+    List<String> members = found == null ? List.of() : found.members();
     return new Suspects(
         timeNs,
         group,
         members,
         new LinkedHashSet<>(),
         new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
         new LinkedHashSet<>());
+  }
+
+  /** The group with this id or, for 0, the first. */
+  static @Nullable PaxosGroup group(@Nullable Fabric fabric, int id) {
+    return fabric == null || !fabric.hasPaxos()
+        ? null
+        : fabric.services().stream()
+            .map(service -> service.group())
+            .filter(each -> id == 0 || each.id() == id)
+            .findFirst()
+            .orElse(null);
   }
 
   /** Those that the violation's text names, which is all that a run records of it. */
@@ -63,11 +70,7 @@ record Suspects(
     String text = violation.what();
     Suspects suspects = none(fabric, groupOf(text), violation.timeNs());
     SLOT.matcher(text).results().limit(NAMED_MAX).forEach(suspects::addSlot);
-    REQUEST
-        .matcher(text)
-        .results()
-        .limit(NAMED_MAX)
-        .forEach(found -> suspects.requests.add(found.group(1) + " " + found.group(2)));
+    suspects.addRequestsIn(text);
     NODES
         .matcher(text)
         .results()
@@ -79,6 +82,15 @@ record Suspects(
       suspects.addNamed(fabric, List.of(text.split("[^\\w-]+")));
     }
     return suspects;
+  }
+
+  void addRequestsIn(String violation) {
+    REQUEST
+        .matcher(violation)
+        .results()
+        .limit(NAMED_MAX)
+        .forEach(found -> namedRequests.add(found.group(1) + " " + found.group(2)));
+    requests.addAll(namedRequests);
   }
 
   private void addSlot(MatchResult found) {
@@ -116,6 +128,10 @@ record Suspects(
     return each.event.slot() == TraceEvent.NO_SLOT
         ? hasRequestOf(each)
         : slots.contains(each.event.slot()) && !each.hasSlotAsBound();
+  }
+
+  boolean isOfNamedRequest(Occurrence each) {
+    return each.requests().stream().anyMatch(namedRequests::contains);
   }
 
   boolean hasRequestOf(Occurrence each) {

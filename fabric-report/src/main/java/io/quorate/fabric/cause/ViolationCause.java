@@ -1,20 +1,32 @@
 package io.quorate.fabric.cause;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cause of a violated invariant, an exception or a lack of progress. */
 final class ViolationCause {
   /** These are checked when the time is up, so no single step breaks them. */
   private static final List<String> AT_THE_END =
-      List.of("", "liveness", "convergence", "snapshots are whole", "loss of memory is reported");
+      List.of("", "snapshots are whole", "loss of memory is reported");
+
+  /** These are broken by steps that do not come. */
+  private static final List<String> OF_PROGRESS =
+      List.of("liveness", "convergence", "a minority stops nobody");
 
   /** These are about ordinary hosts and their apps, so no step of Paxos leads to them. */
   private static final List<String> OF_THE_NETWORK =
@@ -30,12 +42,17 @@ final class ViolationCause {
 
   private static final int SLOTS_MAX = 3;
 
+  /** With the summary and a heading, they fit in ten lines. */
+  private static final int KEY_STEPS_MAX = 6;
+
+  private final SavedRun run;
   private final Violation violation;
   private final boolean besidePaxos;
   private final Suspects suspects;
   private final EventGraph graph;
 
   private ViolationCause(SavedRun run, Violation violation) {
+    this.run = run;
     this.violation = violation;
     Fabric fabric = run.fabric();
     this.besidePaxos =
@@ -50,6 +67,10 @@ final class ViolationCause {
   }
 
   private Cause cause() {
+    String what = what();
+    if (!besidePaxos) {
+      suspects.addRequestsIn(what);
+    }
     Occurrence last = lastEvent();
     if (last != null) {
       suspects.nodes().add(last.node());
@@ -63,19 +84,148 @@ final class ViolationCause {
     findRequests();
     List<CausalStep> told = Relevance.choose(steps, suspects, culprit, Cause.SENTENCES_MAX - 1);
     Narration narration = new Narration(suspects, !graph.states().isEmpty());
-    List<Cause.Sentence> story = new ArrayList<>(told.stream().map(narration::sentence).toList());
-    String members = Narration.members(graph, suspects.members());
-    if (!members.isEmpty()) {
-      story.add(new Cause.Sentence(violation.timeNs(), "In the end, " + members + ".", List.of()));
-    }
-    long slot = suspects.slots().stream().findFirst().orElse(TraceEvent.NO_SLOT);
+    Blame blame = blame(steps, culprit);
+    List<CausalStep> key = keySteps(blame, culprit);
+    String rule =
+        Rules.broken(
+            violation.invariant(), Words.ofViolation(withHostNames(what), suspects.members()));
+    SavedRun.CheckedHistory history = history();
     return new Cause(
-        Rules.broken(violation), violation.timeNs(), slot, "", "", List.of(), events(told), story);
+        Cause.summary(
+            rule, FaultSentence.of(run.neededFaults(), graph), sentence(blame, narration)),
+        rule,
+        violation.timeNs(),
+        slot(),
+        "",
+        history == null ? "" : history.file(),
+        history == null
+            ? List.of()
+            : new Requests(history.history(), graph).operations(suspects.requests()),
+        events(Stream.concat(told.stream(), key.stream()).toList()),
+        blame == null ? List.of() : sentences(key, blame, narration),
+        withEnd(told.stream().map(narration::sentence).toList()),
+        withEnd(Outline.of(told, standingOut(blame, culprit), narration)));
+  }
+
+  /** What was seen, preferably as the timeline has it. */
+  private String what() {
+    String prefix = TraceEvent.violation(0, violation.invariant(), "").text();
+    TraceEvent noted = graph.violation();
+    return noted != null && noted.text().startsWith(prefix)
+        ? noted.text().substring(prefix.length())
+        : violation.what();
+  }
+
+  /** The page knows a client by its host's name, and not by address and port. */
+  private String withHostNames(String what) {
+    Fabric fabric = run.fabric();
+    String text = what;
+    for (Host host : fabric == null ? List.<Host>of() : fabric.hosts()) {
+      String endpoint = "^" + Pattern.quote(Ipv4Address.format(host.ipv4())) + ":\\d+";
+      text = text.replaceFirst(endpoint, Matcher.quoteReplacement(host.name()));
+    }
+    return text;
+  }
+
+  private boolean isOfProgress() {
+    return OF_PROGRESS.contains(violation.invariant());
+  }
+
+  private long slot() {
+    return suspects.slots().stream().findFirst().orElse(TraceEvent.NO_SLOT);
+  }
+
+  private SavedRun.@Nullable CheckedHistory history() {
+    return run.histories().stream()
+        .filter(each -> suspects.group() == 0 || each.group() == suspects.group())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private @Nullable Blame blame(List<CausalStep> steps, @Nullable CausalStep culprit) {
+    Diagnosis diagnosis = new Diagnosis(steps, graph, suspects);
+    if (besidePaxos || AT_THE_END.contains(violation.invariant())) {
+      return null;
+    }
+    PaxosGroup group = Suspects.group(run.fabric(), suspects.group());
+    long leaseNs = group == null ? 0 : group.reads().lease().ticks() * group.tickNs();
+    return (isOfProgress() ? diagnosis.ofStall() : diagnosis.ofStep(culprit, leaseNs)).orElse(null);
+  }
+
+  private static String sentence(@Nullable Blame blame, Narration narration) {
+    if (blame == null) {
+      return "";
+    }
+    String step =
+        narration
+            .standingAlone(blame.step())
+            .text()
+            .replaceFirst("^On a timer", "on a timer")
+            .replaceFirst("\\.$", "");
+    String time = Words.seconds(blame.step().timeNs());
+    return "%s %s: %s%s.".formatted(blame.lead(), time, step, blame.remark());
+  }
+
+  private static Set<CausalStep> standingOut(@Nullable Blame blame, @Nullable CausalStep culprit) {
+    return Stream.of(blame == null ? null : blame.step(), culprit)
+        .flatMap(Stream::ofNullable)
+        .collect(Collectors.toSet());
+  }
+
+  /** The most telling steps besides the blamed one, in their order. */
+  private List<CausalStep> keySteps(@Nullable Blame blame, @Nullable CausalStep culprit) {
+    if (blame == null) {
+      return List.of();
+    }
+    return Stream.concat(blame.evidence().stream(), Stream.ofNullable(culprit))
+        .filter(step -> !step.equals(blame.step()))
+        .distinct()
+        .limit(KEY_STEPS_MAX - (standing(blame).isEmpty() ? 0 : 1))
+        .sorted(Comparator.comparingInt(step -> step.last().position))
+        .toList();
+  }
+
+  private List<Cause.Sentence> sentences(List<CausalStep> key, Blame blame, Narration narration) {
+    List<Cause.Sentence> sentences = new ArrayList<>();
+    key.forEach(step -> sentences.add(narration.standingAlone(step)));
+    Stream.of(standing(blame), end())
+        .filter(each -> !each.isEmpty())
+        .distinct()
+        .limit(KEY_STEPS_MAX - key.size())
+        .forEach(each -> sentences.add(new Cause.Sentence(violation.timeNs(), each, List.of())));
+    return sentences;
+  }
+
+  /** Where the members stand: with their progress, or else with the slot of the blamed step. */
+  private String standing(Blame blame) {
+    if (isOfProgress()) {
+      return end();
+    }
+    Stream<Long> ofStep = Stream.of(blame.step().last().event.slot());
+    return Stream.concat(ofStep, List.copyOf(suspects.slots()).reversed().stream())
+        .filter(suspects.slots()::contains)
+        .map(slot -> Circumstances.records(graph, suspects.members(), slot))
+        .filter(each -> !each.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  private String end() {
+    String members = Narration.members(graph, suspects.members());
+    return members.isEmpty() ? "" : "In the end, " + members + ".";
+  }
+
+  private List<Cause.Sentence> withEnd(List<Cause.Sentence> story) {
+    List<Cause.Sentence> whole = new ArrayList<>(story);
+    if (!end().isEmpty()) {
+      whole.add(new Cause.Sentence(violation.timeNs(), end(), List.of()));
+    }
+    return whole;
   }
 
   /** The event at which the violation was noticed, if one was recorded at that time. */
   private @Nullable Occurrence lastEvent() {
-    if (besidePaxos || AT_THE_END.contains(violation.invariant())) {
+    if (besidePaxos || isOfProgress() || AT_THE_END.contains(violation.invariant())) {
       return null;
     }
     return graph.events().reversed().stream()
@@ -104,6 +254,9 @@ final class ViolationCause {
     boolean hasSlot = last != null && last.event.slot() != TraceEvent.NO_SLOT;
     if (last != null && hasSlot && (suspects.slots().isEmpty() || last.kind() == Kind.DELIVERED)) {
       suspects.slots().add(last.event.slot());
+      if (last.hasSlotAsBound() && last.event.slot() > 0) {
+        suspects.slots().add(last.event.slot() - 1);
+      }
     }
     if (violation.invariant().equals("liveness")) {
       graph.nextSlots().values().stream().max(Long::compare).ifPresent(suspects.slots()::add);

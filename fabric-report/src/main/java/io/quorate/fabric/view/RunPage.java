@@ -63,9 +63,13 @@ public final class RunPage {
 
   /** As above; keeps at most {@code eventsMax} consecutive events, from {@code fromNs} on. */
   public static void write(Path directory, Path file, long fromNs, int eventsMax) {
-    SavedRun run = SavedRun.open(directory);
+    write(SavedRun.open(directory), file, fromNs, eventsMax);
+  }
+
+  /** As above, for a run that is already open. */
+  public static void write(SavedRun run, Path file, long fromNs, int eventsMax) {
     Cause cause = Cause.of(run);
-    Page page = new Page(String.valueOf(directory.toAbsolutePath().normalize().getFileName()));
+    Page page = new Page(String.valueOf(run.file(".").toAbsolutePath().normalize().getFileName()));
     HistoryPart histories = new HistoryPart(page);
     for (SavedRun.CheckedHistory each : run.histories()) {
       String name = run.histories().size() == 1 ? "" : "group " + each.group();

@@ -9,13 +9,14 @@ import { cached, filterKey, focused, state } from 'report/state.js';
 /**
  * Cause.java
  * @typedef {object} Cause
+ * @property {string[]} summary the rule, the faults that it needs, and the wrong step
  * @property {string} rule
  * @property {number} timeNs
  * @property {number} slot
  * @property {string} key
  * @property {number[]} operations
  * @property {number[]} events positions in the timeline's file
- * @property {{text: string, events: number[]}[]} story
+ * @property {{text: string, events: number[]}[]} outline
  */
 
 const [described, packed, position, time, flight, shapeColumn, slotColumn, requestColumn] = await Promise.all([

@@ -140,7 +140,7 @@ function drawLabel(frame, event, brief) {
     const text = brief ? type + number : frameText(event).replace(/,[a-z_]+=/g, ' ');
     surface.label(text, places, { colour: colourOf(type), width: 190 });
   } else if (rowHeight >= 22 || !node) {
-    const places = (node ? [y(node) - 13, y(node) + 14] : [7, surface.height - 7]).map((each) => ({ x: x(time[event]), y: each }));
+    const places = (node ? [y(node) - 15, y(node) + 15] : [8, surface.height - 8]).map((each) => ({ x: x(time[event]), y: each }));
     const colour = kind === 'fault' ? 'fault' : node ? 'ink' : 'bad';
     const text = brief && !LANDMARKS.has(kind) ? number.trim() || eventText(event).replace(/^\S+\.\d+ \d+ /, '').split(',')[0] : eventText(event).replace(/ \[slot .*/, number);
     surface.label(text, places.filter((place) => place.y > 5), { colour, width: 170 });
@@ -153,7 +153,7 @@ function drawSentenceNumber({ surface, x, y }, event) {
   if (sentence === undefined) return;
   const { node } = shapeOf(event);
   const left = x(time[event]) - 9;
-  const top = [-7, 9, -23].map((offset) => (node ? y(node) : 24) + offset).find((each) => surface.reserve(left, each, 18, 14));
+  const top = [-7, 9, -23].map((offset) => (node ? y(node) : 24) + offset).find((each) => surface.reserve(left - 1, each, 20, 14));
   if (top === undefined) return;
   const colour = state.selected === `sentence:${sentence}` ? 'bad' : 'ink';
   surface.box(left, top, 18, 14, { fill: colour, edge: 'paper' });
@@ -201,7 +201,8 @@ function drawEvents(frame, events) {
   const brief = events.length > LABELS_MAX / 3;
   const labelled = frames.length + major.length <= LABELS_MAX;
   const rest = labelled ? [...major.filter((event) => !landmarks.includes(event)), ...frames, ...(brief ? [] : minor)] : [];
-  for (const event of labelled ? marks : []) frame.surface.reserve(frame.x(time[event]) - 4, frame.y(shapeOf(event).node) - 4, 8, 8);
+  for (const event of labelled ? marks : []) frame.surface.keepClear({ x: frame.x(time[event]), y: frame.y(shapeOf(event).node) });
+  for (const event of labelled ? frames : []) if (shapeOf(event).kind === 'drop') frame.surface.keepClear(arrowOf(frame, event)[1]);
   for (const event of [...chosen, ...landmarks, ...rest].slice(0, LABELS_MAX)) drawLabel(frame, event, brief);
 }
 
@@ -233,6 +234,11 @@ function showCloseUp() {
   const events = shown();
   const first = Math.max(0, d3.bisectLeft(events, lastUntil(events, state.cursor) ?? 0) - CLOSE_UP_EVENTS / 3);
   show(time[events[first]], time[events[Math.min(events.length - 1, first + CLOSE_UP_EVENTS)]], 0.03);
+}
+
+/** Zooms in on the cursor if the range has too many events for labels. */
+export function showLegibly() {
+  if (inView().events.length > LABELS_MAX) showCloseUp();
 }
 
 export function addLanes() {

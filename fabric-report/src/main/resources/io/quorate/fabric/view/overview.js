@@ -106,9 +106,11 @@ function drawOutages({ surface, x }, top) {
 /** The visible range, the failure, and the stretches whose messages were left out. @param {Frame} frame */
 function drawMarks({ surface, x }) {
   const step = d3.tickStep(0, axis.end, (surface.width - GUTTER) / 110);
+  if (run.cause) surface.keepClear({ x: x(run.cause.timeNs), y: RULER / 2 });
   for (const tick of d3.range(0, axis.end * 0.97, step)) {
     surface.fill(x(tick), 3, 1, RULER - 3, 'line');
-    surface.text(instant(tick, step), x(tick) + 4, RULER / 2, { colour: 'faint' });
+    const text = instant(tick, step);
+    if (surface.reserve(x(tick), 0, surface.measure(text) + 4, RULER)) surface.text(text, x(tick) + 4, RULER / 2, { colour: 'faint' });
   }
   if (timeline.leftOut && timeline.fullFromNs >= 0) surface.fill(x(timeline.fullFromNs), RULER - 2, x(timeline.fullToNs) - x(timeline.fullFromNs), 2, 'ink');
   const [left, width] = [x(state.from), Math.max(3, x(state.to) - x(state.from))];

@@ -12,27 +12,29 @@ import { addTab, showTab } from 'report/side.js';
 import { resolve, state, update } from 'report/state.js';
 import { addRunSubjects, requestLink } from 'view/details.js';
 import { lastUntil, run, sent, shapeOf, shown, time, timeline } from 'view/events.js';
-import { addLanes } from 'view/lanes.js';
+import { addLanes, showLegibly } from 'view/lanes.js';
 import { addOverview } from 'view/overview.js';
-import { addCauseSubjects, causeTab, hasCause } from 'view/story.js';
+import { addCauseSubjects, causeTab, failureTime, hasCause } from 'view/story.js';
 import { addTopology } from 'view/topology.js';
 
 const CURSOR_SEARCH_EVENTS = 2000;
 
 function showFailure() {
-  update({ focus: 'cause:0', selected: '', hidden: [], cursor: (run.cause?.timeNs ?? 0) + 0.9 });
+  update({ focus: 'cause:0', selected: '', hidden: [], cursor: failureTime });
   showTab('Cause');
   fitLegibly();
 }
 
-/** Shows the whole run, with the cursor where a frame is in flight, some way into it. */
-function showWhole() {
+/** Shows the messages around a frame in flight, some way into the run. */
+function showSample() {
   fit();
   const first = shown().length >> 3;
   const middle = shown().slice(first, first + CURSOR_SEARCH_EVENTS);
   const chosen = Math.max(0, middle.findIndex((event) => shapeOf(event).kind === 'chosen'));
   const frame = middle.find((event, i) => i >= chosen && shapeOf(event).kind === 'receive');
-  if (frame !== undefined) update({ cursor: (sent[frame] + time[frame]) / 2 });
+  if (frame === undefined) return;
+  update({ cursor: (sent[frame] + time[frame]) / 2 });
+  showLegibly();
 }
 
 /** @param {number} direction */
@@ -85,7 +87,7 @@ if (run.cause) addTab('Cause', causeTab);
 addTab('Summary', summaryTab);
 if (entries.length) addTab('Verdict', () => [...reports(), ...verdictTab()]);
 if (hasCause) showFailure();
-else showWhole();
+else showSample();
 start({
   verdict: verdict(),
   headline: [run.cause && `Broken rule: ${run.cause.rule}`.replace(/(\b0x\w{16})\w{8,}/g, '$1…'), unchecked(), leftOut()].filter(Boolean).join(' '),

@@ -10,7 +10,7 @@ import { eventsLike, isPaxos, lastUntil, run, shapeOf, slot, time, timeline } fr
 const RECOVERIES = new Map([['restarted', 'crashed'], ['resumed', 'paused'], ['disk has room', 'disk full']]);
 
 /** These last until the timeline ends them, or else until the run ends. */
-const LASTING = /^(crash|pause|disk.full|link-down|partition|loss|duplication|reordering|delay|corruption|clock-rate|controller-|slow-disk|data-plane-down)/;
+const LASTING = /^(crash|pause|disk.full|link-down|partition|messages .* (?:drop|hold)$|loss|duplication|reordering|delay|corruption|clock-rate|controller-|slow-disk|data-plane-down)/;
 
 function findFaults() {
   /** @type {Fault[]} */
@@ -49,18 +49,24 @@ export function conditionOf(node, at) {
   return stops.find((stop) => stop.node === node && stop.from <= at && at < stop.to)?.condition ?? '';
 }
 
+/** The faults that separate nodes at a time; `all` if no message gets through. @param {number} at */
+export function partitionsAt(at) {
+  return faults.flatMap(({ from, to, text }) => {
+    const [, kind, left, right] = (from <= at && at < to && /^(partition|messages) (.+) (?:\||->) (.+)$/.exec(text)) || [];
+    const all = kind === 'partition' || / (drop|hold)$/.test(text);
+    return kind ? [{ text, all, sides: [left.split(' '), right.split(' ')] }] : [];
+  });
+}
+
 /** Whether a link is "cut", "impaired" or "" at a time. @param {import('view/events.js').Link} link @param {number} at */
 export function conditionOfLink({ name, a, b }, at) {
-  let condition = '';
-  for (const { text } of faults.filter(({ from, to }) => from <= at && at < to)) {
-    const [kind, target] = text.split(' ');
-    const sides = text.slice(kind.length + 1).split(/ (?:\||->) /).map((side) => side.split(' '));
-    const parted = kind === 'partition' && sides.length === 2 && [0, 1].some((i) => sides[i].includes(a) && sides[1 - i].includes(b));
-    const named = [name, `${a}-${b}`, `${b}-${a}`].includes(target);
-    if (parted || (named && kind === 'link-down')) return 'cut';
-    if (named) condition = 'impaired';
-  }
-  return condition;
+  const parting = partitionsAt(at).filter(({ sides }) => [0, 1].some((i) => sides[i].includes(a) && sides[1 - i].includes(b)));
+  const kinds = faults.flatMap(({ from, to, text }) => {
+    const [kind, target] = from <= at && at < to ? text.split(' ') : [];
+    return [name, `${a}-${b}`, `${b}-${a}`].includes(target) ? [kind] : [];
+  });
+  if (parting.some(({ all }) => all) || kinds.includes('link-down')) return 'cut';
+  return parting.length + kinds.length ? 'impaired' : '';
 }
 
 /** The role that an election or a change of leader implies, in a run that records no roles. @param {number} event @param {number} [number] the member's */

@@ -8,7 +8,7 @@ import { subjects } from 'report/state.js';
 import { eventsAt, eventsLike, run, spanOfEvents, time } from 'view/events.js';
 
 const { cause } = run;
-const story = (cause?.story ?? []).map(({ text, events }) => ({ text, events: eventsAt(events) }));
+const story = (cause?.outline ?? []).map(({ text, events }) => ({ text, events: eventsAt(events) }));
 const violations = eventsLike(({ kind, node, text }) => kind === 'note' && !node && text.startsWith('VIOLATION')).slice(0, 1);
 
 const causeEvents = [...new Set([...eventsAt(cause?.events ?? []), ...story.flatMap(({ events }) => events), ...violations])];
@@ -16,6 +16,9 @@ const causeOperations = (cause?.operations ?? []).flatMap((id) => operations[fir
 
 /** Whether the cause names anything that can be drawn. */
 export const hasCause = causeEvents.length + causeOperations.length > 0;
+
+/** The moment of the failure. Faults end in the same nanosecond, but after the violation. */
+export const failureTime = violations.length ? time[violations[0]] : (cause?.timeNs ?? 0) + 0.9;
 
 /** The sentence that ends with each event. */
 export const sentenceOf = new Map(story.flatMap(({ events }, sentence) => (events.length ? [[Math.max(...events), sentence]] : [])));
@@ -52,8 +55,8 @@ export function causeTab() {
   const slot = cause.slot >= 0 ? link(`slot:${cause.slot}`, `${cause.slot}, with its votes`) : '';
   const why = run.hasTimeline ? 'No event of the timeline is tied to this failure.' : 'The run has no timeline, so there is no story.';
   return [
+    ...cause.summary.slice(1).map((text) => element('p', '', text)),
     sentences.length ? element('ol', '', ...sentences) : element('p', 'faint', why),
-    element('p', 'bad', `Broken rule: ${cause.rule}`),
     facts([['Slot', slot], ['Key', cause.key]]),
     ...deadEnds('Cause'),
   ];

@@ -1,7 +1,6 @@
 // The network at the cursor: links, leaders, stopped nodes and frames in flight, and the members' states.
 import { advanced, axis, moveCursor, timeText } from 'report/axis.js';
 import { button, element, publish, table } from 'report/dom.js';
-import { counted } from 'report/format.js';
 import { emptyPanel, panel } from 'report/panel.js';
 import { bind } from 'report/shell.js';
 import { select } from 'report/side.js';
@@ -9,7 +8,7 @@ import { cached, onPaint, state } from 'report/state.js';
 import { Surface, between } from 'report/surface.js';
 import { colourOf, during, links, nodes, run, sent, shapeOf, shown, time } from 'view/events.js';
 import { layOut, route } from 'view/layout.js';
-import { conditionOf, conditionOfLink, leads, memberAt, members } from 'view/spans.js';
+import { conditionOf, conditionOfLink, leads, memberAt, members, partitionsAt } from 'view/spans.js';
 
 /** @typedef {{surface: Surface, at: (node: string) => import('report/surface.js').Point}} Frame */
 
@@ -36,7 +35,7 @@ function drawNode({ surface, at }, { name, kind }) {
   const { x, y } = at(name);
   if (kind !== 'switch') {
     surface.symbol({ x, y }, d3.symbolCircle, 'faint', 50, kind === 'client');
-    surface.label(name, [{ x, y: y + 12 }, { x, y: y - 11 }], { colour: 'faint', width: 60 });
+    surface.label(name, [{ x, y: y + 12 }, { x, y: y - 12 }, { x: x + 17, y }, { x: x - 17, y }], { colour: 'faint', width: 60 });
     surface.target({ x, y }, { x, y }, '', `${kind} ${name}`);
     return;
   }
@@ -126,6 +125,7 @@ export function addTopology() {
   }
   const { body, note } = panel('beside', 'Topology');
   const surface = new Surface(body, 'The network at the cursor');
+  const caption = body.appendChild(element('div', 'bad caption'));
   const places = layOut(nodes, links);
   const switchesFirst = d3.sort(nodes, ({ kind }) => kind !== 'switch');
   note.after(...playControls());
@@ -141,10 +141,11 @@ export function addTopology() {
       },
     };
     drawLinks(frame);
-    for (const node of switchesFirst) drawNode(frame, node);
     const flying = drawFrames(frame);
-    note.textContent = run.hasTimeline ? `${counted(flying, 'frame')} in flight` : 'no frames recorded';
-    publish({ nodes: nodes.length, flying });
+    for (const node of switchesFirst) drawNode(frame, node);
+    note.textContent = run.hasTimeline ? `${flying.toLocaleString('en')} in flight` : 'no frames recorded';
+    caption.textContent = partitionsAt(state.cursor).map(({ text }) => text).join('; ');
+    publish({ nodes: nodes.length, flying, cut: links.filter((link) => conditionOfLink(link, state.cursor) === 'cut').length });
   });
   addMembers();
 }

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Timelines are written by hand, with apostrophes for quotation marks. */
 final class ExplanationTest {
@@ -52,16 +54,19 @@ final class ExplanationTest {
             """
                 + B_DELIVERS);
 
-    assertThat(explanation.lines())
+    assertThat(explanation.steps())
         .containsExactly(
-            "The run failed at 0.000900 s.",
+            "Broken rule: agreement (all members deliver the same value in a slot): slot 7 differs.",
+            "It is not known which of the faults before it are needed: at 0.000006 s B crashed.",
+            "It goes wrong at 0.000900 s: B receives Put x from A; it delivers slot 7 = no-op;"
+                + " before that, B restarted at 0.000007 s.",
             "",
+            "The run failed at 0.000900 s.",
             "0.000002 s  On a timer, A becomes leader (term 2) and sends Put x to B and C"
                 + " (lost: queue full).",
             "0.000006 s  B crashes.",
             "0.000007 s  B restarts.",
-            "0.000900 s  B receives Put x from A; it delivers slot 7 = no-op.",
-            "Broken rule: agreement (all members deliver the same value in a slot): slot 7 differs");
+            "0.000900 s  B receives Put x from A; it delivers slot 7 = no-op.");
     Cause cause = Objects.requireNonNull(Cause.of(run));
     assertThat(cause.slot()).isEqualTo(7);
     assertThat(cause.events()).containsExactly(2, 3, 4, 5, 6, 8, 10, 11, 12, 13);
@@ -79,7 +84,7 @@ final class ExplanationTest {
             """
                 + B_DELIVERS);
 
-    assertThat(String.join("\n", explanation.lines()))
+    assertThat(String.join("\n", explanation.steps()))
         .containsSubsequence(
             "A leads in ballot 1.1.",
             "A delivers slot 7 = executed.",
@@ -96,10 +101,10 @@ final class ExplanationTest {
                         .formatted(i, i))
             .collect(Collectors.joining());
 
-    List<String> lines = failed("slot 7 differs", notes + B_DELIVERS).lines();
+    List<String> lines = failed("slot 7 differs", notes + B_DELIVERS).steps();
 
     assertThat(lines).hasSizeBetween(30, 40);
-    assertThat(lines.get(lines.size() - 2)).endsWith("B delivers slot 7 = no-op.");
+    assertThat(lines.getLast()).endsWith("B delivers slot 7 = no-op.");
   }
 
   @Test
@@ -112,9 +117,38 @@ final class ExplanationTest {
                         .formatted(i))
             .collect(Collectors.joining());
 
-    assertThat(failed("slot 7 differs", again + B_DELIVERS).lines())
-        .hasSize(6)
+    assertThat(failed("slot 7 differs", again + B_DELIVERS).steps())
+        .hasSize(8)
         .contains("0.000000 s  B writes x; this happens 49 more times.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''  | 0 | true  | It breaks without any fault.
+          ''  | 2 | true  | It also breaks without any of the run's faults.
+          a   | 1 | true  | It holds without the run's one fault: a.
+          a b | 2 | true  | It holds without any one of the run's 2 faults: a; b.
+          a   | 3 | true  | It breaks with just 1 of the run's 3 faults, and holds without it: a.
+          a b | 3 | false | It breaks with just 2 of the run's 3 faults, and perhaps with fewer: a; b.
+          a b | 2 | false | No fault is recorded before it.
+          """)
+  void theSecondSentenceClaimsOnlyWhatRepetitionsHaveShown(
+      String faults, int among, boolean isMinimal, String sentence) throws IOException {
+    List<String> needed = faults.isEmpty() ? List.of() : List.of(faults.split(" "));
+    new NeededFaults(needed, among, isMinimal).saveIn(run);
+
+    assertThat(failed("slot 7 differs", B_DELIVERS).lines().get(1)).isEqualTo(sentence);
+  }
+
+  @Test
+  void nodesHaveTheirNamesAndValuesStayAsTheyAre() {
+    String text = "nodes [1, 2] and node 9: 'node 1' (a1:5), 'node 1' (a1:6), 'x' (a1:7)";
+
+    assertThat(Words.ofViolation(text, List.of("A", "B")))
+        .isEqualTo("A and B and node 9: 'node 1' (packet 5), 'node 1' (packet 6), 'x'");
   }
 
   @Test
@@ -137,11 +171,11 @@ final class ExplanationTest {
   }
 
   @Test
-  void aLiveRunWithoutATimelineEndsWithItsProblem() throws IOException {
+  void aLiveRunWithoutATimelineNamesItsProblem() throws IOException {
     write("live.json", "{'outcome':'violation','duration-ns':5000,'problems':['h1 died']}");
 
     assertThat(CauseText.of(run).lines())
-        .contains("It has no timeline, so the members' steps are not known.")
-        .endsWith("Broken rule: h1 died");
+        .contains("The run has no timeline, so the members' steps are not known.")
+        .startsWith("Broken rule: h1 died.");
   }
 }

@@ -159,7 +159,7 @@ public final class ConfirmedReads implements Observer {
     if (now.equals(changes.at(0)) && confirming.size() < now.quorums().meetingPhase1()) {
       report.violation(
           RULE,
-          "node %d answers a read, but only nodes %s confirm that it led when the read arrived"
+          "node %d answers a read, but that it led when the read arrived is confirmed only by nodes %s"
               .formatted(node, confirming));
     }
   }

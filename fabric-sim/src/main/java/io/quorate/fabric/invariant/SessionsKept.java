@@ -16,12 +16,17 @@ import java.util.LinkedHashMap;
  */
 public final class SessionsKept implements Observer {
 
+  /** A session's highest sequence, and the number of its last use among those of all sessions. */
+  private record Use(long highest, long number) {}
+
   private final int sessionsMax;
   private final long leapMax;
   private final ViolationSink report;
 
-  /** By session, the one unused for longest first, the highest sequence used. */
-  private final LinkedHashMap<Long, Long> sessions = new LinkedHashMap<>();
+  /** By session, the one unused for longest first. */
+  private final LinkedHashMap<Long, Use> sessions = new LinkedHashMap<>();
+
+  private long uses;
 
   private final LogCursor cursor = new LogCursor();
 
@@ -44,25 +49,37 @@ public final class SessionsKept implements Observer {
 
   private void used(int node, Effect.Deliver delivery) {
     Value value = delivery.value();
-    Long highest = sessions.remove(value.session());
+    Use last = sessions.remove(value.session());
+    Long highest = last == null ? null : last.highest();
     long ahead = highest == null ? 0 : value.sequence() - highest;
     boolean executed =
         switch (delivery.outcome()) {
           case EXECUTED, RECONFIGURED, REJECTED -> true;
           case REPEATED, STALE, EXPIRED, NOOP -> false;
         };
-    if (ahead > 0 && ahead <= leapMax && !executed) {
+    if (last != null && ahead > 0 && ahead <= leapMax && !executed) {
       report.violation(
           "sessions kept",
-          "node %d treats the next request of a session as %s: %s"
-              .formatted(node, delivery.outcome(), value));
+          ("node %d treats the next request of a session as %s: %s; the table has room for %d"
+                  + " sessions, %d should be in it, and %d of them were used since this one")
+              .formatted(
+                  node,
+                  delivery.outcome(),
+                  value,
+                  sessionsMax,
+                  sessions.size() + 1,
+                  usedSince(last)));
     }
     if (highest != null || executed) {
       long now = highest == null || (executed && ahead > 0) ? value.sequence() : highest;
-      sessions.put(value.session(), now);
+      sessions.put(value.session(), new Use(now, uses++));
     }
     if (sessions.size() > sessionsMax) {
       sessions.pollFirstEntry();
     }
+  }
+
+  private long usedSince(Use use) {
+    return sessions.values().stream().filter(each -> each.number() > use.number()).count();
   }
 }

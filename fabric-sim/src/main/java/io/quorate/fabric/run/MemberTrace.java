@@ -40,6 +40,7 @@ final class MemberTrace {
   private @Nullable TraceEvent trigger;
 
   private int starts;
+  private long readsByLease;
   private boolean isRestarting;
   private String role = "";
   private String state = "";
@@ -60,6 +61,7 @@ final class MemberTrace {
   void booting() {
     isRestarting = starts++ > 0;
     unsynced.clear();
+    readsByLease = 0;
     trigger = null;
     role = "";
     state = "";
@@ -119,6 +121,9 @@ final class MemberTrace {
   void sent(int to, Message message) {
     noteElection(to, message);
     Replica replica = at.replica();
+    if (replica != null && message instanceof Message.Reply) {
+      noteLease(replica.counters().readsByLease());
+    }
     byte[] frame =
         replica == null
             ? ((Message.Accept) message).value().bytes()
@@ -137,6 +142,13 @@ final class MemberTrace {
             replica == null ? "" : PaxosLabels.ballot(message),
             labels.describe(frame) + suffix,
             new Detail(-1, at.name(), receiver, request, "", "")));
+  }
+
+  private void noteLease(long readsNow) {
+    if (readsNow > readsByLease) {
+      act(event(Kind.NOTE, TraceEvent.NO_SLOT, PaxosLabels.BY_LEASE, Detail.NONE));
+    }
+    readsByLease = readsNow;
   }
 
   private void noteElection(int to, Message message) {

@@ -13,6 +13,8 @@ import io.quorate.paxos.wire.Decoded;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +27,10 @@ final class RequestNames implements TraceLog {
 
   /** The start of a datagram that identifies it. Its first fragment holds that much. */
   private static final int KEY_BYTES_MAX = 128;
+
+  /** Not in parentheses after a datagram's text, which begins with the name already. */
+  private static final Pattern SESSION_AND_SEQUENCE =
+      Pattern.compile("(?<!' \\()\\b[0-9a-f]{8,16}:\\d+");
 
   private final TraceLog timeline;
   private final Map<String, String> latestOfHost = new LinkedHashMap<>();
@@ -95,9 +101,25 @@ final class RequestNames implements TraceLog {
   /** The requests in a value, separated by commas; empty for none. */
   String of(Value value) {
     return value.parts().stream()
-        .map(part -> names.getOrDefault(key(part), ""))
+        .map(this::name)
         .filter(name -> !name.isEmpty())
         .collect(Collectors.joining(", "));
+  }
+
+  /** Also notes the name under the session and sequence, by which violations know a value. */
+  private String name(Value value) {
+    String name = names.getOrDefault(key(value), "");
+    if (!name.isEmpty()) {
+      remember(Long.toHexString(value.session()) + ":" + value.sequence(), name);
+    }
+    return name;
+  }
+
+  /** The text, with the name of each known request in place of its session and sequence. */
+  String withNames(String text) {
+    return SESSION_AND_SEQUENCE
+        .matcher(text)
+        .replaceAll(id -> Matcher.quoteReplacement(names.getOrDefault(id.group(), id.group())));
   }
 
   /** Names any value. */

@@ -234,7 +234,7 @@ final class RunContext {
     if (violations.size() < RunResult.VIOLATIONS_MAX) {
       violations.add(new Violation(invariant, simulator.nowNs(), what));
       if (timeline.isOn()) {
-        timeline.log(TraceEvent.violation(simulator.nowNs(), invariant, what));
+        timeline.log(TraceEvent.violation(simulator.nowNs(), invariant, requests.withNames(what)));
       }
     }
     simulator.stop();

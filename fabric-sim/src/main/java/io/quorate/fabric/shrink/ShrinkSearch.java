@@ -1,6 +1,7 @@
 package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
@@ -21,6 +22,9 @@ final class ShrinkSearch {
 
   /** A candidate whose first runs all pass is unlikely to be reliable, and is not run further. */
   private static final int PASSES_TO_REJECT = 3;
+
+  /** A run counts once for so many events, so that a limit on runs also limits the work. */
+  private static final int EVENTS_PER_RUN = 10_000;
 
   private final Function<Scenario, RunResult> run;
   private final Failure failure;
@@ -46,6 +50,9 @@ final class ShrinkSearch {
   private int failureCount = -1;
 
   private int runs;
+
+  /** The runs so far, with long ones counted several times. */
+  private long spent;
 
   ShrinkSearch(
       Function<Scenario, RunResult> run,
@@ -118,13 +125,13 @@ final class ShrinkSearch {
 
   /** True once only the reserve for measuring the result is left. */
   boolean isOver() {
-    return runs >= runsMax - Perturbations.MANY
+    return spent >= runsMax - Perturbations.MANY
         || leftNs() <= time.timeNs() / LAST_PART
         || time.cancelled().getAsBoolean();
   }
 
   boolean isHalfOver() {
-    return isOver() || leftNs() <= time.timeNs() / 2;
+    return isOver() || spent >= runsMax / 2 || leftNs() <= time.timeNs() / 2;
   }
 
   private long leftNs() {
@@ -252,6 +259,8 @@ final class ShrinkSearch {
     } catch (RuntimeException | AssertionError unfit) {
       // An invalid candidate, or one on which a user's model throws, must not hide the failure.
     }
+    long events = outcome == null ? 0 : outcome.count(Figure.EVENTS);
+    spent += Math.max(1, Math.ceilDiv(events, EVENTS_PER_RUN));
     boolean failed = outcome != null && failure.isIn(outcome);
     tried.put(scenario, failed);
     return failed ? outcome : null;

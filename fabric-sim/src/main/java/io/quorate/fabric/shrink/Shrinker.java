@@ -11,6 +11,7 @@ import io.quorate.fabric.run.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +25,13 @@ import java.util.stream.Stream;
 public final class Shrinker {
 
   /** A limit on runs that in practice leaves only the time limit. */
-  public static final int RUNS_MAX = 100_000;
+  public static final int RUNS_MAX = Integer.MAX_VALUE;
+
+  /** The limit of a search that is given none. */
+  public static final int RUNS_DEFAULT = 5_000;
+
+  /** About the time that a checker works between two readings of its clock. */
+  private static final long POLL_NS = 500_000;
 
   /** A scenario that fails much later than the original is no smaller. */
   private static final long LATER_NS = 500_000_000;
@@ -57,6 +64,7 @@ public final class Shrinker {
    *
    * @param result the failed run of {@code original}
    * @param run runs a scenario on the calling thread; see {@link #simulator}
+   * @param runsMax the limit on runs; one of more than 10,000 events counts as several
    * @param time the time limit; may be cancelled
    * @throws IllegalArgumentException if the original did not fail
    */
@@ -89,6 +97,12 @@ public final class Shrinker {
     }
     long endNs = 2 * result.violations().getFirst().timeNs() + LATER_NS;
     return scenario -> Run.execute(scenario, Outputs.NONE, Progress.NONE, NOT_CHECKED, endNs);
+  }
+
+  /** About the same budget, but in steps of the checker, so a busy machine gets as far. */
+  public static Budget inSteps(Budget budget) {
+    AtomicLong nowNs = new AtomicLong();
+    return budget.withClock(() -> nowNs.addAndGet(POLL_NS));
   }
 
   private void shrink() {

@@ -1,0 +1,181 @@
+package io.quorate.fabric.cause;
+
+import io.quorate.fabric.trace.PaxosLabels;
+import io.quorate.fabric.trace.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What was so at a step, and makes it wrong, although the step alone does not show it. */
+final class Circumstances {
+  private static final Pattern CLOCK_RATE =
+      Pattern.compile("(" + Narration.OVER + ")?clock-rate \\S+ x(\\d{1,9}(?:\\.\\d{1,9})?)");
+
+  private final EventGraph graph;
+  private final Suspects suspects;
+  private final CausalStep step;
+
+  Circumstances(EventGraph graph, Suspects suspects, CausalStep step) {
+    this.graph = graph;
+    this.suspects = suspects;
+    this.step = step;
+  }
+
+  /**
+   * The end of the sentence about the step; may be empty.
+   *
+   * @param leaseNs how long the group's leases last
+   */
+  String remark(long leaseNs) {
+    List<String> against =
+        nonEmpty(Stream.of(lease(leaseNs), rival(), ownVote(), promisedWithoutVote()));
+    List<String> before = nonEmpty(suspects.nodes().stream().map(this::breakInState));
+    return (against.isEmpty() ? "" : ", although " + Words.list(against))
+        + (before.isEmpty() ? "" : "; before that, " + Words.list(before));
+  }
+
+  private static List<String> nonEmpty(Stream<String> texts) {
+    return texts.filter(each -> !each.isEmpty()).toList();
+  }
+
+  /** A lease began before its holder last heard from the member that granted it. */
+  private String lease(long leaseNs) {
+    if (leaseNs == 0 || !step.has(each -> each.event.text().startsWith(PaxosLabels.BY_LEASE))) {
+      return "";
+    }
+    List<String> expired = new ArrayList<>();
+    List<String> passed = new ArrayList<>();
+    long latestNs = 0;
+    for (String other : suspects.members()) {
+      Occurrence heard =
+          last(each -> isAtNode(each) && each.isArrival() && each.sender().equals(other));
+      double ns = heard == null ? 0 : onClockOf(other, heard.event.timeNs());
+      if (heard != null && ns >= leaseNs) {
+        latestNs = Math.max(latestNs, heard.event.timeNs());
+        expired.add(other);
+        passed.add(other + (passed.isEmpty() ? " has counted " : " ") + Words.millis(ns));
+      }
+    }
+    return expired.isEmpty()
+        ? ""
+        : "that lease of %s has run out by the %s of %s (since %s last heard from there, %s and %s itself %s)"
+            .formatted(
+                Words.millis((double) leaseNs),
+                expired.size() == 1 ? "clock" : "clocks",
+                Words.list(expired),
+                step.node(),
+                String.join(", ", passed),
+                step.node(),
+                Words.millis(onClockOf(step.node(), latestNs)));
+  }
+
+  /** The nanoseconds that a node's clock counts from a time until the step, without jumps. */
+  private double onClockOf(String node, long fromNs) {
+    double ns = 0;
+    double rate = 1;
+    long sinceNs = fromNs;
+    for (Occurrence each : graph.events()) {
+      boolean isOwn = each.kind() == Kind.FAULT && each.node().equals(node);
+      Matcher change = CLOCK_RATE.matcher(isOwn ? each.event.text() : "");
+      if (change.matches() && each.position < step.start()) {
+        long atNs = Math.max(fromNs, each.event.timeNs());
+        ns += rate * (double) (atNs - sinceNs);
+        sinceNs = atNs;
+        rate = change.group(1) == null ? Double.parseDouble(change.group(2)) : 1;
+      }
+    }
+    return ns + rate * (double) (step.timeNs() - sinceNs);
+  }
+
+  /** A member that became leader after the step's node did. */
+  private String rival() {
+    Occurrence won = last(each -> each.becomes("leader") && each.position < step.start());
+    return won == null || isAtNode(won) || !step.roleBefore().equals("leader")
+        ? ""
+        : won.node() + " has become leader at " + Words.seconds(won.event.timeNs());
+  }
+
+  /** The answer that wins an election says nothing of what its sender has stored in the slot. */
+  private String promisedWithoutVote() {
+    Occurrence answer = step.first().origin;
+    if (answer == null || !step.becomes("leader")) {
+      return "";
+    }
+    Occurrence stored = lastWrite(answer.node(), answer.position);
+    return stored == null || answer.event.text().contains("slot " + stored.event.slot() + " =")
+        ? ""
+        : "%s has stored %s, of which its %s says nothing"
+            .formatted(stored.node(), stored.record(), answer.type());
+  }
+
+  /** What a new leader has stored in the slot itself. */
+  private String ownVote() {
+    Occurrence stored = step.becomes("leader") ? lastWrite(step.node(), step.start()) : null;
+    return stored == null ? "" : step.node() + " itself has stored " + stored.record();
+  }
+
+  private @Nullable Occurrence lastWrite(String node, int before) {
+    return last(
+        each ->
+            each.isWrite()
+                && suspects.touches(each)
+                && each.node().equals(node)
+                && each.position < before);
+  }
+
+  /** The last time that a node's state came from elsewhere than the log's next slot. */
+  private String breakInState(String node) {
+    Occurrence found = last(each -> each.node().equals(node) && each.replacesState());
+    if (found == null || step.events.contains(found)) {
+      return "";
+    }
+    String what = found.kind() == Kind.DELIVERED ? " installed a snapshot at " : " restarted at ";
+    return node + what + Words.seconds(found.event.timeNs());
+  }
+
+  /** Who has written what about a slot; empty if nobody has. */
+  static String records(EventGraph graph, List<String> members, long slot) {
+    Map<String, Map<String, String>> byMember = new LinkedHashMap<>();
+    members.forEach(member -> byMember.put(member, new LinkedHashMap<>()));
+    for (Occurrence each : graph.events()) {
+      if (each.isWrite() && each.event.slot() == slot && !each.hasSlotAsBound()) {
+        byMember
+            .computeIfAbsent(each.node(), _ -> new LinkedHashMap<>())
+            .put(each.record().split(" ", 2)[0], each.record());
+      }
+    }
+    Map<String, List<String>> alike = new LinkedHashMap<>();
+    byMember.forEach(
+        (member, records) ->
+            alike
+                .computeIfAbsent(String.join(", ", records.values()), _ -> new ArrayList<>())
+                .add(member));
+    return alike.keySet().stream().allMatch(String::isEmpty)
+        ? ""
+        : alike.entrySet().stream()
+            .map(
+                each ->
+                    Words.list(each.getValue())
+                        + ": "
+                        + (each.getKey().isEmpty() ? "nothing" : each.getKey()))
+            .collect(Collectors.joining("; ", "Written about slot " + slot + " by ", "."));
+  }
+
+  private boolean isAtNode(Occurrence each) {
+    return each.node().equals(step.node());
+  }
+
+  private @Nullable Occurrence last(Predicate<Occurrence> test) {
+    return graph.events().reversed().stream()
+        .filter(each -> each.position <= step.last().position && test.test(each))
+        .findFirst()
+        .orElse(null);
+  }
+}
