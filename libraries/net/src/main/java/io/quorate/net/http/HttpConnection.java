@@ -3,6 +3,7 @@ package io.quorate.net.http;
 import io.netty.channel.Channel;
 import io.quorate.net.http.ServerLoad.Drop;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What the exchanges of one connection share. It belongs to the channel's event loop. */
@@ -77,6 +78,13 @@ final class HttpConnection {
   void later(Runnable task) {
     if (!channel.eventLoop().isShuttingDown()) {
       channel.eventLoop().execute(task);
+    }
+  }
+
+  /** Unlike {@link #later}, it lets the loop look at its sockets first. */
+  void afterReading(Runnable task) {
+    if (!channel.eventLoop().isShuttingDown()) {
+      var _ = channel.eventLoop().schedule(task, 0, TimeUnit.NANOSECONDS);
     }
   }
 

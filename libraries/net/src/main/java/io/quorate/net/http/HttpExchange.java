@@ -310,7 +310,7 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
     moved(bytes);
     if (isAwaitingRoom && unsentBytes < PIECE_BYTES) {
       isAwaitingRoom = false;
-      connection.later(this::onWritable); // The channel is being flushed.
+      connection.afterReading(this::onWritable); // Long responses must not keep requests out.
     }
   }
 
