@@ -6,11 +6,13 @@ import com.google.protobuf.WireFormat;
 import io.quorate.bench.Samples;
 import io.quorate.bench.etcd.Members.Kind;
 import io.quorate.store.proto.CompactionRequest;
+import io.quorate.store.proto.EmptyRequest;
 import io.quorate.store.proto.EmptyResponse;
 import io.quorate.store.proto.PutRequest;
 import io.quorate.store.proto.RangeRequest;
 import io.quorate.store.proto.RangeResponse;
 import io.quorate.store.proto.RequestOp;
+import io.quorate.store.proto.StatusResponse;
 import io.quorate.store.proto.TxnRequest;
 import io.quorate.store.proto.WatchCreateRequest;
 import io.quorate.store.proto.WatchRequest;
@@ -44,6 +46,7 @@ public final class EtcdTable {
 
   private final Samples samples = new Samples();
   private final List<String> figures = new ArrayList<>();
+  private String etcdVersion = "not measured";
   private long watchesCreated;
   private long events;
 
@@ -102,6 +105,7 @@ public final class EtcdTable {
     System.err.println("warming up " + members.kind().title);
     members.start();
     awaitKeys(members);
+    noteVersion(members);
     fill(members, KEYS_IN_USE);
     int seconds = members.kind() == Kind.QUORATE ? Integer.getInteger("bench.warmup", 60) : 1;
     long endNs = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
@@ -110,6 +114,18 @@ public final class EtcdTable {
       measure(members, Duration.ofSeconds(1), false);
     }
     members.setPaused(true);
+  }
+
+  private void noteVersion(Members members) throws IOException {
+    if (members.kind() == Kind.ETCD) {
+      etcdVersion =
+          Clients.ask(
+                  members.addresses().getFirst(),
+                  "Maintenance/Status",
+                  EmptyRequest.getDefaultInstance(),
+                  StatusResponse.parser())
+              .getVersion();
+    }
   }
 
   /** Compacts, and gives the members time to get over that and over their pause. */
@@ -207,6 +223,7 @@ public final class EtcdTable {
     try (Members members = new Members(kind)) {
       members.start();
       awaitKeys(members);
+      noteVersion(members);
       fill(members, keys);
       Thread.sleep(5_000);
       record(true, kind, "resident after the keys are put, MiB", members.residentMiB());
@@ -280,7 +297,8 @@ public final class EtcdTable {
   }
 
   private void print() {
-    System.out.println("| | Quorate | etcd | ratio |\n| --- | ---: | ---: | ---: |");
+    System.out.println(
+        "| | Quorate | etcd " + etcdVersion + " | ratio |\n| --- | ---: | ---: | ---: |");
     for (String figure : figures) {
       Samples.Series ours = samples.series(Kind.QUORATE.title + ": " + figure, 0);
       Samples.Series theirs = samples.series(Kind.ETCD.title + ": " + figure, 0);
