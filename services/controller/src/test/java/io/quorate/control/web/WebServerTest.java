@@ -33,6 +33,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class WebServerTest {
@@ -40,9 +41,11 @@ final class WebServerTest {
   private static final InetSocketAddress LOOPBACK =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
   private static final String POST = "POST /v2.0/networks HTTP/1.1;Host: localhost:9696;";
+  private static final int READS_AT_A_TIME = 16;
   private static final String JSON = "Content-Type: application/json";
 
   private final List<ApiRequest> passed = new CopyOnWriteArrayList<>();
+  private volatile CompletableFuture<?> answers = CompletableFuture.completedFuture(0);
   private final List<WebServer> servers = new ArrayList<>();
 
   private WebServer open(InetSocketAddress address, @Nullable ServerTls tls, String... tokens) {
@@ -53,7 +56,7 @@ final class WebServerTest {
             List.of(tokens),
             request -> {
               passed.add(request);
-              return CompletableFuture.completedFuture(new ApiResponse(200, "{}", List.of()));
+              return answers.thenApply(_ -> new ApiResponse(200, "{}", List.of()));
             },
             Map.of("/index.html", "<p>page".getBytes(UTF_8), "/app.js", "app()".getBytes(UTF_8)),
             _ -> {}));
@@ -110,6 +113,30 @@ final class WebServerTest {
         server, 403, "GET /v2.0/networks HTTP/1.1;Host: localhost;Sec-Fetch-Site: same-site", "");
     assertStatus(server, 415, POST + "Content-Type: text/plain", "{}");
     assertStatus(server, 415, POST + "Accept: */*", "{}");
+  }
+
+  @Test
+  @Timeout(120)
+  void readsTakeTurnsAndOneWhoseClientHasLeftIsNotMade() throws Exception {
+    WebServer server = open(LOOPBACK, null);
+    answers = new CompletableFuture<>();
+    for (int i = 0; i < READS_AT_A_TIME + 5; i++) {
+      try (Socket leaving = new Socket(server.address().getAddress(), server.address().getPort())) {
+        leaving
+            .getOutputStream()
+            .write("GET /v2.0/ports HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+        leaving.shutdownOutput();
+        assertThat(leaving.getInputStream().read()).isEqualTo(-1);
+      }
+    }
+    // The server learns of a closed connection a moment after it has closed it.
+    assertThat(send(server, "GET /app.js HTTP/1.1;Host: localhost", "")).startsWith("HTTP/1.1 200");
+
+    answers.complete(null);
+
+    assertThat(send(server, "GET /v2.0/ports HTTP/1.1;Host: localhost", ""))
+        .startsWith("HTTP/1.1 200");
+    assertThat(passed).hasSizeBetween(READS_AT_A_TIME + 1, READS_AT_A_TIME + 4);
   }
 
   @Test

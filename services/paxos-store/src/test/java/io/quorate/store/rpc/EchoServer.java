@@ -31,12 +31,17 @@ final class EchoServer implements AutoCloseable {
           null);
 
   EchoServer() {
+    this(new Backlogs(() -> 0, _ -> true));
+  }
+
+  EchoServer(Backlogs backlogs) {
     RpcRoutes routes =
         new RpcRoutes(
             call -> {
               openCalls.incrementAndGet();
               call.whenClosed(openCalls::decrementAndGet);
-            });
+            },
+            backlogs);
     routes.add(
         KvProto.getDescriptor().findServiceByName("KV").findMethodByName("Range"),
         RangeRequest.getDefaultInstance(),
