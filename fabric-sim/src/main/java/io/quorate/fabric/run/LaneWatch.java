@@ -135,9 +135,9 @@ final class LaneWatch implements Tap {
     String ballot = PaxosLabels.ballot(message);
     if (protocol != null && message instanceof Message.Accept wrapper) {
       RunWatch watch = context.serviceRuns.get(classifier.serviceIndexOf(frame)).watch;
-      byte[] whole = watch.longMessages.whole(wrapper).value().bytes();
-      type = protocol.describe(whole) + LongMessages.which(wrapper);
-      slot = protocol.slot(whole);
+      LongMessages.Label label = watch.longMessages.label(wrapper, protocol);
+      type = label.text();
+      slot = label.slot();
       ballot = "";
     }
     String from = names.getOrDefault(Ethernet.source(frame), "");

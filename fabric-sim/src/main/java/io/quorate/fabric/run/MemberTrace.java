@@ -124,23 +124,19 @@ final class MemberTrace {
     if (replica != null && message instanceof Message.Reply) {
       noteLease(replica.counters().readsByLease());
     }
-    byte[] frame =
-        replica == null
-            ? ((Message.Accept) message).value().bytes()
-            : PaxosFrame.of(0, 0, replica.envelope(message));
     String request = replica == null ? "" : context.requests.of(message);
     boolean toClient = message instanceof Message.Reply || message instanceof Message.Refusal;
     String receiver = to > 0 && to <= members.size() ? members.get(to - 1) : "";
-    Traceable labels = labels();
+    LongMessages.Label label = label(message);
     act(
         new TraceEvent(
             context.simulator.nowNs(),
             at.name(),
             Kind.SEND,
             toClient ? TraceEvent.A_CLIENT : receiver,
-            labels.slot(frame),
+            label.slot(),
             replica == null ? "" : PaxosLabels.ballot(message),
-            labels.describe(frame) + suffix,
+            label.text() + suffix,
             new Detail(-1, at.name(), receiver, request, "", "")));
   }
 
@@ -149,6 +145,16 @@ final class MemberTrace {
       act(event(Kind.NOTE, TraceEvent.NO_SLOT, PaxosLabels.BY_LEASE, Detail.NONE));
     }
     readsByLease = readsNow;
+  }
+
+  private LongMessages.Label label(Message message) {
+    Replica replica = at.replica();
+    if (replica == null) {
+      LongMessages parts = context.serviceRuns.get(at.serviceIndex()).watch.longMessages;
+      return parts.label((Message.Accept) message, labels());
+    }
+    byte[] frame = PaxosFrame.of(0, 0, replica.envelope(message));
+    return new LongMessages.Label(labels().describe(frame), labels().slot(frame));
   }
 
   private void noteElection(int to, Message message) {

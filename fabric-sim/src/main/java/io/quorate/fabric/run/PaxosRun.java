@@ -4,6 +4,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.Simulator;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -20,11 +21,19 @@ final class PaxosRun implements Simulation {
   /** How long members of a user's protocol may lag before the clients repeat a request. */
   private static final long REPEAT_NS = 500_000_000;
 
+  /**
+   * Members that repeat a transfer at the speed of the links would fill gigabytes of timeline
+   * before the liveness bound. So a protocol with features may send only so many frames after
+   * healing.
+   */
+  private static final long RECOVERY_FRAMES_MAX = 50_000;
+
   private final RunContext context;
   private final long patienceNs;
   private long drainedNs;
   private long caughtUpNs;
   private long repeatedNs;
+  private long framesMax = Long.MAX_VALUE;
 
   PaxosRun(Scenario scenario, Outputs outputs) {
     this.context = new RunContext(scenario, outputs);
@@ -60,11 +69,14 @@ final class PaxosRun implements Simulation {
   @Override
   public void recover(RunLoop loop) {
     context.faults.healAll();
+    if (!context.scenario.application().features().isEmpty()) {
+      framesMax = context.counted(RunWatch::framesSent) + RECOVERY_FRAMES_MAX;
+    }
     clients().forEach(ClientProcesses::drain);
     context.fabric.readers().forEach(ProtocolReaders::drain);
     while (loop.goesOn() && pending() > 0) {
-      if (context.simulator.nowNs() >= context.scenario.durationNs() + patienceNs) {
-        context.violated("liveness", "not answered after healing: " + firstPending());
+      if (context.simulator.nowNs() >= context.scenario.durationNs() + patienceNs || isStorming()) {
+        context.violated("liveness", "not answered after healing: " + firstPending() + storm());
       } else {
         loop.runUntil(loop.nowNs() + SLICE_NS);
       }
@@ -92,8 +104,9 @@ final class PaxosRun implements Simulation {
     long before = slots();
     while (loop.goesOn() && !(calm && context.simulator.nowNs() - caughtUpNs >= CALM_NS)) {
       long graceNs = calm ? CALM_NS : 0;
-      if (context.simulator.nowNs() >= drainedNs + patienceNs + graceNs) {
-        context.violated("convergence", "replicas have not caught up: " + positions());
+      if (context.simulator.nowNs() >= drainedNs + patienceNs + graceNs
+          || (!calm && isStorming())) {
+        context.violated("convergence", "replicas have not caught up: " + positions() + storm());
         return;
       }
       if (!calm && context.scenario.application().protocol() != null) {
@@ -130,6 +143,16 @@ final class PaxosRun implements Simulation {
             .allMatch(each -> !each.isTimed() || each.atNs() < context.simulator.nowNs())
         && !context.faults.isAnyDue()
         && clients().allMatch(ClientProcesses::isDone);
+  }
+
+  private boolean isStorming() {
+    return context.counted(RunWatch::framesSent) > framesMax;
+  }
+
+  private String storm() {
+    return isStorming()
+        ? String.format(Locale.ROOT, "; members sent %,d frames after healing", RECOVERY_FRAMES_MAX)
+        : "";
   }
 
   private long slots() {

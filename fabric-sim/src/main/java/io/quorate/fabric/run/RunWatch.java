@@ -26,6 +26,7 @@ import io.quorate.paxos.store.StoreRecord;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -56,6 +57,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   private final Set<Integer> reportLoss = new LinkedHashSet<>();
   private long votesFound;
   private long snapshots;
+  private long framesSent;
   private long faultsBegun;
 
   final LongMessages longMessages = new LongMessages();
@@ -110,6 +112,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   /** Snapshots that replicas installed. */
   long snapshots() {
     return snapshots;
+  }
+
+  long framesSent() {
+    return framesSent;
   }
 
   /** Votes reported to candidates. */
@@ -207,13 +213,9 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   @Override
   public void sent(SimulatedInstance at, int to, Message message) {
     if (timeline.isOn()) {
-      trace(at)
-          .sent(
-              to,
-              at.protocol() != null && message instanceof Message.Accept part
-                  ? longMessages.whole(part)
-                  : message);
+      trace(at).sent(to, message);
     }
+    framesSent++;
     observer.sent(at.node(), to, message);
     if (steps != null) {
       steps.sent(at.node(), to);
@@ -223,7 +225,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   @Override
   public void sendsInParts(SimulatedInstance at, Message.Accept first, byte[] message) {
     if (timeline.isOn()) {
-      longMessages.add(first, message);
+      longMessages.add(first, message, new Labels(Objects.requireNonNull(at.protocol())));
     }
   }
 
