@@ -1,5 +1,6 @@
 package com.example.raft;
 
+import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.util.ArrayList;
@@ -7,12 +8,14 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Raft, after figure 2 of Ongaro and Ousterhout, "In Search of an Understandable Consensus
- * Algorithm" (USENIX ATC 2014), without snapshots and changes of membership.
+ * Algorithm" (USENIX ATC 2014). Each {@link Feature} can be switched on; changes and reads follow
+ * sections 4.1 and 6.4 of Ongaro's thesis.
  *
  * <pre>{@code
  * Trial.protocol(Raft::new).check();                                   // passes
@@ -26,6 +29,7 @@ public final class Raft implements OrderingProtocol {
   private static final int HEARTBEAT_TICKS = 30;
   private static final int ELECTION_TICKS = 150;
   private static final int BATCH_MAX = 4;
+  private static final int SNAPSHOT_ENTRIES = 8;
 
   /** The size of an {@link Rpc.Append} without entries. */
   private static final int HEADER_BYTES = 5 * Integer.BYTES;
@@ -36,28 +40,54 @@ public final class Raft implements OrderingProtocol {
     LEADER
   }
 
+  private final Set<Feature> features;
   private final @Nullable Mistake mistake;
+  private final Chunks chunks;
   private ProtocolNode node;
   private Storage storage;
   private Role role = Role.FOLLOWER;
   private int leader = Storage.NOBODY;
   private int committed;
   private int ticksLeft;
-  private final BitSet voters = new BitSet();
+  private int ticksSinceALeader = ELECTION_TICKS;
+
+  /** A candidate's view of the members, by id: 1 for a vote. */
+  private int[] votes = {};
 
   /** A leader's view of the members, by id: the last index that it has sent, and that matches. */
   private int[] sent = {};
 
   private int[] matched = {};
 
-  /** A Raft that is right. */
+  /** Members that have not acknowledged a snapshot yet; only a mistake looks at them. */
+  private final BitSet installing = new BitSet();
+
+  private PendingReads reads;
+
+  /** A Raft that is right, without snapshots, reads and changes. */
   public Raft() {
-    this.mistake = null;
+    this(Set.of());
   }
 
-  /** A Raft with one mistake. */
+  /** A Raft that is right, with these features. */
+  public Raft(Set<Feature> features) {
+    this(features, null);
+  }
+
+  /** A Raft with one mistake, and the features that it needs. */
   public Raft(Mistake mistake) {
+    this(mistake.features(), mistake);
+  }
+
+  private Raft(Set<Feature> features, @Nullable Mistake mistake) {
+    this.features = features;
     this.mistake = mistake;
+    this.chunks = new Chunks(!makes(Mistake.CHUNK_OFFSET_NOT_CHECKED));
+  }
+
+  @Override
+  public Set<Feature> features() {
+    return features;
   }
 
   private boolean makes(Mistake which) {
@@ -68,18 +98,23 @@ public final class Raft implements OrderingProtocol {
   public void start(ProtocolNode started, List<byte[]> saved) {
     node = started;
     storage = new Storage(node, saved);
+    if (storage.snapshot().index() > 0) {
+      restore(storage.snapshot());
+    }
     restartElectionTimer();
   }
 
   @Override
   public void tick() {
+    ticksSinceALeader = Math.min(ticksSinceALeader + 1, ELECTION_TICKS);
     if (--ticksLeft > 0) {
       return;
     }
     if (role == Role.LEADER) {
       ticksLeft = HEARTBEAT_TICKS;
       others().forEach(this::replicate);
-    } else {
+    } else if (voters().has(node.id()) || storage.hasChangeAfter(committed)) {
+      // Until its removal is committed, a member may be the only one that can win.
       becomeCandidate();
     }
   }
@@ -88,11 +123,14 @@ public final class Raft implements OrderingProtocol {
   public void receive(int from, byte[] frame) {
     if (from == ProtocolNode.CLIENT) {
       if (role == Role.LEADER) {
-        propose(frame);
+        propose(new RaftEntry(storage.term(), frame));
       }
       return;
     }
     Rpc rpc = Rpc.decode(frame);
+    if (rpc instanceof Rpc.RequestVote && isDisruptive(from)) {
+      return;
+    }
     if (rpc.term() > storage.term()) {
       role = Role.FOLLOWER;
       storage.saveVote(rpc.term(), Storage.NOBODY);
@@ -102,6 +140,9 @@ public final class Raft implements OrderingProtocol {
       case Rpc.Vote vote -> onVote(from, vote);
       case Rpc.Append append -> onAppend(from, append);
       case Rpc.Appended answer -> onAppended(from, answer);
+      case Rpc.Install install -> onInstall(from, install);
+      case Rpc.Confirm confirm -> onConfirm(from, confirm);
+      case Rpc.Confirmed answer -> onConfirmed(from, answer);
     }
   }
 
@@ -115,12 +156,17 @@ public final class Raft implements OrderingProtocol {
     role = Role.CANDIDATE;
     storage.saveVote(storage.term() + 1, node.id());
     restartElectionTimer();
-    voters.clear();
-    voters.set(node.id());
+    votes = new int[node.members() + 1];
+    votes[node.id()] = 1;
     int last = storage.lastIndex();
     others()
         .forEach(
             peer -> send(peer, new Rpc.RequestVote(storage.term(), last, storage.termAt(last))));
+  }
+
+  /** A member that was removed hears no leader, and would depose one after the other. */
+  private boolean isDisruptive(int candidate) {
+    return !voters().has(candidate) && (role == Role.LEADER || ticksSinceALeader < ELECTION_TICKS);
   }
 
   private void onRequestVote(int candidate, Rpc.RequestVote request) {
@@ -148,8 +194,8 @@ public final class Raft implements OrderingProtocol {
   private void onVote(int voter, Rpc.Vote vote) {
     boolean isCurrent = vote.term() == storage.term() || makes(Mistake.OLD_VOTE_COUNTED);
     if (role == Role.CANDIDATE && isCurrent) {
-      voters.set(voter);
-      if (voters.cardinality() > node.members() / 2) {
+      votes[voter] = 1;
+      if (voters().reachedByAMajority(votes) == 1) {
         becomeLeader();
       }
     }
@@ -161,22 +207,31 @@ public final class Raft implements OrderingProtocol {
     sent = new int[node.members() + 1];
     matched = new int[node.members() + 1];
     Arrays.fill(sent, storage.lastIndex());
+    installing.clear();
+    reads = new PendingReads(node);
     follow(node.id());
     // Entries of earlier terms are committed only with one of this term.
-    propose(new byte[0]);
+    propose(new RaftEntry(storage.term(), new byte[0]));
   }
 
   // ---------------------------------------------------------------- the leader
 
-  private void propose(byte[] request) {
+  private void propose(RaftEntry entry) {
     int last = storage.lastIndex();
-    storage.saveEntries(last, List.of(new RaftEntry(storage.term(), request)));
+    storage.saveEntries(last, List.of(entry));
     matched[node.id()] = last + 1;
     others().filter(peer -> sent[peer] == last).forEach(this::replicate);
   }
 
   /** Sends the next entries, or a heartbeat if there are none. */
   private void replicate(int peer) {
+    if (sent[peer] < storage.snapshot().index()) {
+      sent[peer] = storage.snapshot().index();
+      if (!awaitsInstall(peer)) {
+        sendSnapshot(peer);
+        return;
+      }
+    }
     int previous = sent[peer];
     List<RaftEntry> entries = new ArrayList<>();
     int room = node.frameBytesMax() - HEADER_BYTES;
@@ -199,11 +254,12 @@ public final class Raft implements OrderingProtocol {
     int index = Math.min(answer.index(), storage.lastIndex());
     if (answer.matches()) {
       matched[peer] = Math.max(matched[peer], index);
+      installing.clear(peer);
       commitWhatAMajorityHas();
-      if (index == sent[peer] && index < storage.lastIndex()) {
+      if (role == Role.LEADER && index == sent[peer] && index < storage.lastIndex()) {
         replicate(peer);
       }
-    } else if (index < sent[peer]) {
+    } else if (index < sent[peer] && !awaitsInstall(peer)) {
       sent[peer] = index;
       replicate(peer);
     }
@@ -211,30 +267,49 @@ public final class Raft implements OrderingProtocol {
 
   /** Section 5.4.2: a later leader may still replace an entry of an earlier term (figure 8). */
   private void commitWhatAMajorityHas() {
-    int[] sorted = Arrays.stream(matched).skip(1).sorted().toArray();
-    int index = sorted[(sorted.length - 1) / 2];
-    if (storage.termAt(index) == storage.term() || makes(Mistake.OLD_ENTRY_COMMITTED_BY_COUNTING)) {
+    int index = voters().reachedByAMajority(matched);
+    if (index > committed
+        && (isOfThisTerm(index) || makes(Mistake.OLD_ENTRY_COMMITTED_BY_COUNTING))) {
       commit(index);
     }
+    if (!storage.votersAt(committed).has(node.id()) && !voters().has(node.id())) {
+      role = Role.FOLLOWER;
+    }
+  }
+
+  private boolean isOfThisTerm(int index) {
+    return storage.termAt(index) == storage.term();
   }
 
   // ---------------------------------------------------------------- a follower
 
-  private void onAppend(int from, Rpc.Append append) {
-    if (append.term() < storage.term()) {
+  /** False if the sender leads no longer. */
+  private boolean heed(int from, Rpc rpc) {
+    if (rpc.term() < storage.term()) {
       send(from, new Rpc.Appended(storage.term(), false, 0));
-      return;
+      return false;
     }
     role = Role.FOLLOWER;
+    ticksSinceALeader = 0;
     restartElectionTimer();
     if (leader != from) {
       follow(from);
+    }
+    return true;
+  }
+
+  private void onAppend(int from, Rpc.Append append) {
+    if (!heed(from, append)) {
+      return;
     }
     if (makes(Mistake.VOTE_CLEARED_BY_A_LEADER)) {
       storage.voteWithoutSaving(Storage.NOBODY);
     }
     int previous = append.previousIndex();
-    if (previous > storage.lastIndex()) {
+    if (previous < storage.snapshot().index()) {
+      int end = previous + append.entries().size();
+      send(from, new Rpc.Appended(storage.term(), true, Math.min(end, committed)));
+    } else if (previous > storage.lastIndex()) {
       send(from, new Rpc.Appended(storage.term(), false, storage.lastIndex()));
     } else if (storage.termAt(previous) != append.previousTerm()
         && !makes(Mistake.PREVIOUS_TERM_NOT_CHECKED)) {
@@ -282,11 +357,101 @@ public final class Raft implements OrderingProtocol {
     }
   }
 
+  // ---------------------------------------------------------------- snapshots
+
+  /** If it is lost, the follower refuses the next heartbeat, and gets the snapshot again. */
+  private void sendSnapshot(int peer) {
+    int room = features.contains(Feature.LONG_MESSAGES) ? Integer.MAX_VALUE : node.frameBytesMax();
+    Chunks.cut(storage.term(), storage.snapshot(), room).forEach(chunk -> send(peer, chunk));
+    installing.set(peer);
+  }
+
+  private boolean awaitsInstall(int peer) {
+    return makes(Mistake.LONG_MESSAGE_NOT_SENT_AGAIN) && installing.get(peer);
+  }
+
+  private void onInstall(int from, Rpc.Install install) {
+    Snapshot whole = heed(from, install) ? chunks.join(install) : null;
+    if (whole == null) {
+      return;
+    }
+    if (whole.index() > committed || makes(Mistake.OLD_SNAPSHOT_INSTALLED)) {
+      Voters kept = makes(Mistake.VOTERS_OF_A_SNAPSHOT_IGNORED) ? voters() : whole.voters();
+      restore(whole);
+      storage.saveSnapshot(new Snapshot(whole.index(), whole.term(), kept, whole.state()));
+    }
+    send(from, new Rpc.Appended(storage.term(), true, whole.index()));
+  }
+
+  private void restore(Snapshot snapshot) {
+    node.restore(snapshot.state());
+    committed = snapshot.index();
+  }
+
+  // ---------------------------------------------------------------- reads
+
+  /** Only a commit in its own term tells a leader how much is committed. */
+  @Override
+  public void read(long read) {
+    if (role != Role.LEADER
+        || !(isOfThisTerm(committed) || makes(Mistake.READ_BEFORE_THE_FIRST_COMMIT))) {
+      return;
+    }
+    if (makes(Mistake.READ_WITHOUT_A_MAJORITY)) {
+      node.answer(read);
+    } else {
+      Rpc confirm = new Rpc.Confirm(storage.term(), reads.add(read));
+      others().forEach(peer -> send(peer, confirm));
+    }
+  }
+
+  private void onConfirm(int from, Rpc.Confirm confirm) {
+    if (heed(from, confirm)) {
+      send(from, new Rpc.Confirmed(storage.term(), confirm.round()));
+    }
+  }
+
+  private void onConfirmed(int peer, Rpc.Confirmed answer) {
+    if (role == Role.LEADER && answer.term() == storage.term()) {
+      reads.confirm(peer, answer.round(), voters());
+    }
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  /** A commit in its own term also shows a leader that no other change is under way. */
+  @Override
+  public void change(Set<Integer> ids) {
+    Voters wanted = Voters.of(ids);
+    if (role == Role.LEADER
+        && isOfThisTerm(committed)
+        && !storage.hasChangeAfter(committed)
+        && !voters().equals(wanted)) {
+      boolean leaps = makes(Mistake.SEVERAL_VOTERS_CHANGED_AT_ONCE);
+      propose(RaftEntry.of(storage.term(), leaps ? wanted : voters().stepTowards(wanted)));
+    }
+  }
+
+  private Voters voters() {
+    return storage.votersAt(storage.lastIndex());
+  }
+
   // ---------------------------------------------------------------- all members
 
   private void commit(int index) {
     for (; committed < index; committed++) {
-      node.decided(committed, storage.entry(committed + 1).request());
+      RaftEntry entry = storage.entry(committed + 1);
+      if (entry.isChange()) {
+        node.decidedVoters(committed, entry.voters().toSet());
+      } else {
+        node.decided(committed, entry.request());
+      }
+    }
+    if (features.contains(Feature.SNAPSHOTS)
+        && committed >= storage.snapshot().index() + SNAPSHOT_ENTRIES) {
+      Voters voters = storage.votersAt(committed);
+      storage.saveSnapshot(
+          new Snapshot(committed, storage.termAt(committed), voters, node.snapshot()));
     }
   }
 
@@ -296,7 +461,7 @@ public final class Raft implements OrderingProtocol {
   }
 
   private IntStream others() {
-    return IntStream.rangeClosed(1, node.members()).filter(id -> id != node.id());
+    return voters().ids().filter(id -> id != node.id());
   }
 
   private void send(int to, Rpc rpc) {

@@ -5,7 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The messages of figure 2 of the Raft paper. Indexes count from 1, so an index is also a length.
+ * The messages of figures 2 and 13 of the Raft paper, and those for reads. Indexes count from 1, so
+ * an index is also a length.
  */
 sealed interface Rpc {
   /** The sender's term. */
@@ -27,6 +28,14 @@ sealed interface Rpc {
    */
   record Appended(int term, boolean matches, int index) implements Rpc {}
 
+  /** A chunk of a snapshot. The last is answered like an {@link Append}. */
+  record Install(int term, int offset, boolean isLast, Snapshot chunk) implements Rpc {}
+
+  /** Asks whether the sender still leads, for the reads up to a round. */
+  record Confirm(int term, int round) implements Rpc {}
+
+  record Confirmed(int term, int round) implements Rpc {}
+
   static byte[] encode(Rpc rpc) {
     return switch (rpc) {
       case RequestVote(int term, int index, int lastTerm) ->
@@ -36,6 +45,10 @@ sealed interface Rpc {
           bytes(List.of(), matches ? 'Y' : 'N', term, index);
       case Append(int term, int index, int previousTerm, int committed, var entries) ->
           bytes(entries, 'A', term, index, previousTerm, committed);
+      case Install(int term, int offset, boolean isLast, Snapshot chunk) ->
+          chunk.bytesAfter(isLast ? 'L' : 'I', term, offset);
+      case Confirm(int term, int round) -> bytes(List.of(), 'C', term, round);
+      case Confirmed(int term, int round) -> bytes(List.of(), 'D', term, round);
     };
   }
 
@@ -57,6 +70,9 @@ sealed interface Rpc {
       case 'V' -> new Vote(term);
       case 'Y', 'N' -> new Appended(term, type == 'Y', in.getInt());
       case 'A' -> new Append(term, in.getInt(), in.getInt(), in.getInt(), RaftEntry.readAll(in));
+      case 'I', 'L' -> new Install(term, in.getInt(), type == 'L', Snapshot.read(in));
+      case 'C' -> new Confirm(term, in.getInt());
+      case 'D' -> new Confirmed(term, in.getInt());
       default -> throw new IllegalArgumentException("unknown type of message: " + type);
     };
   }

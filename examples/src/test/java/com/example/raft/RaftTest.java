@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.build.Rounds;
+import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.testkit.Trial;
@@ -14,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -28,7 +31,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A trial with default settings finds each mistake, and passes the Raft that makes none. */
 @Tag("slow")
 final class RaftTest {
-  private static final List<Long> STARTS = List.of(1L, 100_000L, 200_000L);
+  private static final List<Long> STARTS =
+      LongStream.of(0, 100_000, 200_000)
+          .mapToObj(each -> Long.getLong("planted.from", 1) + each)
+          .toList();
   private static final Pattern FAILURE = Pattern.compile("failed with seed (\\d+):\\s+([^:]+):");
   private static final Path PAGE =
       Path.of(System.getProperty("quorate.root", "..")).resolve("docs/planted-bugs.md");
@@ -42,6 +48,22 @@ final class RaftTest {
   @Test
   void theRightRaftPasses() {
     assertThat(trial(Raft::new).runs(Rounds.of(100)).check().answered()).isPositive();
+  }
+
+  @Test
+  void theRightRaftPassesWithAllFeatures() {
+    Trial trial = trial(() -> new Raft(Set.of(Feature.values())));
+
+    assertThat(trial.runs(Rounds.of(20)).check().answered()).isPositive();
+  }
+
+  @Tag("long")
+  @Test
+  void aTrialInWhichNoSnapshotIsRestoredIsInconclusive() {
+    Trial trial = trial(() -> new Raft(Set.of(Feature.SNAPSHOTS))).runs(20);
+
+    assertThatThrownBy(trial.longestRun(Duration.ofMillis(5)).requests(List.of("one"))::check)
+        .hasMessageContaining("inconclusive: no snapshot was restored");
   }
 
   @Tag("long")
@@ -99,9 +121,11 @@ final class RaftTest {
     List<Catch> catches = STARTS.stream().map(start -> hunt(mistake, start)).toList();
     long median = catches.stream().map(Catch::runs).sorted().toList().get(catches.size() / 2);
     String rules = catches.stream().map(Catch::rule).distinct().collect(Collectors.joining("; "));
+    String fabric =
+        mistake.features().contains(Feature.CHANGES) ? "wan-three-standby" : "wan-three";
     String row =
-        "%s%d | %s | wan-three | %d |"
-            .formatted(rowStart(mistake), median, rules, catches.getFirst().seed());
+        "%s%d | %s | %s | %d |"
+            .formatted(rowStart(mistake), median, rules, fabric, catches.getFirst().seed());
 
     System.out.println(mistake + ": " + catches.stream().map(Catch::runs).toList());
     Files.write(
