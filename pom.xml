@@ -72,7 +72,9 @@
       Jedis, ZooKeeper     the usual clients of Redis and ZooKeeper, each in an optional jar of the controller.
       jetcd                tests only: a real client of the store.
       JMH, HdrHistogram    benchmarks and latency percentiles.
-      MicroRaft            benchmarks only: the peer beside the core's figure.
+      MicroRaft            benchmarks: the peer beside the core's figure. Tests of the examples: a library under trial,
+                           in its newest version, and the bugs that trials found in 0.7.
+      jgroups-raft         tests of the examples only: a second library under trial.
       Aeron, Apache Ratis, SOFAJRaft   benchmarks only: the peers beside three durable nodes.
       OpenSearch test framework   benchmarks only: its LinearizabilityChecker is the peer beside the
                            checkers' figures. Nothing of what it depends on comes along but the three
@@ -117,6 +119,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <jmh.version>1.37</jmh.version>
     <microraft.version>0.7</microraft.version>
+    <microraft.example.version>0.9</microraft.example.version>
+    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <aeron.version>1.51.0</aeron.version>
     <ratis.version>3.3.0</ratis.version>
     <jraft.version>1.4.1</jraft.version>
