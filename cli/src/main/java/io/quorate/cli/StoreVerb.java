@@ -50,6 +50,7 @@ final class StoreVerb implements Callable<Integer> {
 
   private final Console console;
   private final EtcdFlags etcd = new EtcdFlags();
+  private volatile boolean hasEnded;
 
   @Parameters(paramLabel = "FILE", arity = "0..1", description = "The member's configuration.")
   private @Nullable Path file;
@@ -145,35 +146,45 @@ final class StoreVerb implements Callable<Integer> {
     try (store;
         ShutdownWork _ = new ShutdownWork(store::close)) {
       console.out().print("serving clients on " + store.endpoint() + "\n");
-      String socket = System.getenv(ServiceManager.VARIABLE);
-      if (socket != null) {
-        sayReady(store, new ServiceManager(socket));
+      if (hasEtcdDefaults || System.getenv(ServiceManager.VARIABLE) != null) {
+        whenReady(store, this::sayReady);
       }
       int code = time.await("the member", store.failure(), console);
       // As etcd, so that no supervisor starts it again.
       return store.isRemoved() ? ExitCode.FINE : code;
+    } finally {
+      hasEnded = true;
     }
   }
 
   /** As etcd, a member is ready once it has read with a majority. */
-  private void sayReady(Store store, ServiceManager manager) {
+  private void whenReady(Store store, Runnable action) {
     var _ =
         store
             .get("ready")
             .whenComplete(
                 (_, failure) -> {
-                  if (failure != null) {
+                  if (failure == null) {
+                    action.run();
+                  } else if (!hasEnded) {
                     CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
-                        .execute(() -> sayReady(store, manager));
-                    return;
-                  }
-                  try {
-                    manager.sayReady();
-                  } catch (IOException e) {
-                    console.complain(
-                        ServiceManager.VARIABLE + "=" + manager.socket() + ": " + e.getMessage());
+                        .execute(() -> whenReady(store, action));
                   }
                 });
+  }
+
+  private void sayReady() {
+    if (hasEtcdDefaults) {
+      console.complain("ready to serve client requests"); // Test harnesses wait for these words.
+    }
+    String socket = System.getenv(ServiceManager.VARIABLE);
+    try {
+      if (socket != null) {
+        new ServiceManager(socket).sayReady();
+      }
+    } catch (IOException e) {
+      console.complain(ServiceManager.VARIABLE + "=" + socket + ": " + e.getMessage());
+    }
   }
 
   private StoreConfig config(List<String> notes) {

@@ -147,6 +147,42 @@ final class PackageIT {
     assertThat(byPath.out()).contains("  quorate demo");
   }
 
+  /** Python plays systemd, since Java has no datagrams on Unix sockets. */
+  @Test
+  void theLauncherNamedEtcdStartsAsDebiansUnitDoes() throws IOException, InterruptedException {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "python3 is not installed");
+    preventCaches();
+    Path link =
+        Files.createSymbolicLink(
+            temp.resolve("etcd"), unpacked().resolve("share/quorate/tools/etcd/etcd"));
+    String systemd =
+        """
+        import os, select, socket, subprocess, sys
+        manager = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+        manager.bind("")
+        os.environ["NOTIFY_SOCKET"] = "@" + manager.getsockname()[1:].decode()
+        member = subprocess.Popen(sys.argv[1:])
+        while member.poll() is None:
+            if select.select([manager], [], [], 0.2)[0]:
+                print(manager.recv(100).decode())
+                member.terminate()
+        """;
+
+    Invocation unit =
+        call(
+            temp,
+            "ETCD_NAME=debian",
+            "ETCD_LISTEN_CLIENT_URLS=http://127.0.0.1:0",
+            "ETCD_LISTEN_PEER_URLS=http://127.0.0.1:0",
+            "python3",
+            "-c",
+            systemd,
+            link.toString());
+    assertThat(unit.out()).as(unit.err()).contains("serving clients on", "READY=1");
+    assertThat(temp.resolve("debian.etcd")).isNotEmptyDirectory();
+    assertThat(call(temp, link.toString(), "--version").out()).startsWith("etcd Version: 3.");
+  }
+
   @Test
   void anOlderJavaIsToldInASentence() throws IOException, InterruptedException {
     Path place = unpacked();

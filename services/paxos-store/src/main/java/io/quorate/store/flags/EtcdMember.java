@@ -41,12 +41,12 @@ public final class EtcdMember {
   }
 
   private StoreConfig withClients(StoreConfig config) {
-    List<Url> urls =
-        new ArrayList<>(urls(flags.get("listen-client-urls", "http://localhost:2379")));
+    Flag listen = flags.get("listen-client-urls", "http://localhost:2379");
+    List<Url> urls = new ArrayList<>(urls(listen));
     flags.find("listen-client-http-urls").map(EtcdMember::urls).ifPresent(urls::addAll);
     List<Url> plain = urls.stream().filter(Url::isPlain).toList();
     plain.stream()
-        .filter(url -> !url.address().resolve().getAddress().isLoopbackAddress())
+        .filter(url -> !listen.check(url.address()::resolve).getAddress().isLoopbackAddress())
         .forEach(url -> notes.accept("clients connect to " + url + " without TLS"));
     StoreConfig listening =
         config.withListenUrls(texts(urls)).withInsecure(urls.stream().allMatch(Url::hasScheme));

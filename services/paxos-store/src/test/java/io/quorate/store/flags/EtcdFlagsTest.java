@@ -243,7 +243,7 @@ final class EtcdFlagsTest {
   }
 
   @Test
-  void foundersWaitForEachOtherAndIgnoreTheirListAfterwards() throws InterruptedException {
+  void foundersWaitForEachOtherIgnoreTheirListAfterwardsAndSurviveALostDisk() throws Exception {
     Store last = member("z0", "new", "z0", "a1", "b2");
     assertThat(Gateway.of(last).get("/readyz")).startsWith("503");
     last.close();
@@ -259,6 +259,11 @@ final class EtcdFlagsTest {
     put(last, "after");
     assertThat(last.status().self()).isEqualTo(3);
     assertThat(first.list("").join().entries()).hasSize(2);
+
+    last.close();
+    Files.move(folder.resolve("z0"), folder.resolve("lost"));
+    Gateway again = Gateway.of(member("z0", "new", "z0", "a1", "b2"));
+    await(() -> again.post("kv/range", "{'key':<after>}"), "'count':'1'");
   }
 
   @Test
