@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -69,7 +70,7 @@ final class Connections {
       }
       load.open.add(bytes);
     }
-    Set<HttpConnection> ofLoop = byLoop.get(channel.eventLoop());
+    Set<HttpConnection> ofLoop = Objects.requireNonNull(byLoop.get(channel.eventLoop()));
     ofLoop.add(connection);
     channel
         .closeFuture()

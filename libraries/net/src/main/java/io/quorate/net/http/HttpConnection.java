@@ -123,7 +123,7 @@ final class HttpConnection {
     int idle = isIdle() ? idleSweeps + 1 : 0;
     idleSweeps = idle;
     holdingSweeps = heldBytes > 0 ? holdingSweeps + 1 : 0;
-    if (idle > (protocol == Protocol.UNKNOWN ? STALLED_SWEEPS_MAX : idleSweepsMax)) {
+    if (idle > (protocol.equals(Protocol.UNKNOWN) ? STALLED_SWEEPS_MAX : idleSweepsMax)) {
       drop(Drop.IDLE, "it has sent no request for a long time");
     } else if (holdingSweeps > STALLED_SWEEPS_IN_SHORTAGE && load.held.isShort()) {
       drop(Drop.STALLED, "its unfinished or pipelined requests hold memory that others need");

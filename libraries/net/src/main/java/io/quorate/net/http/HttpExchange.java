@@ -45,23 +45,13 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
   /** So much may always be held, and written. */
   public static final int FEW_BYTES = 2 << 10;
 
-  /** About what an exchange takes of the heap, with a short request or piece of its response. */
-  private static final int OWN_BYTES = 2 * FEW_BYTES;
-
-  private static final int HEADER_BYTES = 64;
-
   /** A client that moves less than this has stalled. */
   private static final int PROGRESS_BYTES = 16 << 10;
 
   final HttpConnection connection;
   private final ServerLoad load;
+  private final ExchangeMemory memory;
   private Listener listener = Listener.NONE;
-
-  /** Its share of what is open; 0 once it is released. */
-  private long openBytes;
-
-  private long keptBytes;
-  private long heldBytes;
   private long unsentBytes;
 
   /** What is left to write of a whole response. */
@@ -77,6 +67,7 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
   HttpExchange(HttpConnection connection) {
     this.connection = connection;
     this.load = connection.load();
+    this.memory = new ExchangeMemory(connection);
   }
 
   public abstract String method();
@@ -115,26 +106,12 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
    * @return false if the server has not so much; the listener should refuse the request then
    */
   public boolean hold(long bytes) {
-    long counted = bytes > FEW_BYTES ? bytes : 0;
-    long more = counted - heldBytes;
-    // Requests that have only begun must leave room for those that are complete.
-    return holds(counted, isAwaitingRequest ? load.held.takeForLong(more) : load.held.take(more));
+    return memory.holdRequest(bytes, !isAwaitingRequest);
   }
 
   /** As {@link #hold}, for an answer that waits. One alone may exceed the limit. */
   public boolean holdAnswer(long bytes) {
-    long counted = bytes > FEW_BYTES ? bytes : 0;
-    long more = counted - heldBytes;
-    return holds(counted, more > 0 ? load.held.takeIfAnyLeft(more) : load.held.take(more));
-  }
-
-  private boolean holds(long bytes, boolean isGranted) {
-    if (isGranted) {
-      heldBytes = bytes;
-    } else {
-      logShortage("large requests and unread answers", load.held);
-    }
-    return isGranted;
+    return memory.holdAnswer(bytes);
   }
 
   /** The most that one request can {@linkplain #hold hold}. */
@@ -148,20 +125,7 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
    * @return false if the server has not so much
    */
   public boolean keep(long bytes) {
-    if (openBytes == 0) {
-      return false;
-    }
-    if (!load.open.takeForLong(bytes - keptBytes)) {
-      logShortage("connections, streams and watches", load.open);
-      return false;
-    }
-    keptBytes = bytes;
-    return true;
-  }
-
-  private void logShortage(String what, Allowance allowance) {
-    load.log(
-        Drop.MEMORY, channel(), what + " may take " + (allowance.bytesMax() >> 10) + " KiB in all");
+    return memory.keep(bytes);
   }
 
   /** While the listener waits for the rest of a request, a client that stalls is dropped. */
@@ -348,7 +312,7 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
     } else if (owes && stalledSweeps > HttpConnection.STALLED_SWEEPS_MAX) {
       load.log(Drop.STALLED, channel(), "it has stopped " + what);
       breakOff();
-    } else if (heldBytes > 0 && load.held.isShort()) {
+    } else if (memory.isNeededByOthers()) {
       load.log(Drop.STALLED, channel(), "it has stopped " + what + ", and others need its memory");
       breakOff();
     }
@@ -356,13 +320,7 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
 
   void open(HttpServer.Handler handler) {
     connection.addExchanges(1);
-    openBytes = OWN_BYTES + uri().length();
-    for (var header : headers()) {
-      openBytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
-    }
-    if (!load.open.take(openBytes)) {
-      load.open.add(openBytes);
-      logShortage("connections and open requests", load.open);
+    if (!memory.open(this)) {
       refuse(handler);
     } else if (!load.isWithinRate()) {
       load.log(Drop.RATE, channel(), method() + " " + uri().split("\\?", 2)[0]);
@@ -410,9 +368,7 @@ public abstract sealed class HttpExchange permits Http1Exchange, Http2Exchange {
 
   /** Returns its memory, because the connection is done with it or the client has gone. */
   void release() {
-    if (openBytes > 0) {
-      load.open.add(-openBytes - keptBytes);
-      openBytes = 0;
+    if (memory.release()) {
       connection.addExchanges(-1);
       dropRest();
       closed();

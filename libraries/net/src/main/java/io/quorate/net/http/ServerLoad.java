@@ -6,6 +6,7 @@ import io.quorate.net.log.ThrottledLog;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -83,7 +84,7 @@ final class ServerLoad {
         channel.remoteAddress() instanceof InetSocketAddress address
             ? NetUtil.toSocketAddressString(address)
             : "a client that has left";
-    drops.get(drop).add(client + ": " + detail);
+    Objects.requireNonNull(drops.get(drop)).add(client + ": " + detail);
   }
 
   long dropped() {

@@ -57,11 +57,7 @@ public final class RpcCall {
   private final List<Runnable> closeActions = new ArrayList<>();
   private Listener<Message> listener = _ -> {};
   private final UnreadBytes unread = new UnreadBytes();
-
-  /** The memory of the only request until it is answered, and that of the replies that wait. */
-  private long requestBytes;
-
-  private long backlogBytes;
+  private final CallMemory memory;
 
   /** No reply that waits is of an older state than this. */
   private long mark;
@@ -78,6 +74,7 @@ public final class RpcCall {
 
   RpcCall(HttpExchange exchange, Framing framing, RpcRoutes.Method<?> method, Backlogs backlogs) {
     this.backlogs = backlogs;
+    this.memory = new CallMemory(exchange);
     this.mark = backlogs.mark();
     this.exchange = exchange;
     this.framing = framing;
@@ -131,7 +128,7 @@ public final class RpcCall {
 
   public void send(Reply reply) {
     if (!isEnding) {
-      mark = backlogBytes == 0 ? backlogs.mark() : mark;
+      mark = memory.holdsReplies() ? mark : backlogs.mark();
       add(reply);
     }
   }
@@ -150,9 +147,8 @@ public final class RpcCall {
     }
   }
 
-  /** A reply that is not short may have to wait, and needs memory for that. */
   private void add(Reply reply) {
-    if (reply.bytes() <= HttpExchange.FEW_BYTES || holdInBacklog(reply)) {
+    if (memory.add(reply)) {
       replies.add(reply);
     } else {
       isEnding = true;
@@ -160,18 +156,10 @@ public final class RpcCall {
       failure = EtcdError.ANSWER_LOST.exception();
     }
     writeReplies();
-    if (backlogBytes > 0) {
+    if (memory.holdsReplies()) {
       isInBacklogs = true;
       backlogs.add(this, mark);
     }
-  }
-
-  private boolean holdInBacklog(Reply reply) {
-    long bytes = backlogBytes + reply.memoryBytes();
-    requestBytes = 0;
-    boolean isHeld = exchange.holdAnswer(unread.memoryBytes() + bytes);
-    backlogBytes = isHeld ? bytes : backlogBytes;
-    return isHeld;
   }
 
   /** Sets the memory of a stream's watches; false if the member has not so much. */
@@ -280,20 +268,17 @@ public final class RpcCall {
     readRequests(unread.bytes());
     if (takesRequests) {
       unread.dropRead();
-      holdRequests();
+      holdRequests(0);
     }
   }
 
-  private void holdRequests() {
+  private void holdRequests(long requestBytes) {
     boolean isIncomplete =
         method.descriptor().isClientStreaming()
             ? framing.isInRequest(unread.bytes())
             : takesRequests;
     exchange.setAwaitingRequest(isIncomplete && !isPaused);
-    if (!exchange.hold(unread.memoryBytes() + requestBytes + backlogBytes)) {
-      unread.clear();
-      throw EtcdError.TOO_MANY_REQUESTS.exception();
-    }
+    memory.holdRequests(unread.memoryBytes(), requestBytes);
   }
 
   private void readRequests(ByteBuf body) {
@@ -305,10 +290,9 @@ public final class RpcCall {
       boolean isStream = method.descriptor().isClientStreaming();
       takesRequests = request != null && isStream;
       if (request != null) {
-        requestBytes = isStream ? 0 : framing.requestMemory();
         if (!isStream) {
           unread.clear();
-          holdRequests();
+          holdRequests(framing.requestMemory());
         }
         listener.onRequest(request);
       } else if (isStream) {
@@ -324,6 +308,7 @@ public final class RpcCall {
       isEnding = true;
       takesRequests = false;
       failure = status;
+      unread.clear();
       writeReplies();
     }
   }
@@ -356,8 +341,8 @@ public final class RpcCall {
   private void written(@Nullable Reply reply) {
     if (replies.isEmpty()) {
       leaveBacklogs();
-    } else if (reply != null && reply.bytes() > HttpExchange.FEW_BYTES) {
-      backlogBytes -= reply.memoryBytes();
+    } else if (reply != null) {
+      memory.remove(reply);
     }
   }
 
@@ -366,10 +351,7 @@ public final class RpcCall {
       isInBacklogs = false;
       backlogs.remove(this);
     }
-    if (backlogBytes > 0) {
-      backlogBytes = 0;
-      exchange.hold(unread.memoryBytes() + requestBytes);
-    }
+    memory.removeReplies();
   }
 
   private void cancelStall() {
@@ -409,8 +391,7 @@ public final class RpcCall {
       cancelStall();
       leaveBacklogs();
       unread.clear();
-      requestBytes = 0;
-      exchange.hold(0);
+      memory.release();
       closeActions.forEach(Runnable::run);
     }
   }
