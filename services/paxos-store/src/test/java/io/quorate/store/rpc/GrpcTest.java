@@ -24,6 +24,7 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2GoAwayFrame;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
@@ -33,6 +34,7 @@ import io.quorate.build.Rounds;
 import io.quorate.store.proto.LeaseId;
 import io.quorate.store.proto.RangeRequest;
 import io.quorate.store.proto.RangeResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -214,6 +216,30 @@ final class GrpcTest {
     }
     assertThat(new Client(RANGE, true, ":method", "PUT").send(range(1, 1), true).status.join())
         .isEqualTo("HTTP 405");
+  }
+
+  @Test
+  void aServerThatStopsSendsItsClientsAwayAndFinishesTheirCalls() throws InterruptedException {
+    CompletableFuture<Long> goAway = new CompletableFuture<>();
+    connection
+        .pipeline()
+        .addLast(
+            new SimpleChannelInboundHandler<Http2GoAwayFrame>() {
+              @Override
+              protected void channelRead0(ChannelHandlerContext context, Http2GoAwayFrame frame) {
+                goAway.complete(frame.errorCode());
+              }
+            });
+    ByteBuf request = range(100, 5_000);
+    Client open = new Client(RANGE, true).send(request.readBytes(9), false);
+    assertThat(statusOf(RANGE, range(1, 1))).isEqualTo("0");
+
+    Thread stopping = Thread.ofPlatform().start(() -> server.http.drain(Duration.ofHours(1)));
+
+    assertThat(goAway.join()).isZero();
+    assertThat(open.send(request, true).status.join()).isEqualTo("0");
+    stopping.join();
+    assertThat(server.http.dropped()).isZero();
   }
 
   @Test
