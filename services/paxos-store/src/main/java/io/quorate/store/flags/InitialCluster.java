@@ -15,6 +15,7 @@ import io.quorate.trunk.config.TrunkConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -189,7 +190,13 @@ final class InitialCluster {
     NodeConfig node =
         NodeConfig.of(trunk, data.path()).withAutoCreate(false).withHostCertificates(true);
     Flag timeout = flags.get("election-timeout", "1000");
-    return timeout.check(() -> node.withElectionTimeout(Duration.ofMillis(timeout.number(1))));
+    Duration election = Duration.ofMillis(timeout.number(1));
+    // As in etcd, a request outlasts an election.
+    Duration request = election.multipliedBy(2).plusSeconds(5);
+    return timeout.check(
+        () ->
+            node.withElectionTimeout(election)
+                .withRequestTimeout(Collections.max(List.of(request, node.requestTimeout()))));
   }
 
   /** Peers always check each other's certificates, whatever {@code --peer-client-cert-auth} is. */

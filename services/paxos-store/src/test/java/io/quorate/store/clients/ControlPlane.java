@@ -73,8 +73,9 @@ final class ControlPlane implements AutoCloseable {
     Program.start(folder, request + "-subj /CN=etcd-ca -keyout ca.key -out ca.crt").succeeds();
     for (String name : List.of("client", "127.0.0.1", "127.0.0.2", "127.0.0.3")) {
       String hosts = name.equals("client") ? "" : " -addext subjectAltName=IP:" + name;
-      String files = "-subj /CN=%1$s -keyout %1$s.p8 -out %1$s.crt -CA ca.crt -CAkey ca.key";
-      Program.start(folder, request + files.formatted(name) + hosts).succeeds();
+      String files =
+          "-subj /CN=%1$s -keyout %1$s.p8 -out %1$s.crt -CA ca.crt -CAkey ca.key".formatted(name);
+      Program.start(folder, request + files + hosts).succeeds();
       Program.start(folder, "openssl pkey -traditional -in %1$s.p8 -out %1$s.key".formatted(name))
           .succeeds();
     }

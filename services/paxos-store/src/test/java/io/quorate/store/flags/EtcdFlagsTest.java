@@ -1,14 +1,17 @@
 package io.quorate.store.flags;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixture.DummyAuthority;
 import io.quorate.store.Gateway;
 import io.quorate.store.LocalCluster;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import io.quorate.trunk.config.Address;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,6 +135,34 @@ final class EtcdFlagsTest {
     put(store, "a");
     await(() -> second.post("kv/range", "{'key':<a>,'revision':2}"), "has been compacted");
     assertThat(second.post("kv/range", "{'key':<a>,'revision':3}")).contains("'version':'2'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 200 OK", "false, user name is empty"})
+  void aCertificateNamesItsUserOnlyIfThatIsAskedFor(boolean isAsked, String answer)
+      throws Exception {
+    DummyAuthority files = DummyAuthority.create(folder);
+    open(
+        """
+        --data-dir=@data --listen-peer-urls=%s --listen-client-urls=http://%s,https://%s
+        --cert-file=@certificate.pem --key-file=@key.pem --trusted-ca-file=@trust.pem
+        --client-cert-auth=%s
+        """
+            .formatted(ANY, ports.get(0), ports.get(1), isAsked),
+        Map.of());
+    Gateway plain = new Gateway("http://" + ports.get(0), List.of());
+    for (String user : List.of("root", "holder")) {
+      plain.post("auth/user/add", "{'name':'" + user + "','options':{'no_password':true}}");
+      plain.post("auth/user/grant", "{'user':'" + user + "','role':'root'}");
+    }
+    assertThat(plain.post("auth/enable", "{}")).startsWith("200");
+
+    try (Socket client =
+        files.trusting(files).getSocketFactory().createSocket("127.0.0.1", ports.get(1).port())) {
+      String request = "POST /v3/auth/user/list HTTP/1.1\r\nConnection: close\r\n\r\n";
+      client.getOutputStream().write(request.getBytes(UTF_8));
+      assertThat(new String(client.getInputStream().readAllBytes(), UTF_8)).contains(answer);
+    }
   }
 
   @Test
