@@ -40,7 +40,10 @@ public final class LabHost {
     to.run(
         "ip link add %s up type veth peer name eth0 address %s netns %s"
             .formatted(device(), mac, namespace));
-    run("ethtool -K eth0 tx off; ip link set eth0 up");
+    if (SwitchLab.DATAPATH.equals("netdev")) {
+      run("ethtool -K eth0 tx off");
+    }
+    run("ip link set eth0 up");
     home = to;
   }
 

@@ -62,12 +62,12 @@ public final class LabSwitch {
   private void addUnderlayBridge() {
     run(
         """
-      ovs-vsctl add-br br-phy -- set bridge br-phy datapath_type=netdev \
+      ovs-vsctl add-br br-phy -- set bridge br-phy datapath_type=%s \
         other_config:hwaddr=02:00:00:00:77:%02x -- add-port br-phy underlay
       ip address add %s/24 dev br-phy
       ip link set br-phy up
       """
-            .formatted(number, tunnelIp()));
+            .formatted(SwitchLab.DATAPATH, number, tunnelIp()));
   }
 
   public String name() {
@@ -118,7 +118,7 @@ public final class LabSwitch {
   /** As {@code quorate control join}; then the outside network gets a port in {@code br-int}. */
   public void join(List<JoinOptions.Peer> peers, JoinOptions.@Nullable KeyFiles tls) {
     List<String> inside = List.of("ip", "netns", "exec", namespace);
-    JoinOptions options = new JoinOptions(name(), "", "netdev", tunnelIp(), peers, tls);
+    JoinOptions options = new JoinOptions(name(), "", SwitchLab.DATAPATH, tunnelIp(), peers, tls);
     var _ = SwitchJoin.run(group.shell(), inside, runDirectory(), options);
     run("ovs-vsctl --may-exist add-port br-int " + OUTSIDE_DEVICE);
   }

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Switches with the userspace datapath, each with daemons of its own, around a hub with three
- * networks: the underlay for tunnels (192.168.77.0/24), one for controllers, and the outside.
- * Failures are {@link TopologyException}s.
+ * Switches, each with daemons of its own, around a hub with three networks: the underlay for
+ * tunnels (192.168.77.0/24), one for controllers, and the outside. Failures are {@link
+ * TopologyException}s.
  */
 public final class SwitchLab implements AutoCloseable {
 
@@ -18,6 +18,9 @@ public final class SwitchLab implements AutoCloseable {
 
   /** The hub's address in the outside network, a /24. */
   public static final String OUTSIDE_ADDRESS = "203.0.113.1";
+
+  /** Tests choose {@code system} where the kernel has Open vSwitch's module. */
+  static final String DATAPATH = System.getProperty("quorate.lab.datapath", "netdev");
 
   private static final String HUB =
       """
