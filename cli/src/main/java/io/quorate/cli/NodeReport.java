@@ -10,7 +10,7 @@ import io.quorate.node.GroupReport;
 import io.quorate.node.GroupStatus;
 import io.quorate.node.NewGroup;
 import io.quorate.node.RunningGroup;
-import io.quorate.store.machine.RevisionClock;
+import io.quorate.store.transfer.RevisionClock;
 import io.quorate.store.transfer.StoreContents;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

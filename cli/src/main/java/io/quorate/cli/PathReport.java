@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What {@code path} prints.
+ * What {@code quorate path} prints.
  *
  * @param names the port names of each switch
  * @param allMisses true for a nearest miss in every table, not only where a lost packet ends

@@ -55,7 +55,7 @@ class MicroRaftMember
       builder.setLocalEndpoint(new Peer(node.id())).setInitialGroupMembers(founders);
     }
     raft = (restored == null ? builder : builder.setRestoredState(restored)).build();
-    raft.start();
+    var _ = raft.start();
     clock.runDueTasks();
   }
 
@@ -86,7 +86,7 @@ class MicroRaftMember
     var remove = voters().stream().filter(id -> !wanted.contains(id)).findFirst();
     var mode = add.isPresent() ? ADD_OR_PROMOTE_TO_FOLLOWER : REMOVE_MEMBER;
     long index = raft.getCommittedMembers().getLogIndex();
-    add.or(() -> remove).ifPresent(id -> raft.changeMembership(new Peer(id), mode, index));
+    var _ = add.or(() -> remove).map(id -> raft.changeMembership(new Peer(id), mode, index));
     clock.runDueTasks();
   }
 

@@ -70,7 +70,8 @@ public final class VirtualClock extends Clock {
 
   @Override
   public Clock withZone(ZoneId zone) {
-    InstantSource source = this::instant;
+    // Clock's own withZone is abstract; that of a plain source is not.
+    InstantSource source = () -> now;
     return source.withZone(zone);
   }
 }

@@ -4,6 +4,7 @@ import io.quorate.check.model.Model;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
+import java.util.Collections;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,6 @@ public sealed interface Application permits Protocol, ProvidedStore, OwnService,
   /** Those of the {@link #protocol}; none for Paxos. */
   default Set<Feature> features() {
     Supplier<? extends OrderingProtocol> members = protocol();
-    return members == null ? Set.of() : members.get().features();
+    return members == null ? Collections.emptySet() : members.get().features();
   }
 }

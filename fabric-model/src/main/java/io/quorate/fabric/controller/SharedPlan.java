@@ -142,7 +142,7 @@ public final class SharedPlan {
             failure -> {
               failures.add(failure.cause().getMessage());
               String name = failure.switchName();
-              failingSwitches.addAll(name == null ? plan.switchNames() : Set.of(name));
+              failingSwitches.addAll(name == null ? plan.switchNames() : List.of(name));
             }));
     failures.stream().filter(line -> !reported.contains(line)).forEach(problems);
     reported = failures;

@@ -1,6 +1,5 @@
 package io.quorate.fabric.switchprogram;
 
-import io.quorate.fabric.observe.BrokenRule;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +28,9 @@ public final class ProtocolGroup {
   private final Map<Long, DecidedLog> snapshots = new LinkedHashMap<>();
 
   /** Members that the operator has ever asked to add, and to remove. */
-  private final SortedSet<Integer> invited = new TreeSet<>();
+  private final Set<Integer> invited = new TreeSet<>();
 
-  private final SortedSet<Integer> dismissed = new TreeSet<>();
+  private final Set<Integer> dismissed = new TreeSet<>();
 
   /** Every slot below this one was delivered by some member. */
   long deliveredBelow;

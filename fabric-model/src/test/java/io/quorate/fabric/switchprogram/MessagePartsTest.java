@@ -63,7 +63,7 @@ final class MessagePartsTest {
   @Test
   void unfinishedMessagesAreLimitedAndCounted() {
     for (int i = 0; i < 70; i++) {
-      receive(frames(1, 2 * i, message(200)).subList(0, 1));
+      receive(frames(1, 2L * i, message(200)).subList(0, 1));
     }
 
     assertThat(givenUp).hasValue(6);

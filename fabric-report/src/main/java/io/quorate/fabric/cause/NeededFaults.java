@@ -48,7 +48,8 @@ public record NeededFaults(List<String> faults, int among, boolean isMinimal) {
 
   /** Saves this in a run directory, for readers who cannot repeat the run. */
   public void saveIn(Path directory) {
-    Map<String, Object> document = new LinkedHashMap<>(Map.of("format", FORMAT));
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("format", FORMAT);
     document.putAll(fields());
     try {
       Files.writeString(directory.resolve(FILE), JsonText.write(document) + "\n");

@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Tells a story with one line for each routine exchange, such as a request or an election. */
 final class Outline {
@@ -74,10 +73,11 @@ final class Outline {
         .filter(each -> each.kind() == Kind.REQUEST)
         .forEach(each -> clauses.add(Narration.atClient(each.event)));
     clauses.add(messages(events));
+    Map<String, Occurrence> lastChanges = new LinkedHashMap<>();
     events.stream()
         .filter(each -> each.kind() == Kind.STATE && each.changesRole())
-        .collect(Collectors.toMap(Occurrence::node, each -> each, (_, b) -> b, LinkedHashMap::new))
-        .forEach((node, change) -> clauses.add(node + " " + Narration.state(change)));
+        .forEach(each -> lastChanges.put(each.node(), each));
+    lastChanges.forEach((node, change) -> clauses.add(node + " " + Narration.state(change)));
     clauses.addAll(deliveries(events));
     events.stream()
         .filter(each -> each.kind() == Kind.REPLY)

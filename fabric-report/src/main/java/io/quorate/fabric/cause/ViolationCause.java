@@ -9,6 +9,7 @@ import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -169,7 +170,7 @@ final class ViolationCause {
   private static Set<CausalStep> standingOut(@Nullable Blame blame, @Nullable CausalStep culprit) {
     return Stream.of(blame == null ? null : blame.step(), culprit)
         .flatMap(Stream::ofNullable)
-        .collect(Collectors.toSet());
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /** The most telling steps besides the blamed one, in their order. */

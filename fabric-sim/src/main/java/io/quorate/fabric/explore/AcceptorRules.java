@@ -1,6 +1,6 @@
 package io.quorate.fabric.explore;
 
-import io.quorate.fabric.observe.BrokenRule;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.StoreRecord;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.explore;
 
 import io.quorate.fabric.explore.Actor.Act;
-import io.quorate.fabric.observe.BrokenRule;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

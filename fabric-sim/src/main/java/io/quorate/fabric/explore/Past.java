@@ -1,6 +1,6 @@
 package io.quorate.fabric.explore;
 
-import io.quorate.fabric.observe.BrokenRule;
+import io.quorate.fabric.switchprogram.BrokenRule;
 
 /**
  * What the invariants of the whole group remember of a run. It is part of each state, so it is an

@@ -1,6 +1,6 @@
 package io.quorate.fabric.explore;
 
-import io.quorate.fabric.observe.BrokenRule;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.paxos.Ballot;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.explore;
 
-import io.quorate.fabric.observe.BrokenRule;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Labels;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.nio.ByteBuffer;

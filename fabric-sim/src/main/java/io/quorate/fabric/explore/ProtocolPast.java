@@ -1,6 +1,6 @@
 package io.quorate.fabric.explore;
 
-import io.quorate.fabric.observe.BrokenRule;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quorate.fabric.explore;
 
 import io.quorate.fabric.explore.Moves.Move;
 import io.quorate.fabric.explore.Sites.SiteStep;
-import io.quorate.fabric.observe.BrokenRule;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -57,7 +58,16 @@ public record MemberStep(
       List<Integer> receivers,
       boolean decides,
       int follows) {
-    this(member, cause, message, wasSynced, saves, receivers, decides, follows, Set.of());
+    this(
+        member,
+        cause,
+        message,
+        wasSynced,
+        saves,
+        receivers,
+        decides,
+        follows,
+        Collections.emptySet());
   }
 
   public boolean sends() {

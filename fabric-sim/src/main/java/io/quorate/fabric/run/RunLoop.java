@@ -1,7 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.observe.BrokenRule;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import java.io.UncheckedIOException;
 import java.util.function.BiConsumer;
 

@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import io.quorate.paxos.message.Message;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
@@ -147,7 +148,7 @@ final class StepRecorder {
               receivers.stream().boxed().toList(),
               decides,
               follows,
-              marks.isEmpty() ? Set.of() : EnumSet.copyOf(marks)));
+              marks.isEmpty() ? Collections.emptySet() : EnumSet.copyOf(marks)));
     }
     member = node;
     origin = next;

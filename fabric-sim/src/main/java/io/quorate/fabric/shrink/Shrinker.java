@@ -11,7 +11,6 @@ import io.quorate.fabric.run.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,8 +100,8 @@ public final class Shrinker {
 
   /** About the same budget, but in steps of the checker, so a busy machine gets as far. */
   public static Budget inSteps(Budget budget) {
-    AtomicLong nowNs = new AtomicLong();
-    return budget.withClock(() -> nowNs.addAndGet(POLL_NS));
+    long[] nowNs = {0};
+    return budget.withClock(() -> nowNs[0] += POLL_NS);
   }
 
   private void shrink() {

@@ -125,7 +125,7 @@ public final class SimulatedFabric {
     this.fabric = fabric;
     ControlPlane plane = new ControlPlane(simulator, fabric);
     this.plane = plane;
-    Set<Feature> features = protocols == null ? Set.of() : protocols.get().features();
+    Set<Feature> features = protocols == null ? Collections.emptySet() : protocols.get().features();
     if (protocols != null) {
       fabric
           .services()

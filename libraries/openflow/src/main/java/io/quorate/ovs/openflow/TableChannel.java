@@ -226,7 +226,7 @@ public final class TableChannel implements TableConnection {
   public void send(int inPort, List<Action> actions, byte[] frame) {
     if (!isCongested()) {
       var out = new OpenFlowSwitch.FrameOut(inPort, SwitchAction.of(actions), Bytes.of(frame));
-      var _ = call(() -> bridge.packetsOut(List.of(out)));
+      var _ = call(() -> bridge.packetsOut(List.of(out))).thenCompose(sent -> sent);
     }
   }
 

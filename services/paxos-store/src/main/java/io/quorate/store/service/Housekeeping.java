@@ -1,9 +1,9 @@
 package io.quorate.store.service;
 
-import io.quorate.store.machine.RevisionClock;
 import io.quorate.store.proto.EmptyResponse;
 import io.quorate.store.proto.Member;
 import io.quorate.store.proto.StoreCommand;
+import io.quorate.store.transfer.RevisionClock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

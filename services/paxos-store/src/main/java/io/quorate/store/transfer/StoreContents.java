@@ -10,7 +10,6 @@ import io.quorate.node.NewGroup;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.keys.KeyRange;
 import io.quorate.store.machine.FirstState;
-import io.quorate.store.machine.RevisionClock;
 import io.quorate.store.machine.StoreMachine;
 import io.quorate.store.service.Backend;
 import java.io.BufferedOutputStream;

@@ -1,4 +1,4 @@
-package io.quorate.fabric.observe;
+package io.quorate.fabric.switchprogram;
 
 /** Ends a step in which an invariant does not hold. */
 public final class BrokenRule extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.quorate.store.machine;
+package io.quorate.store.transfer;
 
 import java.time.Duration;
 import java.time.Instant;
