@@ -25,8 +25,8 @@ public final class Recognition {
    * <p>Of nested models only the smallest is returned: {@code register} hides {@code cas-register}
    * and {@code kv}. Transactions are {@code list-append} or {@code rw-register} with Elle's
    * function names and {@code multi-register} with those of Knossos. Jepsen's weaker counter and
-   * set checks are never inferred. If an unknown field may be the key, both interpretations
-   * contribute.
+   * set checks are never inferred, except for Maelstrom's {@code broadcast}. If an unknown field
+   * may be the key, both interpretations contribute.
    */
   public static List<String> of(History history) {
     return Interpretations.byKeys(history).stream()
@@ -55,6 +55,9 @@ public final class Recognition {
     }
     if (words.contains("transfer")) {
       return Workload.BANK.word();
+    }
+    if (words.contains("broadcast")) {
+      return Workload.SET_FULL.word();
     }
     if (forks) {
       return Workload.LONG_FORK.word();

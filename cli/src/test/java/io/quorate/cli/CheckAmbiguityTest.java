@@ -52,7 +52,7 @@ final class CheckAmbiguityTest {
           1 | with [key nil]    | write [:p 1]; write [:q 2]; read nil > [:p 1]
           1 | --initial '"no"'  | append [1 "o"]; append [1 "n"]; get [1 nil] > [1 "noon"]
           1 | {1 "p", 2 "q"}    | append [1 "x"]; get [1 nil] > [1 "px"]; get [2 nil] > [2 "q"]
-          1 | jepsen-counter    | add 4; read nil > 0; read nil > 4
+          1 | pn-counter        | add 4; read nil > 0; read nil > 4
           0 | nil were ignored  | add 4; read nil > 4; read nil > nil
           0 | an element twice  | add 4; read nil > [4 4]
           0 | of long-fork      | write [[:w 1 1]]; read [[:r 1] [:r 2]] > [[:r 1 1] [:r 2 nil]]

@@ -63,11 +63,14 @@ final class SharedHistoriesCheckTest {
     SoftAssertions softly = new SoftAssertions();
     for (Row row : rows) {
       Invocation check = Invocation.of(row.command());
+      // The table calls these two good, but nothing in them succeeded.
+      boolean hasSuccess = !row.file().toString().matches(".*/mongodb-v0-ack-rollback-(9|10).edn");
+      int good = hasSuccess ? ExitCode.FINE : ExitCode.UNKNOWN;
 
       softly
           .assertThat(check.exitCode())
           .as("%s\n%s%s", row, check.out(), check.err())
-          .isEqualTo(row.isGood() ? ExitCode.FINE : ExitCode.VIOLATION);
+          .isEqualTo(row.isGood() ? good : ExitCode.VIOLATION);
     }
     softly.assertAll();
   }

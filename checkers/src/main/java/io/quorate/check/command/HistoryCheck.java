@@ -35,7 +35,9 @@ public final class HistoryCheck {
 
   /** The names of all built-in models and workloads. */
   public static List<String> names() {
-    return Stream.of(Models.names(), Workload.names()).flatMap(List::stream).toList();
+    return Stream.of(Models.names(), Workload.names(), Maelstrom.workloads())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /**

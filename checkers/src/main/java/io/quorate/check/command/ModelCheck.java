@@ -5,6 +5,7 @@ import io.quorate.check.Assumption;
 import io.quorate.check.Checker;
 import io.quorate.check.Engine;
 import io.quorate.check.history.History;
+import io.quorate.check.history.Outcome;
 import io.quorate.check.model.Model;
 import io.quorate.check.report.FailingStretch;
 import io.quorate.check.txn.AnomalyKind;
@@ -14,13 +15,18 @@ import io.quorate.check.txn.Terms;
 import io.quorate.check.txn.Transactions;
 import io.quorate.check.txn.Workload;
 import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Exhaustion;
 import io.quorate.check.verdict.Verdict;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a history against one model or workload, and explains a violation within the budget. */
 final class ModelCheck {
+  private static final String NO_SUCCESS = "no operation succeeded, so there is nothing to check";
+
   private final CheckSettings settings;
   private final ModelChoice models;
 
@@ -31,7 +37,9 @@ final class ModelCheck {
 
   CheckResult check(History history, String name) {
     Workload workload = Workload.named(name);
-    return workload == null ? checkObject(history, name) : checkWorkload(history, workload);
+    return workload == null
+        ? checkObject(history, name)
+        : checkWorkload(Maelstrom.prepared(history, settings.model()), workload);
   }
 
   private CheckResult checkObject(History history, String name) {
@@ -39,6 +47,10 @@ final class ModelCheck {
     Budget budget = Budget.of(settings.budget());
     long beganNs = budget.clockNs().getAsLong();
     Answer answer = Checker.judge(history, model, settings.engine(), budget);
+    if (answer.verdict() instanceof Verdict.Valid valid && hasNoSuccess(history)) {
+      Verdict unknown = new Verdict.Unknown(Exhaustion.UNSUITED, null, valid.effort());
+      answer = new Answer(unknown, answer.engine(), NO_SUCCESS);
+    }
     if (!(answer.verdict() instanceof Verdict.Invalid invalid)) {
       return CheckResult.ofModel(
           history, name, model, answer, null, ModelHint.ofIgnored(history, name));
@@ -49,6 +61,26 @@ final class ModelCheck {
             : hint(history, name, model, half(budget.since(beganNs)));
     FailingStretch stretch = FailingStretch.of(history, model, invalid, budget.since(beganNs));
     return CheckResult.ofModel(history, name, model, answer, stretch, hint);
+  }
+
+  /** Every model accepts such a history, so a system that answers nothing would pass. */
+  private static boolean hasNoSuccess(History history) {
+    return history.calls().stream().noneMatch(call -> call.outcome() == Outcome.OK);
+  }
+
+  private static Judgement undecided(Judgement judgement, String remark) {
+    return new Judgement(
+        judgement.workload(),
+        Ruling.UNKNOWN,
+        judgement.level(),
+        List.of(),
+        Map.of(),
+        Set.of(),
+        List.of(remark),
+        false,
+        null,
+        judgement.judged(),
+        judgement.dependencies());
   }
 
   private static Budget half(Budget left) {
@@ -82,6 +114,13 @@ final class ModelCheck {
     Budget budget = Budget.of(settings.budget());
     long beganNs = budget.clockNs().getAsLong();
     Judgement judgement = Transactions.check(history, workload, terms, budget);
+    if (judgement.ruling() != Ruling.INVALID && judgement.why() == null && hasNoSuccess(history)) {
+      judgement = undecided(judgement, NO_SUCCESS);
+    } else if (judgement.ruling() == Ruling.VALID
+        && judgement.judged() == 0
+        && Maelstrom.isCounter(settings.model())) {
+      judgement = undecided(judgement, "no final read succeeded");
+    }
     Object other =
         judgement.ruling() == Ruling.INVALID
             ? Transactions.suggestInitial(history, workload, terms, budget.since(beganNs))

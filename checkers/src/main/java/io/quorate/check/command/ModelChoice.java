@@ -29,7 +29,7 @@ final class ModelChoice {
     if (name == null) {
       builtIn("kv", null);
     } else {
-      requireOptionsFit(name, "");
+      requireOptionsFit(Maelstrom.model(name), "");
     }
   }
 
@@ -37,7 +37,7 @@ final class ModelChoice {
   String nameFor(History history, String file) {
     String named = settings.model();
     if (named != null) {
-      return named;
+      return Maelstrom.model(named);
     }
     List<String> names = Recognition.of(history);
     if (names.isEmpty()) {

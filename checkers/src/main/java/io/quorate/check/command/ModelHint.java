@@ -44,8 +44,8 @@ final class ModelHint {
       return "no element is lost; if the set is eventually consistent, pass --model set-full";
     }
     if (name.equals("counter") && endsWithinBounds(history)) {
-      return "the last read fits the sum; if the counter is eventually consistent, keep"
-          + " only the final reads and pass --model jepsen-counter";
+      return "the last read fits the sum; if the counter is eventually consistent, pass"
+          + " --model pn-counter";
     }
     return isQueue(history, budget)
         ? "it is linearizable as a queue: rename put to enqueue and get to dequeue"

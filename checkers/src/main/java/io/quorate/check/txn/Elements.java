@@ -12,7 +12,7 @@ final class Elements {
   static boolean isAdd(History history, int op, Workload workload) {
     Call call = history.call(op);
     return switch (call.f()) {
-      case "add" -> true;
+      case "add", "broadcast" -> true;
       case "read" -> false;
       default -> throw mismatch(history, op, workload);
     };
