@@ -20,7 +20,10 @@ record OrderedDrains<S>(Model<S> container) implements Model<OrderedDrains.Drain
 
   /** Whether the linearizations keep the steps of every drain in order. */
   static boolean isRespected(History history, Verdict.Valid valid) {
-    long steps = history.calls().stream().filter(call -> turn(call) != null).count();
+    long steps = 0;
+    for (Call call : history.calls()) {
+      steps += turn(call) == null ? 0 : 1;
+    }
     if (steps == 0) {
       return true;
     }

@@ -38,6 +38,11 @@ public final class IntList {
     return Arrays.copyOf(cells, size);
   }
 
+  /** A copy or, if the list is given up, its own array, which may be longer. */
+  public int[] array(boolean isGivenUp) {
+    return isGivenUp ? cells : toArray();
+  }
+
   public void sortFrom(int row) {
     Arrays.sort(cells, row, size);
   }

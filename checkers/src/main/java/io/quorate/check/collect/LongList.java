@@ -4,8 +4,16 @@ import java.util.Arrays;
 
 /** A growable list of longs. */
 public final class LongList {
-  private long[] cells = new long[64];
+  private long[] cells;
   private int size;
+
+  public LongList() {
+    this(64);
+  }
+
+  public LongList(int capacity) {
+    this.cells = new long[Math.max(16, capacity)];
+  }
 
   public void add(long cell) {
     if (size == cells.length) {
@@ -24,6 +32,11 @@ public final class LongList {
 
   public int size() {
     return size;
+  }
+
+  /** A copy or, if the list is given up, its own array, which may be longer. */
+  public long[] array(boolean isGivenUp) {
+    return isGivenUp ? cells : toArray();
   }
 
   public long[] toArray() {

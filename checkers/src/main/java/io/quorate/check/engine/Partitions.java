@@ -1,16 +1,15 @@
 package io.quorate.check.engine;
 
 import io.quorate.check.collect.Indexes;
+import io.quorate.check.collect.Numbering;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Outcome;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.ModelMismatch;
 import io.quorate.check.model.Role;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,7 @@ public final class Partitions {
   private final History history;
   private final Role[] roles;
   private final int[] partOfCall;
-  private final List<@Nullable Object> names = new ArrayList<>();
+  private final Numbering names = new Numbering();
 
   /** Throws {@link ModelMismatch} if the model does not support one of the calls. */
   public Partitions(History history, Model<?> model) {
@@ -33,17 +32,15 @@ public final class Partitions {
     List<Call> calls = history.calls();
     this.roles = new Role[calls.size()];
     this.partOfCall = new int[calls.size()];
-    Map<@Nullable Object, Integer> numbers = new LinkedHashMap<>();
     boolean foreign = false;
     for (int i = 0; i < roles.length; i++) {
       Call call = calls.get(i);
       roles[i] = role(model, call);
       foreign |= roles[i] == Role.FOREIGN;
       boolean ignored = roles[i] == Role.IGNORED || roles[i] == Role.FOREIGN;
-      partOfCall[i] =
-          ignored ? LEFT_OUT : numbers.computeIfAbsent(model.partition(call), _ -> numbers.size());
+      Object name = ignored ? null : model.partition(call);
+      partOfCall[i] = ignored ? LEFT_OUT : names.of(name, Objects.hashCode(name));
     }
-    names.addAll(numbers.keySet());
     for (int op = 0; foreign && op < history.size(); op++) {
       if (roleOf(op) == Role.FOREIGN) {
         throw new ModelMismatch(model, history.operation(op));
@@ -58,11 +55,11 @@ public final class Partitions {
   }
 
   public int count() {
-    return names.size();
+    return names.values().size();
   }
 
   public @Nullable Object name(int part) {
-    return names.get(part);
+    return names.values().get(part);
   }
 
   public Role roleOf(int operation) {

@@ -52,7 +52,7 @@ public final class FieldRules {
     return ShellWord.of(field + "=" + meaning);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return meanings.isEmpty();
   }
 

@@ -23,6 +23,10 @@ public final class History {
   /** The return position of an operation that never returned. */
   public static final int NEVER = Integer.MAX_VALUE;
 
+  // The columns may be longer than these.
+  private final int size;
+  private final int eventCount;
+
   private final int[] process;
   private final int[] call;
   private final int[] invokedAt;
@@ -46,17 +50,19 @@ public final class History {
   /** Variants of this history, one for each unknown field that may be the key. */
   private final List<Rekeyed> rekeyed;
 
-  History(HistoryBuilder builder) {
-    this.process = builder.process.toArray();
-    this.call = builder.callsWithCrashes();
-    this.invokedAt = builder.invokedAt.toArray();
-    this.completedAt = builder.completedAt.toArray();
-    this.invokedNs = builder.invokedNs.toArray();
-    this.completedNs = builder.completedNs.toArray();
-    this.eventOf = builder.eventOf.toArray();
+  History(HistoryBuilder builder, int[] call, List<Call> calls, boolean takesOver) {
+    this.size = builder.operations();
+    this.eventCount = builder.eventOf.size();
+    this.process = builder.process.array(takesOver);
+    this.call = call;
+    this.invokedAt = builder.invokedAt.array(takesOver);
+    this.completedAt = builder.completedAt.array(takesOver);
+    this.invokedNs = builder.invokedNs.array(takesOver);
+    this.completedNs = builder.completedNs.array(takesOver);
+    this.eventOf = builder.eventOf.array(takesOver);
     this.indexes = builder.indexes();
     this.positions = builder.positions();
-    this.calls = builder.calls.calls();
+    this.calls = calls;
     this.annotations = List.copyOf(builder.annotations);
     this.errors = new HashMap<>(builder.errors);
     this.numbered = builder.numbered;
@@ -64,10 +70,10 @@ public final class History {
     this.timeTies = builder.timeTies;
     this.lines = null;
     this.rekeyed = List.of();
-    this.returnedAt = returns(call, calls, completedAt);
+    this.returnedAt = returns(size, call, calls, completedAt);
   }
 
-  private static int[] returns(int[] call, List<Call> calls, int[] completedAt) {
+  private static int[] returns(int size, int[] call, List<Call> calls, int[] completedAt) {
     BitSet crashed = new BitSet();
     for (int i = 0; i < calls.size(); i++) {
       if (calls.get(i).outcome() == Outcome.INFO) {
@@ -78,7 +84,7 @@ public final class History {
       return completedAt;
     }
     int[] returnedAt = completedAt.clone();
-    for (int operation = 0; operation < call.length; operation++) {
+    for (int operation = 0; operation < size; operation++) {
       if (crashed.get(call[operation])) {
         returnedAt[operation] = NEVER;
       }
@@ -92,11 +98,13 @@ public final class History {
       long @Nullable [] positions,
       @Nullable IntList lines,
       List<Rekeyed> rekeyed) {
+    this.size = other.size;
+    this.eventCount = other.eventCount;
     this.process = other.process;
     this.call = other.call;
     this.invokedAt = other.invokedAt;
     this.completedAt = other.completedAt;
-    this.returnedAt = returns(other.call, calls, other.completedAt);
+    this.returnedAt = returns(size, other.call, calls, other.completedAt);
     this.invokedNs = other.invokedNs;
     this.completedNs = other.completedNs;
     this.eventOf = other.eventOf;
@@ -202,12 +210,12 @@ public final class History {
   }
 
   public int size() {
-    return process.length;
+    return size;
   }
 
   /** Number of events: invocations, completions and annotations. */
   public int eventCount() {
-    return eventOf.length;
+    return eventCount;
   }
 
   /** The distinct calls of this history. */
@@ -272,7 +280,7 @@ public final class History {
 
   /** Visits all events in order. An operation pending at the end has only an invocation. */
   public void forEachEvent(Consumer<Event> onEvent, Consumer<Annotation> onAnnotation) {
-    for (int at = 0; at < eventOf.length; at++) {
+    for (int at = 0; at < eventCount; at++) {
       int code = eventOf[at];
       if (code < 0) {
         onAnnotation.accept(annotations.get(-1 - code));
@@ -284,7 +292,7 @@ public final class History {
 
   /** The events without the annotations, as a list made for this call. */
   public List<Event> events() {
-    List<Event> events = new ArrayList<>(eventOf.length);
+    List<Event> events = new ArrayList<>(eventCount);
     forEachEvent(events::add, annotation -> {});
     return events;
   }

@@ -6,6 +6,7 @@ import io.quorate.check.collect.LongList;
 import io.quorate.check.guess.Guesses;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +19,15 @@ public final class HistoryBuilder {
   /** Beyond this, positions would no longer fit the encodings of the engines. */
   static final int EVENTS_MAX = 1 << 30;
 
-  final IntList process = new IntList();
-  final IntList call = new IntList();
-  final IntList invokedAt = new IntList();
-  final IntList completedAt = new IntList();
-  final LongList invokedNs = new LongList();
-  final LongList completedNs = new LongList();
+  final IntList process;
+  final IntList call;
+  final IntList invokedAt;
+  final IntList completedAt;
+  final LongList invokedNs;
+  final LongList completedNs;
 
   /** For each event, the operation shifted left with 1 for a completion, or -1 - annotation. */
-  final IntList eventOf = new IntList();
+  final IntList eventOf;
 
   final CallTable calls = new CallTable();
   final List<Annotation> annotations = new ArrayList<>();
@@ -51,6 +52,21 @@ public final class HistoryBuilder {
   /** Whether timestamps gave the order of events and left some of it open. */
   boolean timeTies;
 
+  public HistoryBuilder() {
+    this(64);
+  }
+
+  /** With room for so many operations. */
+  public HistoryBuilder(int operations) {
+    process = new IntList(operations);
+    call = new IntList(operations);
+    invokedAt = new IntList(operations);
+    completedAt = new IntList(operations);
+    invokedNs = new LongList(operations);
+    completedNs = new LongList(operations);
+    eventOf = new IntList(2 * operations);
+  }
+
   public void setNumbered(boolean numbered) {
     this.numbered = numbered;
   }
@@ -65,7 +81,44 @@ public final class HistoryBuilder {
 
   /** Returns the history so far, in which pending operations have crashed. */
   public History build() {
-    return new History(this);
+    return new History(this, callsWithCrashes(), calls.calls(), false);
+  }
+
+  /**
+   * Returns the history of a caller that has paired the events and numbered the calls itself. It
+   * takes over the columns, so the builder must not be used again.
+   */
+  public History build(List<Call> numbered) {
+    return new History(this, call.array(true), Collections.unmodifiableList(numbered), true);
+  }
+
+  /** Appends an invocation without any check, and returns its operation. */
+  public int begin(int client, long timeNs, long index) {
+    int operation = process.size();
+    process.add(client);
+    call.add(-1);
+    invokedAt.add(eventOf.size());
+    completedAt.add(-1);
+    invokedNs.add(timeNs);
+    completedNs.add(Event.NO_TIME);
+    appendIndex(index);
+    eventOf.add(operation << 1);
+    return operation;
+  }
+
+  /** Appends an operation's completion without any check. */
+  public void end(int operation, @Nullable Object error, long timeNs, long index) {
+    if (error != null) {
+      errors.put(operation, error);
+    }
+    completedAt.set(operation, eventOf.size());
+    completedNs.set(operation, timeNs);
+    appendIndex(index);
+    eventOf.add(operation << 1 | 1);
+  }
+
+  public void setCall(int operation, int callNumber) {
+    call.set(operation, callNumber);
   }
 
   /** Appends the event and returns null, or rejects it and returns the reason. */
@@ -152,18 +205,10 @@ public final class HistoryBuilder {
               + " its own process",
           event.process(), event.f(), open.f());
     }
-    int operation = process.size();
+    int operation = begin(event.process(), event.timeNs(), event.index());
     Object key = interner.of(event.key());
     pending.put(
         event.process(), new PendingCalls.Pending(operation, event.f(), key, event.value()));
-    process.add(event.process());
-    call.add(-1);
-    invokedAt.add(eventOf.size());
-    completedAt.add(-1);
-    invokedNs.add(event.timeNs());
-    completedNs.add(Event.NO_TIME);
-    appendIndex(event.index());
-    eventOf.add(operation << 1);
     setPosition(operation, event.position());
     return null;
   }
@@ -196,9 +241,6 @@ public final class HistoryBuilder {
     int operation = open.operation();
     boolean ok = event.type() == EventType.OK;
     Object error = ok ? null : errorOf(event, open);
-    if (error != null) {
-      errors.put(operation, error);
-    }
     Outcome outcome =
         switch (event.type()) {
           case OK -> Outcome.OK;
@@ -207,11 +249,8 @@ public final class HistoryBuilder {
           case INVOKE -> throw new AssertionError("an invocation completes nothing");
         };
     Object output = ok ? outputOf(event, open) : null;
-    call.set(operation, calls.of(new Call(open.f(), open.key(), open.input(), output, outcome)));
-    completedAt.set(operation, eventOf.size());
-    completedNs.set(operation, event.timeNs());
-    appendIndex(event.index());
-    eventOf.add(operation << 1 | 1);
+    setCall(operation, calls.of(new Call(open.f(), open.key(), open.input(), output, outcome)));
+    end(operation, error, event.timeNs(), event.index());
     setPosition(operation, event.position());
   }
 
@@ -269,7 +308,7 @@ public final class HistoryBuilder {
   }
 
   /** Returns each operation's call number, treating pending operations as crashed. */
-  int[] callsWithCrashes() {
+  private int[] callsWithCrashes() {
     int[] numbers = call.toArray();
     for (PendingCalls.Pending open : pending.all()) {
       numbers[open.operation()] =

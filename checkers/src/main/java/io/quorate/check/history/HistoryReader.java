@@ -6,12 +6,14 @@ import io.quorate.base.text.UnsupportedCompression;
 import io.quorate.check.guess.EventSink;
 import io.quorate.check.guess.Guesses;
 import io.quorate.check.parse.Parsers;
+import io.quorate.check.parse.RegisterHistory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads histories in EDN, JSON or Jepsen's log format, detected from the content. {@code
@@ -22,6 +24,7 @@ import java.nio.file.Path;
  * {@link Annotation}s. The {@code name} parameters label the input in error messages.
  */
 public final class HistoryReader {
+  private static final int LARGE_BYTES = 1 << 20;
 
   private HistoryReader() {}
 
@@ -45,11 +48,26 @@ public final class HistoryReader {
       throw new MalformedHistory(name, 0, "is a directory; name a file in it");
     }
     try (InputStream bytes = Files.newInputStream(file)) {
-      return read(name, bytes, keying, answers, fields);
+      boolean isUsual =
+          keying == Keying.DETECT
+              && answers.rules().functions().isEmpty()
+              && fields.rules().isEmpty();
+      History registers = isUsual ? readLargeRegisters(file) : null;
+      return registers == null ? read(name, bytes, keying, answers, fields) : registers;
     } catch (NoSuchFileException e) {
       throw new MalformedHistory(name, 0, FileErrors.of(file, e));
     } catch (IOException e) {
       throw new MalformedHistory(name, 0, "cannot be read: " + FileErrors.of(file, e));
+    }
+  }
+
+  private static @Nullable History readLargeRegisters(Path file) throws IOException {
+    long size = Files.isRegularFile(file) ? Files.size(file) : 0;
+    if (size < LARGE_BYTES) {
+      return null;
+    }
+    try (InputStream bytes = Files.newInputStream(file)) {
+      return RegisterHistory.read(bytes, size);
     }
   }
 

@@ -40,9 +40,12 @@ public final class Interpretations {
   }
 
   public static boolean isUnambiguous(History history) {
-    return history.rekeyed().isEmpty()
-        && !history.hasTimeTies()
-        && history.calls().stream().noneMatch(call -> call.output() instanceof Ambiguous);
+    for (Call call : history.calls()) {
+      if (call.output() instanceof Ambiguous) {
+        return false;
+      }
+    }
+    return history.rekeyed().isEmpty() && !history.hasTimeTies();
   }
 
   /** Returns the verdict on which all plausible interpretations agree. */

@@ -1,6 +1,7 @@
 package io.quorate.check.monitor;
 
 import io.quorate.check.engine.BudgetMeter;
+import io.quorate.check.engine.Partitions;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Kind;
@@ -15,11 +16,10 @@ import io.quorate.check.verdict.Effort;
 import io.quorate.check.verdict.Order;
 import io.quorate.check.verdict.Verdict;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -61,12 +61,11 @@ public final class Monitors<S> {
       if (model.kind() instanceof Kind.Set && ByElement.applies(history, model)) {
         return Search.check(history, new ByElement<>(model), budget.since(beganNs));
       }
-      if (model.kind() != Kind.Container.BAG && !mayHaveUniqueValues(history, model)) {
+      Partitions partitions = new Partitions(history, model);
+      if (model.kind() != Kind.Container.BAG && !mayHaveUniqueValues(history, model, partitions)) {
         return null;
       }
-      Object initial = model.kind() instanceof Kind.Register register ? register.initial() : null;
-      MoveTable moves = new MoveTable(history, model, initial);
-
+      MoveTable moves = new MoveTable(history, model, partitions);
       meter.require(Slice.BYTES_PER_OPERATION * history.size());
       Monitors<S> monitors = new Monitors<>(history, model, monitor, moves, meter);
       Verdict verdict = monitors.judge();
@@ -95,9 +94,12 @@ public final class Monitors<S> {
 
   /** Returns null if undecided partitions remain. */
   private @Nullable Verdict judge() {
+    Object initial = model.kind() instanceof Kind.Register register ? register.initial() : null;
     for (int part = 0; part < operations.length; part++) {
       meter.poll();
-      Slice slice = new Slice(history, moves, part, operations[part], meter);
+      int[] ids = operations[part];
+      MoveTable.Part own = moves.new Part(history, ids, initial);
+      Slice slice = new Slice(ids, own, new Places(history, ids), meter);
       switch (monitor.judge(slice)) {
         case MonitorResult.Ordered found -> {
           orders[part] = new Order(history, slice.ids(found.operations()));
@@ -156,17 +158,26 @@ public final class Monitors<S> {
    * A cheap test that rules out most unsuitable histories: some partition must not repeat any call
    * that writes a value.
    */
-  private static boolean mayHaveUniqueValues(History history, Model<?> model) {
+  private static boolean mayHaveUniqueValues(
+      History history, Model<?> model, Partitions partitions) {
+    int[] uses = uses(history);
+    BitSet repeating = new BitSet();
+    for (int call = 0; call < uses.length; call++) {
+      int part = partitions.partOfCall(call);
+      boolean isOpen = uses[call] > 1 && part != Partitions.LEFT_OUT && !repeating.get(part);
+      if (isOpen && writes(model, history.calls().get(call))) {
+        repeating.set(part);
+      }
+    }
+    return repeating.isEmpty() || repeating.cardinality() < partitions.count();
+  }
+
+  private static int[] uses(History history) {
     int[] uses = new int[history.calls().size()];
     for (int op = 0; op < history.size(); op++) {
       uses[history.callOf(op)]++;
     }
-    Map<@Nullable Object, Boolean> repeats = new HashMap<>();
-    for (int i = 0; i < uses.length; i++) {
-      Call call = history.calls().get(i);
-      repeats.merge(model.partition(call), uses[i] > 1 && writes(model, call), Boolean::logicalOr);
-    }
-    return repeats.containsValue(false);
+    return uses;
   }
 
   private static boolean writes(Model<?> model, Call call) {

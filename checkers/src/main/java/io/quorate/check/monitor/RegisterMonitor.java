@@ -42,6 +42,7 @@ final class RegisterMonitor implements Monitor {
 
     private final int[] reads;
     private boolean impossible;
+    private boolean hasCas;
 
     Case(Slice slice) {
       this.slice = slice;
@@ -60,7 +61,9 @@ final class RegisterMonitor implements Monitor {
         return MonitorResult.UNDECIDED;
       }
       followBack();
-      findSuccessors();
+      if (hasCas) {
+        findSuccessors();
+      }
       groupReads();
       slice.meter.poll();
       return impossible ? MonitorResult.IMPOSSIBLE : linearize();
@@ -77,6 +80,7 @@ final class RegisterMonitor implements Monitor {
               return false;
             }
             source[value] = op;
+            hasCas |= slice.type(op) == MoveTable.Type.CAS;
           }
           default -> {
             return false;
@@ -168,7 +172,7 @@ final class RegisterMonitor implements Monitor {
           zones.add(value, first, layers.lastInvocation(), layers.lastReturn());
         }
       }
-      if (met < countWritten()) {
+      if (hasCas && met < countWritten()) {
         return MonitorResult.IMPOSSIBLE;
       }
       int[] blocks = zones.linearize();

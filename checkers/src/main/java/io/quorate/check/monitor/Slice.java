@@ -2,7 +2,6 @@ package io.quorate.check.monitor;
 
 import io.quorate.check.collect.Indexes;
 import io.quorate.check.engine.BudgetMeter;
-import io.quorate.check.history.History;
 import io.quorate.check.model.Move;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +24,7 @@ final class Slice {
   /** The number of distinct values, excluding those seen only in whole-object reads. */
   final int values;
 
-  private final MoveTable moves;
-  private final int part;
-  private final History history;
+  private final MoveTable.Part moves;
   private final int[] ids;
   private final int[] invoked;
   private final int[] returned;
@@ -36,24 +33,20 @@ final class Slice {
   private final int size;
 
   /** Creates the slice of a whole partition from its sorted operation ids. */
-  Slice(History history, MoveTable moves, int part, int[] ids, BudgetMeter meter) {
-    this.history = history;
+  Slice(int[] ids, MoveTable.Part moves, Places places, BudgetMeter meter) {
     this.moves = moves;
-    this.part = part;
     this.meter = meter;
-    this.values = moves.values.get(part).size();
+    this.values = moves.numbering.values().size();
     this.ids = ids;
     this.size = ids.length;
-    this.invoked = new int[size];
-    this.returned = new int[size];
-    this.returns = number();
+    this.invoked = places.invoked;
+    this.returned = places.returned;
+    this.returns = places.returns;
     this.end = NEVER - 1;
   }
 
   private Slice(Slice whole, int end) {
-    this.history = whole.history;
     this.moves = whole.moves;
-    this.part = whole.part;
     this.meter = whole.meter;
     this.values = whole.values;
     this.ids = whole.ids;
@@ -63,34 +56,6 @@ final class Slice {
     this.end = end;
     int at = Arrays.binarySearch(invoked, end);
     this.size = at >= 0 ? at + 1 : -1 - at;
-  }
-
-  /** Numbers all events and returns the places of the returns, sorted. */
-  private int[] number() {
-    long[] sorted = new long[size];
-    int count = 0;
-    for (int op = 0; op < size; op++) {
-      int at = history.returnedAt(ids[op]);
-      returned[op] = NEVER;
-      if (at != History.NEVER) {
-        sorted[count++] = (long) at << 32 | op;
-      }
-    }
-    Arrays.sort(sorted, 0, count);
-    int[] places = new int[count];
-    int op = 0;
-    for (int r = 0; r < count; r++) {
-      int at = (int) (sorted[r] >>> 32);
-      for (; op < size && history.invokedAt(ids[op]) < at; op++) {
-        invoked[op] = op + r;
-      }
-      places[r] = op + r;
-      returned[(int) sorted[r]] = op + r;
-    }
-    for (; op < size; op++) {
-      invoked[op] = op + count;
-    }
-    return places;
   }
 
   Slice upTo(int place) {
@@ -124,27 +89,27 @@ final class Slice {
   }
 
   MoveTable.Type type(int op) {
-    return moves.type[history.callOf(ids[op])];
+    return moves.type(op);
   }
 
   int value(int op) {
-    return moves.value[history.callOf(ids[op])];
+    return moves.value(op);
   }
 
   int seen(int op) {
-    return moves.seen[history.callOf(ids[op])];
+    return moves.seen(op);
   }
 
   @Nullable Move move(int op) {
-    return moves.move[history.callOf(ids[op])];
+    return moves.move(op);
   }
 
   int find(@Nullable Object about) {
-    return moves.find(part, about);
+    return moves.numbering.find(about);
   }
 
   @Nullable Object valueAt(int number) {
-    return moves.values.get(part).get(number);
+    return moves.numbering.values().get(number);
   }
 
   int id(int op) {

@@ -1,5 +1,6 @@
 package io.quorate.check.monitor;
 
+import io.quorate.check.collect.Indexes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,7 @@ final class Zones {
       }
       all[block] = moment << 32 | block;
     }
-    Arrays.sort(all);
+    Indexes.sortNearlySorted(all, size);
     int[] names = new int[size];
     for (int i = 0; i < size; i++) {
       names[i] = name[(int) all[i]];
@@ -76,7 +77,7 @@ final class Zones {
         fixed[count++] = (long) firstReturn[block] << 32 | block;
       }
     }
-    Arrays.sort(fixed, 0, count);
+    Indexes.sortNearlySorted(fixed, count);
     return Arrays.copyOf(fixed, count);
   }
 

@@ -1,12 +1,12 @@
 package io.quorate.check.search;
 
 import io.quorate.check.collect.Indexes;
+import io.quorate.check.collect.Numbering;
 import io.quorate.check.engine.Partitions;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Role;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,26 +66,38 @@ final class PartitionLayout {
     this.returned = countReturned(history, operations);
     this.kind = kinds(history, partitions);
     this.observes = new boolean[returned];
-    long[] returns = new long[returned];
-    for (int op = 0; op < returned; op++) {
-      observes[op] = this.roles.get(kind[op]) == Role.OBSERVATION;
-      returns[op] = (long) history.returnedAt(ids[op]) << 32 | op;
-    }
-    Arrays.sort(returns);
     this.rank = new int[returned];
     this.byRank = new int[returned];
+    // With a loop here, the JIT would compile all that the constructor calls into one slow piece.
+    long[] returns = returns(history);
+    Indexes.sortNearlySorted(returns, returned);
+    rank(returns);
+    this.invokedAt = invoked(history, returns);
+    this.slot = new int[returned];
+    this.slotBefore = new int[returned];
+    int pendingMax = pendingMax();
+    this.updateSlots = giveSlots(false, pendingMax);
+    this.observationSlots = giveSlots(true, pendingMax);
+    this.crashedFrom = crashedFrom(history, returns);
+    this.crashedRow = new int[ids.length - returned];
+    this.crashed = crashedByKind();
+  }
+
+  /** The event of each return above its operation. Also notes which operations observe. */
+  private long[] returns(History history) {
+    long[] returns = new long[returned];
+    for (int op = 0; op < returned; op++) {
+      observes[op] = roles.get(kind[op]) == Role.OBSERVATION;
+      returns[op] = (long) history.returnedAt(ids[op]) << 32 | op;
+    }
+    return returns;
+  }
+
+  private void rank(long[] returns) {
     for (int r = 0; r < returned; r++) {
       byRank[r] = (int) returns[r];
       rank[byRank[r]] = r;
     }
-    this.invokedAt = invoked(history, returns);
-    this.slot = new int[returned];
-    this.slotBefore = new int[returned];
-    this.updateSlots = giveSlots(false);
-    this.observationSlots = giveSlots(true);
-    this.crashedFrom = crashedFrom(history, returns);
-    this.crashedRow = new int[ids.length - returned];
-    this.crashed = crashedByKind();
   }
 
   int crashedBit(int op) {
@@ -128,12 +140,12 @@ final class PartitionLayout {
     for (int op = 0; op < ids.length; op++) {
       kindOf[op] = history.callOf(ids[op]);
     }
-    Map<Integer, Integer> numbers = new HashMap<>();
+    Numbering numbers = new Numbering();
     for (int op = 0; op < ids.length; op++) {
+      // The hash tells all calls apart, so it needs no value beside it.
       int call = kindOf[op];
-      Integer known = numbers.putIfAbsent(call, kinds.size());
-      kindOf[op] = known != null ? known : kinds.size();
-      if (known == null) {
+      kindOf[op] = numbers.of(null, call);
+      if (kindOf[op] == kinds.size()) {
         kinds.add(history.calls().get(call));
         roles.add(partitions.roleOf(ids[op]));
       }
@@ -159,10 +171,18 @@ final class PartitionLayout {
     return invoked;
   }
 
+  private int pendingMax() {
+    int most = 0;
+    for (int r = 0; r < returned; r++) {
+      most = Math.max(most, invokedAt[r] - r);
+    }
+    return most;
+  }
+
   /** Gives each update, or each observation, the lowest slot that is free while it is pending. */
-  private int giveSlots(boolean observations) {
-    int[] free = new int[returned];
-    int[] lastOwner = new int[returned];
+  private int giveSlots(boolean observations, int pendingMax) {
+    int[] free = new int[pendingMax];
+    int[] lastOwner = new int[pendingMax];
     int freeCount = 0;
     int slots = 0;
     int invoked = 0;
