@@ -73,14 +73,25 @@ public final class PaxosLabels implements Traceable {
     if (!(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
       return "a malformed frame";
     }
-    Message message = read.envelope().message();
-    String content = content(message);
+    return describe(read.envelope().message(), values);
+  }
+
+  /** For a violation's text, in which a value is known by its session and sequence. */
+  public static String describe(Message message) {
+    return describe(
+        message,
+        value ->
+            value.isNoop() ? "no-op" : Long.toHexString(value.session()) + ":" + value.sequence());
+  }
+
+  private static String describe(Message message, Function<Value, String> values) {
+    String content = content(message, values);
     return EtherType.of(message) + (content.isEmpty() ? "" : " [" + content + "]");
   }
 
-  private String content(Message message) {
+  private static String content(Message message, Function<Value, String> values) {
     return switch (message) {
-      case Message.Accept m -> proposal(m.slot(), m.ballot(), m.value());
+      case Message.Accept m -> proposal(m.slot(), m.ballot(), values.apply(m.value()));
       case Message.Learn m -> "slot " + m.slot() + ", ballot " + m.ballot() + known(m.known());
       case Message.Chosen m -> "slot " + m.slot() + " = " + values.apply(m.value());
       case Message.Repair m -> "from slot " + m.fromSlot();
@@ -88,7 +99,11 @@ public final class PaxosLabels implements Traceable {
           "ballot %s, from slot %s".formatted(m.ballot(), m.fromSlot())
               + (m.handedOver() == null ? "" : ", handed over by " + m.handedOver());
       case Message.Promise m ->
-          "ballot " + m.ballot() + ", " + page(m.fromSlot(), m.votes(), m.last()) + forgotten(m);
+          "ballot "
+              + m.ballot()
+              + ", "
+              + page(m.fromSlot(), m.votes(), m.last(), values)
+              + forgotten(m);
       case Message.Trust m ->
           "ballot %s, chosen below slot %s, watermark %s%s"
               .formatted(m.ballot(), m.chosenBelow(), m.watermark(), round(m.round()));
@@ -109,7 +124,7 @@ public final class PaxosLabels implements Traceable {
       case Message.Fetch m -> "snapshot before slot " + slot(m) + ", from byte " + m.offset();
       case Message.HandOver m -> "ballot " + m.ballot() + ", delivered below slot " + slot(m);
       case Message.Recover m -> "from slot " + m.fromSlot();
-      case Message.Recovered m -> recovered(m);
+      case Message.Recovered m -> recovered(m, values);
       case Message.Canvass m -> "pre-vote for ballot " + m.ballot();
       case Message.Support m -> "pre-vote for ballot " + m.ballot();
       case Message.Join m -> "delivered below slot " + m.deliveredBelow();
@@ -121,21 +136,24 @@ public final class PaxosLabels implements Traceable {
     };
   }
 
-  private String recovered(Message.Recovered answer) {
+  private static String recovered(Message.Recovered answer, Function<Value, String> values) {
     boolean toJoin = answer.fromSlot() == Message.Recovered.TO_JOIN;
     return "promised %s, delivered below slot %s, %s%s"
         .formatted(
             answer.promised(),
             answer.deliveredBelow(),
-            toJoin ? "answers JOIN" : page(answer.fromSlot(), answer.votes(), answer.last()),
+            toJoin
+                ? "answers JOIN"
+                : page(answer.fromSlot(), answer.votes(), answer.last(), values),
             known(answer.known()));
   }
 
-  private String proposal(long slot, Ballot ballot, Value value) {
-    return "slot " + slot + " = " + values.apply(value) + ", ballot " + ballot;
+  private static String proposal(long slot, Ballot ballot, String value) {
+    return "slot " + slot + " = " + value + ", ballot " + ballot;
   }
 
-  private String page(long fromSlot, List<Message.Vote> votes, boolean last) {
+  private static String page(
+      long fromSlot, List<Message.Vote> votes, boolean last, Function<Value, String> values) {
     String more = last ? "" : ", more to come";
     if (votes.isEmpty()) {
       return "no votes from slot " + fromSlot + " on" + more;
@@ -173,7 +191,8 @@ public final class PaxosLabels implements Traceable {
     return switch (record) {
       case StoreRecord.Started r -> "start " + Integer.toUnsignedString(r.incarnation());
       case StoreRecord.Promised r -> "promise " + r.ballot();
-      case StoreRecord.Voted r -> "vote [" + proposal(r.slot(), r.ballot(), r.value()) + "]";
+      case StoreRecord.Voted r ->
+          "vote [" + proposal(r.slot(), r.ballot(), values.apply(r.value())) + "]";
       case StoreRecord.Delivered(long slot, @Nullable Value value) ->
           "decision [slot %s = %s]"
               .formatted(slot, value == null ? "its own vote" : values.apply(value));

@@ -68,23 +68,25 @@ public final class Activation implements Observer {
     if (term == null
         || !term.configuration().equals(told.configuration())
         || term.fromSlot() != told.fromSlot()) {
+      String chosen =
+          term == null
+              ? "no such version was chosen"
+              : "what was chosen in slot %d governs from slot %d%s"
+                  .formatted(
+                      term.chosenIn(),
+                      term.fromSlot(),
+                      term.configuration().equals(told.configuration())
+                          ? ""
+                          : " and is " + term.configuration());
       report.violation(
           "activation rule",
-          "node "
-              + node
-              + " knows "
-              + told
-              + ", but the chosen configuration is "
-              + (term == null ? "nothing" : term));
+          "node %d takes a configuration (%s) to govern from slot %d, but %s"
+              .formatted(node, told.configuration(), told.fromSlot(), chosen));
     } else if (told.inForce() && next.of(node) < told.fromSlot()) {
       report.violation(
           "activation rule",
-          "node "
-              + node
-              + " treats "
-              + told
-              + " as in force, but its next slot is "
-              + next.of(node));
+          "node %d treats a configuration (%s) as in force, which governs from slot %d, but its next slot is %d"
+              .formatted(node, told.configuration(), told.fromSlot(), next.of(node)));
     }
   }
 

@@ -7,6 +7,7 @@ import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * No member forgets a slot that another may still need, or holds more slots than fit its window.
@@ -88,11 +89,22 @@ public final class BoundedMemory implements Observer {
         report.violation(
             "watermark",
             ("node %d says that slots below %d may be forgotten, but too few members have delivered"
-                    + " them in %s")
-                .formatted(node, below, term.configuration()));
+                    + " them: %d must have, of %s; %s")
+                .formatted(
+                    node,
+                    below,
+                    term.configuration().quorums().meetingPhase1(),
+                    term.configuration(),
+                    progress(term.configuration())));
       }
       following = term.fromSlot();
     }
+  }
+
+  private String progress(Configuration there) {
+    return there.acceptors().stream()
+        .map(node -> "node " + node + " has delivered " + next(node))
+        .collect(Collectors.joining(", "));
   }
 
   private static Configuration successor(

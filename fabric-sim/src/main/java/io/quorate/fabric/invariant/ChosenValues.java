@@ -13,9 +13,12 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 
 /**
  * Sees what is chosen before any replica knows it: a value is chosen when a quorum has voted for it
@@ -28,8 +31,15 @@ public final class ChosenValues implements Observer {
   /** A value proposed for a slot in one ballot, and its votes until the slot is chosen. */
   private record Proposal(Value value, List<Cast> casts) {}
 
-  /** What is chosen for a slot, and in which ballot a quorum first voted for it. */
-  private record Chosen(Ballot ballot, Value value) {}
+  /**
+   * What is chosen for a slot, in which ballot a quorum first voted for it, and a bit for each
+   * voter.
+   */
+  private record Chosen(Ballot ballot, Value value, long voters) {
+    List<Integer> nodes() {
+      return BitSet.valueOf(new long[] {voters}).stream().boxed().toList();
+    }
+  }
 
   /** A vote, and which starts of others its voter knew of. */
   private record Cast(int node, int incarnation, Incarnations known) {
@@ -62,6 +72,7 @@ public final class ChosenValues implements Observer {
   /** By ballot and slot. */
   private final SequenceTable<Proposal> proposals = new SequenceTable<>();
 
+  private final SequencedSet<Ballot> ballots = new LinkedHashSet<>();
   private final Map<Integer, Integer> incarnations = new LinkedHashMap<>();
 
   /** By node, the stored promise. A vote stored below it is a copy of another node's. */
@@ -117,6 +128,9 @@ public final class ChosenValues implements Observer {
   private void addProposal(Ballot ballot, long slot, Value value) {
     SequenceMap<Proposal> bySlot = proposals.of(ballot.packed());
     if (bySlot.get(slot) == null) {
+      if (ballots.isEmpty() || !ballots.getLast().equals(ballot)) {
+        ballots.addLast(ballot);
+      }
       bySlot.put(slot, new Proposal(value, new ArrayList<>(2)));
     }
   }
@@ -135,6 +149,8 @@ public final class ChosenValues implements Observer {
               + ValueText.of(already.value())
               + " was chosen in "
               + already.ballot()
+              + " by the votes of "
+              + already.nodes()
               + ", and "
               + accept.ballot()
               + " proposes "
@@ -192,10 +208,37 @@ public final class ChosenValues implements Observer {
       casts.add(new Cast(node, incarnation, learn.known()));
     }
     if (haveQuorum(casts, changes.at(learn.slot()).quorums().phase2())) {
-      chosen.put(learn.slot(), new Chosen(learn.ballot(), proposal.value()));
+      long voters = 0;
+      for (Cast cast : casts) {
+        voters |= 1L << cast.node;
+      }
+      chosen.put(learn.slot(), new Chosen(learn.ballot(), proposal.value(), voters));
       casts.clear();
       listener.chosen(node, learn.slot(), learn.ballot());
     }
+  }
+
+  /** The votes that count in a slot that is not chosen. */
+  private String votes(long slot) {
+    List<String> byBallot = new ArrayList<>();
+    for (Ballot ballot : ballots) {
+      Proposal proposal = proposals.of(ballot.packed()).get(slot);
+      if (proposal != null && !proposal.casts().isEmpty()) {
+        List<Integer> nodes = proposal.casts().stream().map(Cast::node).toList();
+        boolean isOutdated = !haveQuorum(proposal.casts(), nodes.size());
+        byBallot.add(
+            "the votes of %s in %s%s"
+                .formatted(
+                    nodes, ballot, isOutdated ? " (one is from before a known restart)" : ""));
+      }
+    }
+    String votes = byBallot.isEmpty() ? "no votes" : String.join(" and ", byBallot);
+    return "it has "
+        + votes
+        + (changes.isKnown(slot)
+            ? ", and needs %d in one ballot from the acceptors %s"
+                .formatted(changes.at(slot).quorums().phase2(), changes.at(slot).acceptors())
+            : ", and its configuration is not chosen yet");
   }
 
   private static boolean hasVoted(List<Cast> casts, int node, int incarnation) {
@@ -254,7 +297,12 @@ public final class ChosenValues implements Observer {
     if (expected == null) {
       report.violation(
           "delivered when chosen",
-          "node " + node + " delivered slot " + delivery.slot() + " before a quorum voted for it");
+          "node "
+              + node
+              + " delivered slot "
+              + delivery.slot()
+              + " before a quorum voted for it: "
+              + votes(delivery.slot()));
     } else if (!isPart(expected.value(), delivery)) {
       report.violation(
           "agreement",

@@ -2,6 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.message.Message;
@@ -127,7 +128,8 @@ public final class LostDisks implements Observer {
     if (asker != null && asker.isRemembered && isOfOneThatVotes(message)) {
       report.violation(
           "no vote after a lost disk",
-          "node %d knows that it has lost its promises, but sends %s".formatted(node, message));
+          "node %d knows that it has lost its promises, but sends %s"
+              .formatted(node, PaxosLabels.describe(message)));
     }
   }
 

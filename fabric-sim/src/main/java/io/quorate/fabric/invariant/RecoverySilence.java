@@ -3,6 +3,7 @@ package io.quorate.fabric.invariant;
 import io.quorate.fabric.invariant.ConfigurationLog.Term;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A member that has lost its memory sends only requests until a recovery quorum has sent it their
@@ -84,7 +86,12 @@ public final class RecoverySilence implements Observer {
               + ", has heard only from "
               + state.informants
               + " but sends "
-              + message);
+              + PaxosLabels.describe(message)
+              + "; it needs the answers of "
+              + changes.governing(from, from).stream()
+                  .map(Term::configuration)
+                  .map(each -> each.quorums().recovery() + " of the acceptors " + each.acceptors())
+                  .collect(Collectors.joining(" and ")));
     }
     recovering.remove(node);
     recovered++;

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Checks the rules on which the recovery of volatile members depends, so that a violation is found
@@ -138,7 +139,7 @@ public final class StaleIncarnationRules implements Observer {
       known = known.merge(each.page.known());
     }
     List<Answer> consistent = upToDate(counted, known);
-    consistent(node, consistent, known, memory.nextSlot());
+    consistent(node, asker.answers, consistent, known, memory.nextSlot());
     for (Answer each : consistent) {
       if (!asker.paged.contains(each.from)) {
         holds(node, each, memory);
@@ -153,7 +154,8 @@ public final class StaleIncarnationRules implements Observer {
         .toList();
   }
 
-  private void consistent(int node, List<Answer> answers, Incarnations known, long nextSlot) {
+  private void consistent(
+      int node, List<Answer> all, List<Answer> answers, Incarnations known, long nextSlot) {
     Configuration there = changes.knownAt(nextSlot);
     List<Integer> from = answers.stream().map(Answer::from).distinct().toList();
     if (from.stream().filter(there::isAcceptor).count() < there.quorums().recovery()) {
@@ -161,8 +163,18 @@ public final class StaleIncarnationRules implements Observer {
           "recovery from a consistent set",
           "node "
               + node
-              + " has recovered from "
+              + " has recovered with valid answers only from "
               + from
+              + " (it needs "
+              + there.quorums().recovery()
+              + " of the acceptors "
+              + there.acceptors()
+              + ", and has "
+              + all.stream()
+                  .map(each -> "that of node " + each.from + " in incarnation " + each.incarnation)
+                  .distinct()
+                  .collect(Collectors.joining(", "))
+              + ")"
               + ", where incarnations "
               + known
               + " are known");

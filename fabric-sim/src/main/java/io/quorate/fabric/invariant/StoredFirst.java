@@ -4,6 +4,7 @@ import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -12,6 +13,7 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * In a durable group nothing leaves a node, or is delivered there, before the state behind it is on
@@ -23,7 +25,7 @@ import java.util.List;
  */
 public final class StoredFirst implements Observer {
 
-  /** What a node's disk is known to hold. */
+  /** What a node's disk is known to hold. Its methods say what it lacks, or return null. */
   private static final class Disk {
     Ballot promised;
     long deliveredBelow;
@@ -33,6 +35,28 @@ public final class StoredFirst implements Observer {
 
     Disk(Ballot promised) {
       this.promised = promised;
+    }
+
+    @Nullable String withoutPromise(Ballot ballot) {
+      return ballot.compareTo(promised) <= 0
+          ? null
+          : "the highest promise that is durable on its disk is " + promised;
+    }
+
+    @Nullable String withoutDecisionsBelow(long slot) {
+      return slot <= deliveredBelow
+          ? null
+          : "no decision of slot " + deliveredBelow + " is durable on its disk";
+    }
+
+    @Nullable String withoutVote(long slot, Ballot ballot) {
+      Ballot voted = votes.get(slot);
+      if (voted == null) {
+        return "no vote in that slot is durable on its disk";
+      }
+      return voted.compareTo(ballot) >= 0
+          ? null
+          : "the vote that is durable on its disk is of ballot " + voted;
     }
   }
 
@@ -96,26 +120,25 @@ public final class StoredFirst implements Observer {
   @Override
   public void sent(int node, int to, Message message) {
     Disk disk = disks.get(node);
-    if (message instanceof Message.Promise promise) {
-      promised(node, promise.ballot(), message);
-    } else if (message instanceof Message.Prepare prepare) {
-      promised(node, prepare.ballot(), message);
-    } else if (message instanceof Message.Ack ack) {
-      promised(node, ack.ballot(), message);
-      check(ack.deliveredBelow() <= disk.deliveredBelow, node, message);
-    } else if (message instanceof Message.Trust trust) {
-      check(trust.chosenBelow() <= disk.deliveredBelow, node, message);
-    } else if (message instanceof Message.Learn learn) {
-      Ballot voted = disk.votes.get(learn.slot());
-      check(voted != null && voted.compareTo(learn.ballot()) >= 0, node, message);
-    } else if (message instanceof Message.Reply(Value result)) {
-      Long slot = executed.of(result.session()).get(result.sequence());
-      check(slot == null || slot < disk.deliveredBelow, node, message);
+    String lack =
+        switch (message) {
+          case Message.Promise promise -> disk.withoutPromise(promise.ballot());
+          case Message.Prepare prepare -> disk.withoutPromise(prepare.ballot());
+          case Message.Ack ack ->
+              disk.withoutPromise(ack.ballot()) instanceof String promise
+                  ? promise
+                  : disk.withoutDecisionsBelow(ack.deliveredBelow());
+          case Message.Trust trust -> disk.withoutDecisionsBelow(trust.chosenBelow());
+          case Message.Learn learn -> disk.withoutVote(learn.slot(), learn.ballot());
+          case Message.Reply(Value result) ->
+              executed.of(result.session()).get(result.sequence()) instanceof Long slot
+                  ? disk.withoutDecisionsBelow(slot + 1)
+                  : null;
+          default -> null;
+        };
+    if (lack != null) {
+      report(node, "sends " + PaxosLabels.describe(message), lack);
     }
-  }
-
-  private void promised(int node, Ballot ballot, Message message) {
-    check(ballot.compareTo(disks.get(node).promised) <= 0, node, message);
   }
 
   @Override
@@ -123,7 +146,9 @@ public final class StoredFirst implements Observer {
     if (deliversEarly) {
       return;
     }
-    check(delivery.slot() < disks.get(node).deliveredBelow, node, delivery);
+    if (disks.get(node).withoutDecisionsBelow(delivery.slot() + 1) instanceof String lack) {
+      report(node, "delivers slot " + delivery.slot(), lack);
+    }
     if (delivery.outcome() == Execution.Outcome.EXECUTED) {
       Value value = delivery.value();
       executed.of(value.session()).putIfAbsent(value.sequence(), delivery.slot());
@@ -132,13 +157,12 @@ public final class StoredFirst implements Observer {
 
   @Override
   public void installed(int node, Effect.Installed installed) {
-    check(installed.slot() <= disks.get(node).deliveredBelow, node, installed);
+    if (disks.get(node).withoutDecisionsBelow(installed.slot()) instanceof String lack) {
+      report(node, "installs a snapshot of the state before slot " + installed.slot(), lack);
+    }
   }
 
-  private void check(boolean holds, int node, Object what) {
-    if (!holds) {
-      report.violation(
-          "stored first", "node " + node + " acted before storing the state for: " + what);
-    }
+  private void report(int node, String act, String lack) {
+    report.violation("stored first", "node " + node + " " + act + ", but " + lack);
   }
 }
