@@ -52,7 +52,7 @@ final class ExplainVerbTest {
 
     List<String> lines = text.lines().toList();
     assertThat(lines.get(0)).startsWith("Broken rule: fresh reads").contains("S1 answers", "c1.0");
-    assertThat(lines.get(1)).contains("holds without any one", "clock-rate", "partition");
+    assertThat(lines.get(1)).contains("The failure needs", "clock-rate", "partition");
     assertThat(lines.get(2))
         .contains("relies on its lease", "has run out by the clocks of S2 and S3");
     assertThat(text).doesNotContainPattern("[0-9a-f]{8}");

@@ -35,8 +35,19 @@ final class Circumstances {
    */
   String remark(long leaseNs) {
     List<String> against =
-        nonEmpty(Stream.of(lease(leaseNs), rival(), ownVote(), promisedWithoutVote()));
-    List<String> before = nonEmpty(suspects.nodes().stream().map(this::breakInState));
+        nonEmpty(
+            Stream.of(
+                lease(leaseNs),
+                rival(),
+                ownVote(),
+                promisedWithoutVote(),
+                olderVote(),
+                repeated(),
+                fromBeforeRestart()));
+    List<String> before =
+        fromBeforeRestart().isEmpty()
+            ? nonEmpty(suspects.nodes().stream().map(this::breakInState))
+            : List.of();
     return (against.isEmpty() ? "" : ", although " + Words.list(against))
         + (before.isEmpty() ? "" : "; before that, " + Words.list(before));
   }
@@ -119,6 +130,56 @@ final class Circumstances {
   private String ownVote() {
     Occurrence stored = step.becomes("leader") ? lastWrite(step.node(), step.start()) : null;
     return stored == null ? "" : step.node() + " itself has stored " + stored.record();
+  }
+
+  /** A member takes its own vote for the decision, on a message of another ballot. */
+  private String olderVote() {
+    String ballot = step.first().event.ballot();
+    Occurrence stored = lastWrite(step.node(), step.start());
+    boolean isOlder =
+        stored != null
+            && !ballot.isEmpty()
+            && stored.record().startsWith("vote ")
+            && !stored.record().endsWith("ballot " + ballot + "]")
+            && step.has(
+                each ->
+                    each.isWrite()
+                        && each.event.slot() == stored.event.slot()
+                        && each.record().endsWith("its own vote]"));
+    return stored != null && isOlder ? "its own is the " + stored.record() : "";
+  }
+
+  /** The step's message, which is not one that is sent regularly, has arrived before. */
+  private String repeated() {
+    Occurrence origin = step.first().origin;
+    Occurrence earlier =
+        origin == null || !suspects.touches(origin)
+            ? null
+            : last(
+                each ->
+                    isAtNode(each)
+                        && each.isArrival()
+                        && each.position < step.start()
+                        && each.origin instanceof Occurrence sent
+                        && sent.node().equals(origin.node())
+                        && sent.event.text().equals(origin.event.text()));
+    return earlier == null
+        ? ""
+        : "it had the same message already at " + Words.seconds(earlier.event.timeNs());
+  }
+
+  /** The step's message was under way while its sender or its receiver restarted. */
+  private String fromBeforeRestart() {
+    Occurrence origin = step.first().origin;
+    if (origin == null) {
+      return "";
+    }
+    Occurrence restart =
+        last(each -> each.restarts() && (isAtNode(each) || each.node().equals(origin.node())));
+    return restart == null || restart.position < origin.position
+        ? ""
+        : "that message left at %s, before %s restarted"
+            .formatted(Words.seconds(origin.event.timeNs()), restart.node());
   }
 
   private @Nullable Occurrence lastWrite(String node, int before) {

@@ -19,8 +19,11 @@ final class Diagnosis {
   private final List<CausalStep> steps;
   private final EventGraph graph;
   private final Suspects suspects;
+  private final Set<String> hosts;
 
-  Diagnosis(List<CausalStep> steps, EventGraph graph, Suspects suspects) {
+  /** Takes the names of the service's hosts. */
+  Diagnosis(List<CausalStep> steps, EventGraph graph, Suspects suspects, Set<String> hosts) {
+    this.hosts = hosts;
     this.steps = steps;
     this.graph = graph;
     this.suspects = suspects;
@@ -34,7 +37,9 @@ final class Diagnosis {
    */
   Optional<Blame> ofStep(@Nullable CausalStep noticed, long leaseNs) {
     if (noticed == null) {
-      return last(step -> isSuspect(step) && step.has(Kind.DELIVERED))
+      return last(step -> isSuspect(step) && (step.has(Kind.DELIVERED) || writes(step)))
+          .or(() -> last(step -> isSuspect(step) && !step.has(Kind.FAULT)))
+          .or(() -> last(this::writes))
           .map(step -> direct("It has gone wrong by", step, leaseNs));
     }
     // What a sync makes durable was decided when it was written.
@@ -48,6 +53,8 @@ final class Diagnosis {
     Stream<Optional<CausalStep>> evidence =
         Stream.of(
             Optional.ofNullable(cause),
+            last(step -> step.has(Kind.FAULT) && hosts.contains(step.node())),
+            last(step -> step.has(this::isAboutAHost)),
             last(step -> step.has(each -> each.kind() == Kind.CHOSEN && suspects.touches(each))),
             last(step -> isSuspect(step) && step.has(Occurrence::replacesState)),
             lastAct(culprit.node(), culprit),
@@ -154,8 +161,17 @@ final class Diagnosis {
         && culprit.last().requests().stream().anyMatch(first.requests()::contains);
   }
 
+  private boolean isAboutAHost(Occurrence each) {
+    return each.kind() == Kind.NOTE
+        && Stream.of(each.event.text().split("[^\\w-]+", -1)).anyMatch(hosts::contains);
+  }
+
   private boolean isSuspect(CausalStep step) {
     return suspects.nodes().contains(step.node());
+  }
+
+  private boolean writes(CausalStep step) {
+    return step.has(each -> each.isWrite() && suspects.touches(each));
   }
 
   private boolean delivers(CausalStep step) {

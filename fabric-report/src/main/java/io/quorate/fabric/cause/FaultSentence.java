@@ -15,21 +15,28 @@ final class FaultSentence {
       return untried(graph);
     }
     int count = needed.faults().size();
-    String faults = ": " + latest(needed.faults()) + ".";
+    String faults =
+        ": " + latest(needed.faults().stream().map(FaultSentence::marked).toList()) + ".";
     if (count == 0) {
       return needed.among() == 0
-          ? "It breaks without any fault."
-          : "It also breaks without any of the run's faults.";
+          ? "The failure needs no fault."
+          : "The failure needs none of the run's faults.";
     }
     if (count == needed.among()) {
       return count == 1
-          ? "It holds without the run's one fault" + faults
-          : "It holds without any one of the run's " + count + " faults" + faults;
+          ? "The failure needs the run's one fault" + faults
+          : "The failure needs each of the run's " + count + " faults" + faults;
     }
     String enough =
-        "It breaks with just %d of the run's %d faults".formatted(count, needed.among());
-    String holds = count == 1 ? ", and holds without it" : ", and holds without any one of these";
-    return enough + (needed.isMinimal() ? holds : ", and perhaps with fewer") + faults;
+        "The failure needs just %d of the run's %d faults".formatted(count, needed.among());
+    return enough + (needed.isMinimal() ? "" : ", or perhaps fewer") + faults;
+  }
+
+  /** Schedules also hold what an operator asks for, which is no fault to a reader. */
+  private static String marked(String fault) {
+    return fault.matches("at \\S+ (reconfigure|hand-over) .*")
+        ? fault + " (an operator's request)"
+        : fault;
   }
 
   private static String untried(EventGraph graph) {

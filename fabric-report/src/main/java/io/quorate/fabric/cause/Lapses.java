@@ -201,6 +201,39 @@ final class Lapses {
         Blame.probable(suspect, remark, delivery, won, lastEntry(suspect), suspect.parent));
   }
 
+  private Stream<CausalStep> atNodeSince(CausalStep from, CausalStep to) {
+    return steps.stream()
+        .filter(step -> step.node().equals(to.node()))
+        .filter(step -> step.start() > from.start() && step.start() <= to.last().position);
+  }
+
+  /** The steps that sent a leader each member's furthest answer of each form, and its election. */
+  private Stream<CausalStep> behind(CausalStep delivery) {
+    Optional<CausalStep> won = electionBefore(delivery);
+    Map<String, CausalStep> answers = new LinkedHashMap<>();
+    for (CausalStep step : won.stream().flatMap(each -> atNodeSince(each, delivery)).toList()) {
+      Occurrence sent = step.first().origin;
+      if (sent != null && step.parent != null && step.parent.first().origin != null) {
+        answers.merge(
+            sent.node() + form(sent.event.text()),
+            step,
+            (known, next) -> claim(next).compareTo(claim(known)) >= 0 ? next : known);
+      }
+    }
+    return Stream.concat(
+        answers.values().stream().flatMap(step -> Stream.ofNullable(step.parent)), won.stream());
+  }
+
+  /** The last number in the step's message, which in an answer mostly says how far it reaches. */
+  private static BigInteger claim(CausalStep step) {
+    Occurrence sent = step.first().origin;
+    return NUMBER
+        .matcher(sent == null ? "" : sent.event.text())
+        .results()
+        .map(found -> new BigInteger(found.group()))
+        .reduce(BigInteger.ZERO, (_, later) -> later);
+  }
+
   private @Nullable CausalStep lastEntry(CausalStep before) {
     return latestBefore(before, step -> step.node().equals(before.node()) && writesEntries(step));
   }
@@ -214,10 +247,11 @@ final class Lapses {
                 new Blame(
                     "It has gone wrong by",
                     won,
-                    "; its log replaces the value that %s delivered in slot %d at %s"
+                    "; its log replaces the value that %s delivered in slot %d at %s, so either this election or that delivery is wrong"
                         .formatted(first.node(), slot, Words.seconds(first.timeNs())),
-                    Stream.of(won.parent, first, first.parent, electionBefore(first).orElse(null))
-                        .flatMap(Stream::ofNullable)
+                    Stream.concat(
+                            Stream.of(won.parent, first, first.parent).flatMap(Stream::ofNullable),
+                            behind(first))
                         .toList()));
   }
 

@@ -29,6 +29,9 @@ final class ViolationCause {
   private static final List<String> OF_PROGRESS =
       List.of("liveness", "convergence", "a minority stops nobody");
 
+  /** These are broken at the client's edge. */
+  private static final List<String> OF_REPLIES = List.of("right answers", "answered once");
+
   /** These are about ordinary hosts and their apps, so no step of Paxos leads to them. */
   private static final List<String> OF_THE_NETWORK =
       List.of(
@@ -51,6 +54,7 @@ final class ViolationCause {
   private final boolean besidePaxos;
   private final Suspects suspects;
   private final EventGraph graph;
+  private final Tallies tallies;
 
   private ViolationCause(SavedRun run, Violation violation) {
     this.run = run;
@@ -61,6 +65,7 @@ final class ViolationCause {
     this.suspects =
         besidePaxos ? Suspects.none(null, 0, violation.timeNs()) : Suspects.of(fabric, violation);
     this.graph = EventGraph.read(run, suspects);
+    this.tallies = new Tallies(fabric, graph, suspects);
   }
 
   static Cause of(SavedRun run, Violation violation) {
@@ -144,8 +149,10 @@ final class ViolationCause {
   }
 
   private @Nullable Blame blame(List<CausalStep> steps, @Nullable CausalStep culprit) {
-    Diagnosis diagnosis = new Diagnosis(steps, graph, suspects);
-    if (besidePaxos || AT_THE_END.contains(violation.invariant())) {
+    Set<String> hosts = new LinkedHashSet<>(tallies.hosts().stream().map(Host::name).toList());
+    Diagnosis diagnosis = new Diagnosis(steps, graph, suspects, hosts);
+    // A live run's violations have no name, and no time of their own.
+    if (besidePaxos || violation.invariant().isEmpty()) {
       return null;
     }
     PaxosGroup group = Suspects.group(run.fabric(), suspects.group());
@@ -181,7 +188,7 @@ final class ViolationCause {
     return Stream.concat(blame.evidence().stream(), Stream.ofNullable(culprit))
         .filter(step -> !step.equals(blame.step()))
         .distinct()
-        .limit(KEY_STEPS_MAX - (standing(blame).isEmpty() ? 0 : 1))
+        .limit(KEY_STEPS_MAX - facts(blame).size())
         .sorted(Comparator.comparingInt(step -> step.last().position))
         .toList();
   }
@@ -189,12 +196,21 @@ final class ViolationCause {
   private List<Cause.Sentence> sentences(List<CausalStep> key, Blame blame, Narration narration) {
     List<Cause.Sentence> sentences = new ArrayList<>();
     key.forEach(step -> sentences.add(narration.standingAlone(step)));
-    Stream.of(standing(blame), end())
+    Stream.concat(facts(blame).stream(), Stream.of(end()))
         .filter(each -> !each.isEmpty())
         .distinct()
         .limit(KEY_STEPS_MAX - key.size())
         .forEach(each -> sentences.add(new Cause.Sentence(violation.timeNs(), each, List.of())));
     return sentences;
+  }
+
+  /** What no single step shows. */
+  private List<String> facts(Blame blame) {
+    String election = isOfProgress() ? "" : tallies.election(blame.step());
+    boolean isOfReplies = isOfProgress() || OF_REPLIES.contains(violation.invariant());
+    return Stream.of(isOfReplies ? tallies.replies() : "", election, standing(blame))
+        .filter(each -> !each.isEmpty())
+        .toList();
   }
 
   /** Where the members stand: with their progress, or else with the slot of the blamed step. */

@@ -14,7 +14,7 @@ final class Words {
   private static final Pattern VALUE_OR_NODES =
       Pattern.compile(
           "(?<![\\w'])'([^']*+)'(?: \\([0-9a-f]+:(\\d+)\\))?"
-              + "|\\b(?:nodes?|(acceptors|learners|only from)) "
+              + "|\\b(?:nodes?|(acceptors|learners|only from|votes of)) "
               + "(\\[\\d{1,9}(?:, \\d{1,9}){0,99}]|\\d{1,9}(?: and \\d{1,9})?)(?![\\w.])");
 
   private static final Pattern NODE_IN_STEP =

@@ -58,8 +58,8 @@ final class ExplanationTest {
         .containsExactly(
             "Broken rule: agreement (all members deliver the same value in a slot): slot 7 differs.",
             "It is not known which of the faults before it are needed: at 0.000006 s B crashed.",
-            "It goes wrong at 0.000900 s: B receives Put x from A; it delivers slot 7 = no-op;"
-                + " before that, B restarted at 0.000007 s.",
+            "It goes wrong at 0.000900 s: B receives Put x from A; it delivers slot 7 = no-op,"
+                + " although that message left at 0.000002 s, before B restarted.",
             "",
             "The run failed at 0.000900 s.",
             "0.000002 s  On a timer, A becomes leader (term 2) and sends Put x to B and C"
@@ -70,6 +70,42 @@ final class ExplanationTest {
     Cause cause = Objects.requireNonNull(Cause.of(run));
     assertThat(cause.slot()).isEqualTo(7);
     assertThat(cause.events()).containsExactly(2, 3, 4, 5, 6, 8, 10, 11, 12, 13);
+  }
+
+  @Test
+  void aRuleThatBreaksBetweenStepsBlamesTheLastWriteAndNamesAnOlderVote() throws IOException {
+    CauseText explanation =
+        failed(
+            "slot 7 differs",
+            """
+            {'time':1000,'node':'B','kind':'disk','slot':7,'text':'writes vote [slot 7 = x, ballot 0.1]'}
+            {'time':5000,'node':'B','kind':'receive','peer':'A','slot':7,'ballot':'1.3','text':'LEARN'}
+            {'time':5000,'node':'B','kind':'disk','slot':7,'text':'writes decision [slot 7 = its own vote]'}
+            """);
+
+    assertThat(explanation.lines().get(2))
+        .startsWith("It has gone wrong by 0.000005 s: B receives LEARN")
+        .endsWith("although its own is the vote [slot 7 = x, ballot 0.1].");
+  }
+
+  @Test
+  void anElectionIsShownWithAllItsAnswers() throws IOException {
+    CauseText explanation =
+        failed(
+            "slot 7 differs",
+            """
+            {'time':1000,'node':'B','kind':'state','role':'follower'}
+            {'time':2000,'node':'B','kind':'state','role':'candidate'}
+            {'time':3000,'node':'B','kind':'receive','peer':'A','text':'Vote'}
+            {'time':900000,'node':'B','kind':'receive','peer':'A','text':'Vote'}
+            {'time':900000,'node':'B','kind':'state','role':'leader'}
+            """
+                + B_DELIVERS);
+
+    assertThat(explanation.lines())
+        .contains(
+            "0.000900 s  Since it became a candidate at 0.000002 s, B has had Vote from A and Vote"
+                + " from A.");
   }
 
   @Test
@@ -127,12 +163,12 @@ final class ExplanationTest {
       delimiter = '|',
       textBlock =
           """
-          ''  | 0 | true  | It breaks without any fault.
-          ''  | 2 | true  | It also breaks without any of the run's faults.
-          a   | 1 | true  | It holds without the run's one fault: a.
-          a b | 2 | true  | It holds without any one of the run's 2 faults: a; b.
-          a   | 3 | true  | It breaks with just 1 of the run's 3 faults, and holds without it: a.
-          a b | 3 | false | It breaks with just 2 of the run's 3 faults, and perhaps with fewer: a; b.
+          ''  | 0 | true  | The failure needs no fault.
+          ''  | 2 | true  | The failure needs none of the run's faults.
+          a   | 1 | true  | The failure needs the run's one fault: a.
+          a b | 2 | true  | The failure needs each of the run's 2 faults: a; b.
+          a   | 3 | true  | The failure needs just 1 of the run's 3 faults: a.
+          a b | 3 | false | The failure needs just 2 of the run's 3 faults, or perhaps fewer: a; b.
           a b | 2 | false | No fault is recorded before it.
           """)
   void theSecondSentenceClaimsOnlyWhatRepetitionsHaveShown(
