@@ -43,9 +43,9 @@ final class MicroRaftTest {
       location(NOPServiceProvider.class)
     };
     try (URLClassLoader older = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
-      Object[] bugs = older.loadClass(MicroRaftBug.class.getName()).getEnumConstants();
+      Object same = older.loadClass(MicroRaftBug.class.getName()).getField(bug.name()).get(null);
 
-      assertThat(((BooleanSupplier) bugs[bug.ordinal()]).getAsBoolean()).as("older").isTrue();
+      assertThat(((BooleanSupplier) same).getAsBoolean()).as("older").isTrue();
     }
     assertThat(bug.getAsBoolean()).as("present").isFalse();
   }

@@ -103,7 +103,7 @@ final class Diagnosis {
     Map<String, Long> next = graph.nextSlots();
     long most = next.values().stream().reduce(0L, Math::max);
     return next.keySet().stream()
-        .filter(member -> next.get(member) < most && !graph.down().contains(member))
+        .filter(member -> next.getOrDefault(member, most) < most && !graph.down().contains(member))
         .min(Comparator.comparing(next::get))
         .flatMap(member -> last(step -> step.node().equals(member) && step.has(Kind.DELIVERED)))
         .map(step -> stalled(step, "; it delivers no more, while others reach slot " + (most - 1)));

@@ -75,12 +75,10 @@ final class Lapses {
       if (sent != null && step.restarts()) {
         String lost = decrease(sent.stateAfter(), step.stateAfter());
         if (!lost.isEmpty()) {
-          String remark = ", although it had %s when it sent %s at %s";
-          found.add(
-              Blame.probable(
-                  step,
-                  remark.formatted(lost, sent.lastSent(), Words.seconds(sent.timeNs())),
-                  sent));
+          String remark =
+              ", although it had %s when it sent %s at %s"
+                  .formatted(lost, sent.lastSent(), Words.seconds(sent.timeNs()));
+          found.add(Blame.probable(step, remark, sent));
         }
         lastSent.remove(step.node());
       }
@@ -160,8 +158,10 @@ final class Lapses {
               (known, next) -> sentAt(next) > sentAt(known) ? next : known);
       String lost = newer.equals(step) ? "" : decrease(step.stateBefore(), step.stateAfter());
       if (!lost.isEmpty()) {
-        String remark = ", although it had %s and a later message from %s";
-        found.add(Blame.probable(step, remark.formatted(lost, step.first().sender()), newer));
+        String remark =
+            ", although it had %s and a later message from %s"
+                .formatted(lost, step.first().sender());
+        found.add(Blame.probable(step, remark, newer));
       }
     }
     return found.stream();

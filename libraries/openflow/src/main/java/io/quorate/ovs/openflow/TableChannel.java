@@ -226,7 +226,11 @@ public final class TableChannel implements TableConnection {
   public void send(int inPort, List<Action> actions, byte[] frame) {
     if (!isCongested()) {
       var out = new OpenFlowSwitch.FrameOut(inPort, SwitchAction.of(actions), Bytes.of(frame));
-      var _ = call(() -> bridge.packetsOut(List.of(out))).thenCompose(sent -> sent);
+      var _ =
+          inTurn(
+              () -> {
+                var _ = bridge.packetsOut(List.of(out));
+              });
     }
   }
 
