@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Move} of each call. */
+@SuppressWarnings("EnumOrdinal") // A type shares a word with a hash, which saves a scattered load.
 final class MoveTable {
   enum Type {
     READ,

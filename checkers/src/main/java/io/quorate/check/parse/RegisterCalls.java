@@ -46,6 +46,7 @@ final class RegisterCalls {
   }
 
   /** Notes an operation's call; {@link #numberWaiting} must follow after a buffer of lines. */
+  @SuppressWarnings("EnumOrdinal") // It only indexes OUTCOMES.
   void add(int operation, int f, Outcome outcome, long key, long first, long second) {
     long kind = (long) f * OUTCOMES.length + outcome.ordinal();
     long mixed = (((kind * SCATTER + key) * SCATTER + first) * SCATTER + second) * SCATTER;

@@ -160,9 +160,9 @@ final class Circumstances {
                     isAtNode(each)
                         && each.isArrival()
                         && each.position < step.start()
-                        && each.origin instanceof Occurrence sent
-                        && sent.node().equals(origin.node())
-                        && sent.event.text().equals(origin.event.text()));
+                        && each.origin != null
+                        && each.origin.node().equals(origin.node())
+                        && each.origin.event.text().equals(origin.event.text()));
     return earlier == null
         ? ""
         : "it had the same message already at " + Words.seconds(earlier.event.timeNs());

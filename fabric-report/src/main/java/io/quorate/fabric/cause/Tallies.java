@@ -53,11 +53,9 @@ final class Tallies {
           parts.add("%s from %s (for %s)".formatted(number, at, Words.list(names)));
         });
     long sent = count(events, Kind.REQUEST) + count(events, Kind.RETRY);
-    String text =
-        "The client's edge %s answers once enough hosts agree. For %s, which was sent %s, it has had"
-            + " these hosts' replies: %s.";
-    return text.formatted(
-        edge, request, sent == 1 ? "once" : sent + " times", String.join(", ", parts));
+    return ("The client's edge %s answers once enough hosts agree. For %s, which was sent %s, it has had"
+            + " these hosts' replies: %s.")
+        .formatted(edge, request, sent == 1 ? "once" : sent + " times", String.join(", ", parts));
   }
 
   private static String times(long count) {

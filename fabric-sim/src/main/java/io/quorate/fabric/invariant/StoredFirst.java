@@ -124,16 +124,16 @@ public final class StoredFirst implements Observer {
         switch (message) {
           case Message.Promise promise -> disk.withoutPromise(promise.ballot());
           case Message.Prepare prepare -> disk.withoutPromise(prepare.ballot());
-          case Message.Ack ack ->
-              disk.withoutPromise(ack.ballot()) instanceof String promise
-                  ? promise
-                  : disk.withoutDecisionsBelow(ack.deliveredBelow());
+          case Message.Ack ack -> {
+            String promise = disk.withoutPromise(ack.ballot());
+            yield promise != null ? promise : disk.withoutDecisionsBelow(ack.deliveredBelow());
+          }
           case Message.Trust trust -> disk.withoutDecisionsBelow(trust.chosenBelow());
           case Message.Learn learn -> disk.withoutVote(learn.slot(), learn.ballot());
-          case Message.Reply(Value result) ->
-              executed.of(result.session()).get(result.sequence()) instanceof Long slot
-                  ? disk.withoutDecisionsBelow(slot + 1)
-                  : null;
+          case Message.Reply(Value result) -> {
+            Long slot = executed.of(result.session()).get(result.sequence());
+            yield slot == null ? null : disk.withoutDecisionsBelow(slot + 1);
+          }
           default -> null;
         };
     if (lack != null) {
@@ -146,7 +146,8 @@ public final class StoredFirst implements Observer {
     if (deliversEarly) {
       return;
     }
-    if (disks.get(node).withoutDecisionsBelow(delivery.slot() + 1) instanceof String lack) {
+    String lack = disks.get(node).withoutDecisionsBelow(delivery.slot() + 1);
+    if (lack != null) {
       report(node, "delivers slot " + delivery.slot(), lack);
     }
     if (delivery.outcome() == Execution.Outcome.EXECUTED) {
@@ -157,7 +158,8 @@ public final class StoredFirst implements Observer {
 
   @Override
   public void installed(int node, Effect.Installed installed) {
-    if (disks.get(node).withoutDecisionsBelow(installed.slot()) instanceof String lack) {
+    String lack = disks.get(node).withoutDecisionsBelow(installed.slot());
+    if (lack != null) {
       report(node, "installs a snapshot of the state before slot " + installed.slot(), lack);
     }
   }
