@@ -19,6 +19,17 @@ final class ShippedHistoriesTest {
   private static final Path FOLDER = Invocation.ROOT.resolve("histories");
   private static final int COLUMNS = 5;
 
+  /** Maelstrom's workloads, which are other names for models. */
+  private static final List<String> MAELSTROM =
+      List.of(
+          "broadcast",
+          "g-set",
+          "g-counter",
+          "pn-counter",
+          "lin-kv",
+          "txn-list-append",
+          "txn-rw-register");
+
   /** A row of the table. */
   record Row(Path file, String options, String verdict) {}
 
@@ -42,7 +53,9 @@ final class ShippedHistoriesTest {
       assertThat(files.filter(file -> !file.endsWith("README.md")))
           .containsExactlyInAnyOrderElementsOf(listed);
     }
-    for (String model : HistoryCheck.names()) {
+    List<String> models = new ArrayList<>(HistoryCheck.names());
+    models.removeAll(MAELSTROM);
+    for (String model : models) {
       assertThat(rows().filter(row -> row.verdict().equals("invalid")).map(Row::file))
           .as(model)
           .anyMatch(file -> file.getFileName().toString().startsWith(model + "-"));

@@ -62,6 +62,7 @@ final class LineForms {
       @Nullable Map<String, @Nullable Object> note) {}
 
   /** A line with 0 for each number, and for each field the place of its number. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Known(byte[] skeleton, Form form, int[] places, @Nullable Known next) {}
 
   /** The numbers of the last line, by field. */
@@ -111,7 +112,7 @@ final class LineForms {
         break;
       }
       int start = at;
-      long number = first - '0';
+      long number = (long) first - '0';
       for (int c = text[++at]; isDigit(c); c = text[++at]) {
         number = number * 10 + (c - '0');
       }
