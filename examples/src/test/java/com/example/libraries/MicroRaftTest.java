@@ -43,7 +43,7 @@ final class MicroRaftTest {
       location(NOPServiceProvider.class)
     };
     try (URLClassLoader older = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
-      Object same = older.loadClass(MicroRaftBug.class.getName()).getField(bug.name()).get(null);
+      Object same = older.loadClass(MicroRaftBug.class.getName()).getEnumConstants()[bug.ordinal()];
 
       assertThat(((BooleanSupplier) same).getAsBoolean()).as("older").isTrue();
     }
