@@ -60,6 +60,7 @@ record Policy(CommitLog log) {
     }
     return !port.flag("port_security_enabled")
         || log.where("security_group_rules", "direction", direction).stream()
+            .filter(rule -> rule.is("ethertype", "IPv4"))
             .filter(rule -> port.texts("security_groups").contains(rule.text("security_group_id")))
             .anyMatch(rule -> matches(rule, udpPort) && matchesRemote(rule, remote));
   }

@@ -243,7 +243,9 @@ final class TenantRequests {
 
   private void createRule() {
     Optional<StoredObject> group = any(own("security_groups"));
-    if (group.isEmpty() || own("security_group_rules").size() >= 14) {
+    if (group.isEmpty()
+        || own("security_group_rules").stream().filter(rule -> rule.is("ethertype", "IPv4")).count()
+            >= 14) {
       return;
     }
     Map<String, Object> rule =

@@ -14,6 +14,9 @@ import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,26 +35,51 @@ final class SimulatedControllerTest {
         - {at: 21s, link-down: C3-back, for: 8s}
       """;
 
+  /**
+   * A switch refuses a former owner only if that wakes up with a change of an interface to send.
+   */
+  private static final String PAUSES =
+      """
+      faults:
+        - {at: 3s, pause: C1, for: 7s}
+        - {at: 3s, pause: C2, for: 7s}
+        - {at: 11s, pause: C3, for: 7s}
+        - {at: 19s, pause: C1, for: 7s}
+        - {at: 19s, pause: C2, for: 7s}
+      """;
+
+  private static final int FURTHER_SEEDS_MAX = 30;
+
   private static Scenario scenario(long seed) {
     Scenario drawn = ControllerTrial.drawn(seed);
-    return seed == 0 ? drawn.with(TestFabrics.faults(LONG_FAULTS, drawn.fabric())) : drawn;
+    String faults = seed == 0 ? LONG_FAULTS : PAUSES;
+    return seed == 0 || seed >= SEEDS
+        ? drawn.with(TestFabrics.faults(faults, drawn.fabric()))
+        : drawn;
   }
 
   @Test
   void aCampaignPassesAndReachesEverythingThatItCounts() {
+    Set<Figure> missing = EnumSet.range(Figure.API_REQUESTS, Figure.PATHS_CLOSED);
+    missing.removeAll(reached(new SeedRange(0, SEEDS - 1)));
+    for (int seed = SEEDS; seed < SEEDS + FURTHER_SEEDS_MAX && !missing.isEmpty(); seed++) {
+      missing.removeAll(reached(new SeedRange(seed, seed)));
+    }
+
+    assertThat(missing).isEmpty();
+  }
+
+  private static List<Figure> reached(SeedRange seeds) {
     SoakReport soak =
         Soak.run(
             SimulatedControllerTest::scenario,
-            new SeedRange(0, SEEDS - 1),
+            seeds,
             2,
             ControllerTrial.BUDGET,
             Soak.UNLIMITED,
             _ -> {});
-
     assertThat(soak.failure()).isNull();
-    for (Figure figure : EnumSet.range(Figure.API_REQUESTS, Figure.PATHS_CLOSED)) {
-      assertThat(soak.total(figure)).as(figure.meaning()).isPositive();
-    }
+    return Stream.of(Figure.values()).filter(figure -> soak.total(figure) > 0).toList();
   }
 
   /**
@@ -67,7 +95,7 @@ final class SimulatedControllerTest {
   void aSeedHasItsDigest() {
     RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(result.digestText()).isEqualTo("34cf4a475403756e");
+    assertThat(result.digestText()).isEqualTo("152ee262809af935");
   }
 
   @Test

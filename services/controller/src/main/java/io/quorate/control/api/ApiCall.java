@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
+import io.quorate.control.access.Caller;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
@@ -70,6 +71,10 @@ final class ApiCall {
     } catch (IllegalArgumentException _) {
       throw ApiException.malformed(Printable.quoted(text) + " is not percent-encoded correctly");
     }
+  }
+
+  Caller caller() {
+    return request.caller();
   }
 
   String origin() {

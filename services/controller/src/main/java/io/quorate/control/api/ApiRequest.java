@@ -1,9 +1,10 @@
 package io.quorate.control.api;
 
+import io.quorate.control.access.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request whose sender may use the API.
+ * A request whose sender is known.
  *
  * @param target the path and the query, percent-encoded
  * @param body JSON, or empty
@@ -11,9 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param origin what links begin with, such as {@code http://127.0.0.1:9696}
  */
 public record ApiRequest(
-    String method, String target, String body, @Nullable String ifMatch, String origin) {
+    String method,
+    String target,
+    String body,
+    @Nullable String ifMatch,
+    String origin,
+    Caller caller) {
 
   public static ApiRequest of(String method, String target, String body) {
-    return new ApiRequest(method, target, body, null, "http://127.0.0.1:9696");
+    return new ApiRequest(
+        method, target, body, null, "http://127.0.0.1:9696", Caller.ADMINISTRATOR);
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.control.api;
 
+import io.quorate.control.access.Caller;
 import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ final class ApiRoute {
   @Nullable AttributeMap answer;
   int status = 204;
   boolean isConditional;
+
+  /** The least role that may use it. */
+  Caller.Role role = Caller.Role.ADMIN;
 
   /** Gives the answer's body, which is ignored if the route declares none. */
   final Function<ApiCall, CompletableFuture<?>> handler;
@@ -57,6 +61,12 @@ final class ApiRoute {
   /** Statuses besides those that any route can give. */
   ApiRoute failing(Integer... statuses) {
     errors.addAll(List.of(statuses));
+    return this;
+  }
+
+  /** Readers may GET it, and members may use any method. Its handler must heed their project. */
+  ApiRoute forProjects() {
+    role = method.equals("GET") ? Caller.Role.READER : Caller.Role.MEMBER;
     return this;
   }
 

@@ -21,10 +21,11 @@ final class DiscoveryRoutes {
   /** Neutron's names for what is supported beyond its core. */
   private static final List<String> EXTENSIONS =
       ApiCall.parts(
-          "allowed-address-pairs empty-string-filtering ext-gw-mode external-net extraroute"
+          "allowed-address-pairs binding empty-string-filtering ext-gw-mode external-net extraroute"
               + " extraroute-atomic filter-validation ip-substring-filtering net-mtu"
               + " net-mtu-writable pagination port-security port-security-groups-filtering"
-              + " project-id provider revision-if-match router security-group sort-key-validation"
+              + " project-id provider quota_details quotas revision-if-match router"
+              + " security-group sort-key-validation"
               + " sorting standard-attr-description standard-attr-revisions standard-attr-tag"
               + " standard-attr-timestamp",
           " ");
@@ -42,6 +43,7 @@ final class DiscoveryRoutes {
           required("alias", STRING, ""),
           required("name", STRING, ""),
           required("description", STRING, ""),
+          required("updated", STRING, "The same for all."),
           LINKS);
 
   private DiscoveryRoutes() {}
@@ -82,7 +84,8 @@ final class DiscoveryRoutes {
             path,
             summary,
             call -> completedFuture(AttributeMap.of(field, value.apply(call))))
-        .giving(200, wrapped(field, type));
+        .giving(200, wrapped(field, type))
+        .forProjects();
   }
 
   private static AttributeMap version(ApiCall call) {
@@ -109,6 +112,7 @@ final class DiscoveryRoutes {
     return AttributeMap.of("alias", alias)
         .with("name", alias)
         .with("description", "")
+        .with("updated", "2026-01-01T00:00:00-00:00")
         .with("links", List.of());
   }
 }

@@ -7,6 +7,7 @@ import static io.quorate.control.resource.Attribute.chosen;
 import static io.quorate.control.resource.Attribute.required;
 import static io.quorate.control.resource.ValueType.listOf;
 
+import io.quorate.control.access.Policy;
 import io.quorate.control.core.ControlCore;
 import io.quorate.control.neutron.NeutronModule;
 import io.quorate.control.resource.ApiException;
@@ -78,6 +79,7 @@ final class FlowRoutes {
         new ApiRoute("GET", "/v2.0/ports/{id}/path", "Follows a packet from the port.", this::path)
             .withQuery(List.of(PACKET))
             .giving(200, wrapped("path", PATH))
+            .forProjects()
             .failing(404),
         new ApiRoute(
                 "GET",
@@ -93,14 +95,16 @@ final class FlowRoutes {
                 this::installed)
             .withQuery(List.of(TIMEOUT))
             .giving(200, wrapped("installed", ValueType.FLAG))
-            .failing(504),
+            .failing(504)
+            .forProjects(),
         new ApiRoute(
                 "GET",
                 "/v2.0/changes",
                 "Gives the store's revision once it has changed, or after 25 seconds.",
                 this::changes)
             .withQuery(List.of(AFTER))
-            .giving(200, wrapped("revision", COUNT)));
+            .giving(200, wrapped("revision", COUNT))
+            .forProjects());
   }
 
   /** The transaction only makes sure that this controller has seen all changes. */
@@ -126,8 +130,12 @@ final class FlowRoutes {
   private CompletableFuture<?> path(ApiCall call) {
     String packet =
         (String) call.value(PACKET).orElseThrow(() -> ApiException.malformed("packet is required"));
-    return core.transact(edit -> NeutronModule.PORTS.get(edit, call.variable(0)))
-        .thenApply(port -> AttributeMap.of("path", follow(port.id(), packet)));
+    Policy ports = new Policy(call.caller(), NeutronModule.PORTS);
+    return core.transact(edit -> ports.getOwn(edit, call.variable(0)))
+        .thenApply(port -> follow(port.id(), packet))
+        .thenApply(
+            path -> call.caller().isAdmin() ? path : MemberPath.of(path, core.records(), ports))
+        .thenApply(path -> AttributeMap.of("path", path));
   }
 
   private LogicalPath follow(String port, String packet) {
@@ -147,7 +155,10 @@ final class FlowRoutes {
                 throw new ApiException(
                     504,
                     "NotInstalled",
-                    "these switches have not installed all changes: " + String.join(", ", behind));
+                    call.caller().isAdmin()
+                        ? "these switches have not installed all changes: "
+                            + String.join(", ", behind)
+                        : "not all changes are installed yet");
               }
               return AttributeMap.of("installed", true);
             });

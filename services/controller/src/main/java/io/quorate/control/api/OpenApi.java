@@ -121,13 +121,13 @@ final class OpenApi {
     return switch (status) {
       case 400 -> "The request is wrong.";
       case 401 -> "The token is missing or wrong.";
-      case 403 -> "It comes from another origin, or uses another project's network.";
+      case 403 -> "It comes from another origin, or the token's role or project does not allow it.";
       case 404 -> "Something that it names does not exist.";
-      case 409 -> "Something is taken or in use.";
+      case 409 -> "Something is taken or in use, or a quota is reached.";
       case 412 -> "The resource has another revision.";
       case 413 -> "The body or the transaction is too large.";
       case 415 -> "The body is not application/json.";
-      case 503 -> "The store does not answer, or no VLAN tag is free.";
+      case 503 -> "The store is full, it or Keystone does not answer, or no VLAN tag is free.";
       case 504 -> "The time is over.";
       default -> "The server or a module has failed.";
     };

@@ -1,6 +1,8 @@
 package io.quorate.control.api;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.control.access.Caller;
+import io.quorate.control.access.Policy;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
@@ -33,13 +35,17 @@ final class ResourceFilter {
 
   private final ResourceType type;
   private final ApiCall call;
+  private final Policy policy;
   private final List<BiPredicate<RecordSet, AttributeMap>> tests = new ArrayList<>();
 
   ResourceFilter(ResourceType type, ApiCall call) {
     this.type = type;
     this.call = call;
+    this.policy = new Policy(call.caller(), type);
+    tests.add(policy::sees);
     for (Attribute each : attributes(type).toList()) {
       if (!call.values(each.name()).isEmpty()) {
+        requireShown(each);
         Predicate<@Nullable Object> test = testOf(each, call.values(each.name()));
         tests.add((records, resource) -> test.test(each.value(records, resource)));
       }
@@ -48,6 +54,13 @@ final class ResourceFilter {
     byTags("tags-any", (has, given) -> given.stream().anyMatch(has::contains));
     byTags("not-tags", (has, given) -> !has.containsAll(given));
     byTags("not-tags-any", (has, given) -> given.stream().noneMatch(has::contains));
+  }
+
+  /** A filter or an order would give a hidden value away. */
+  void requireShown(Attribute attribute) {
+    if (!policy.shows(attribute.name())) {
+      call.caller().require(Caller.Role.ADMIN, "filter or sort by " + attribute.name());
+    }
   }
 
   private static Stream<Attribute> attributes(ResourceType type) {
@@ -71,7 +84,7 @@ final class ResourceFilter {
     if (!call.values("id").isEmpty()) {
       return new TreeSet<>(texts(type.attributes().getFirst()));
     }
-    NavigableSet<String> fewest = null;
+    NavigableSet<String> fewest = policy.visibleIds(records).orElse(null);
     for (Attribute each : type.attributes()) {
       List<String> values = each.isIndexed() ? texts(each) : List.of();
       // An index has no key for null, which the empty string matches.

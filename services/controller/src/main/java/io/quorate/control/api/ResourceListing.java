@@ -6,6 +6,7 @@ import static io.quorate.control.resource.ValueType.TEXT;
 import static io.quorate.control.resource.ValueType.listOf;
 
 import io.quorate.base.text.Printable;
+import io.quorate.control.access.Policy;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
@@ -58,6 +59,7 @@ final class ResourceListing {
     this.marker = (String) call.value(MARKER).orElse(null);
     this.isBackwards = (Boolean) call.value(REVERSE).orElse(false);
     this.sortKeys = call.values(SORT_KEY.name()).stream().map(key -> sortKey(type, key)).toList();
+    sortKeys.forEach(filter::requireShown);
     Comparator<Sortable> forwards = order(sortKeys.size(), call.values(SORT_DIR.name()));
     this.order = isBackwards ? forwards.reversed() : forwards;
   }
@@ -67,8 +69,9 @@ final class ResourceListing {
       ResourceType type, RecordSet records, AttributeMap resource, ApiCall call) {
     List<String> fields = call.values(FIELDS.name()).stream().filter(f -> !f.isEmpty()).toList();
     AttributeMap shown = new AttributeMap();
+    Policy policy = new Policy(call.caller(), type);
     for (Attribute each : type.attributes()) {
-      if (fields.isEmpty() || fields.contains(each.name())) {
+      if ((fields.isEmpty() || fields.contains(each.name())) && policy.shows(each.name())) {
         shown.put(each.name(), each.value(records, resource));
       }
     }
@@ -127,7 +130,10 @@ final class ResourceListing {
   }
 
   private Stream<AttributeMap> sorted(RecordSet records) {
-    Sortable start = marker == null ? null : sortable(records, type.get(records, marker));
+    Sortable start =
+        marker == null
+            ? null
+            : sortable(records, new Policy(call.caller(), type).get(records, marker));
     return matching(records, filter.candidates(records))
         .map(each -> sortable(records, each))
         .filter(each -> start == null || order.compare(each, start) > 0)

@@ -7,6 +7,7 @@ import static io.quorate.control.resource.Attribute.required;
 import static io.quorate.control.resource.ValueType.listOf;
 
 import io.quorate.base.text.Printable;
+import io.quorate.control.access.Policy;
 import io.quorate.control.core.ControlCore;
 import io.quorate.control.records.Edit;
 import io.quorate.control.resource.ApiException;
@@ -14,7 +15,6 @@ import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ResourceAction;
 import io.quorate.control.resource.ResourceType;
 import io.quorate.control.resource.ValueType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +53,7 @@ final class ResourceRoutes {
     return Stream.of(
             ofCollection(), ofResource(), ofTags(), type.actions().stream().map(this::of).toList())
         .flatMap(List::stream)
+        .map(route -> type.defaultQuota().isPresent() ? route.forProjects() : route)
         .toList();
   }
 
@@ -117,7 +118,7 @@ final class ResourceRoutes {
             one + "/" + action.name(),
             action.description(),
             (edit, call) ->
-                action.handler().apply(edit, stored(edit, call), call.body(action.request())))
+                policy(call).act(edit, call.variable(0), action, call.body(action.request())))
         .taking(action.request().schema())
         .giving(200, action.answer().schema());
   }
@@ -150,20 +151,24 @@ final class ResourceRoutes {
         summary,
         (edit, call) -> {
           List<String> next = change.apply(stored(edit, call).texts("tags"), call);
-          type.update(edit, call.variable(0), AttributeMap.of("tags", next));
+          policy(call).update(edit, call.variable(0), AttributeMap.of("tags", next));
           return tags(edit, call);
         });
   }
 
   private AttributeMap stored(Edit edit, ApiCall call) {
-    return type.get(edit, call.variable(0));
+    return policy(call).get(edit, call.variable(0));
+  }
+
+  private Policy policy(ApiCall call) {
+    return new Policy(call.caller(), type);
   }
 
   private CompletableFuture<?> list(ApiCall call) {
     ResourceListing listing = new ResourceListing(type, call);
     return core.transact(
         edit -> {
-          type.prepareList(edit);
+          policy(call).prepareList(edit);
           return listing.read(edit);
         });
   }
@@ -183,20 +188,20 @@ final class ResourceRoutes {
   private CompletableFuture<?> create(ApiCall call) {
     AttributeMap body = call.body();
     if (!(body.size() == 1 && body.get(type.collection()) instanceof List<?> items)) {
-      Map<?, ?> request = unwrapped(body);
+      List<Map<?, ?>> request = List.of(unwrapped(body));
       return core.transact(
-          edit -> AttributeMap.of(type.name(), type.show(edit, type.create(edit, request))));
+          edit -> AttributeMap.of(type.name(), create(edit, call, request).getFirst()));
     }
     if (items.isEmpty() || items.size() > BULK_MAX) {
       throw ApiException.malformed(type.collection() + " must have 1 to " + BULK_MAX + " items");
     }
-    return core.transact(
-        edit -> {
-          List<AttributeMap> created = new ArrayList<>();
-          items.forEach(item -> created.add(type.create(edit, item(item))));
-          return AttributeMap.of(
-              type.collection(), created.stream().map(each -> type.show(edit, each)).toList());
-        });
+    List<Map<?, ?>> requests = items.stream().<Map<?, ?>>map(this::item).toList();
+    return core.transact(edit -> AttributeMap.of(type.collection(), create(edit, call, requests)));
+  }
+
+  private List<AttributeMap> create(Edit edit, ApiCall call, List<Map<?, ?>> requests) {
+    Policy policy = policy(call);
+    return policy.create(edit, requests).stream().map(each -> policy.show(edit, each)).toList();
   }
 
   /** Neutron takes the items of a list with and without a wrapper. */
@@ -215,12 +220,12 @@ final class ResourceRoutes {
   }
 
   private AttributeMap update(Edit edit, ApiCall call) {
-    AttributeMap updated = type.update(edit, call.variable(0), unwrapped(call.body()));
-    return AttributeMap.of(type.name(), type.show(edit, updated));
+    AttributeMap updated = policy(call).update(edit, call.variable(0), unwrapped(call.body()));
+    return AttributeMap.of(type.name(), policy(call).show(edit, updated));
   }
 
   private AttributeMap delete(Edit edit, ApiCall call) {
-    type.delete(edit, call.variable(0));
+    policy(call).delete(edit, call.variable(0));
     return new AttributeMap();
   }
 

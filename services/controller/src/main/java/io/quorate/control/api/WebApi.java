@@ -25,6 +25,12 @@ public final class WebApi {
   private static final List<String> RESERVED =
       List.of("interfaces", "bindings", "owners", "gateways", "cursors", "counters");
 
+  private static final List<String> UNSUPPORTED =
+      ApiCall.parts(
+          "address-groups address-scopes agents auto-allocated-topology availability_zones"
+              + " qos rbac-policies segments subnetpools trunks",
+          " ");
+
   private final List<ApiRoute> routes = new ArrayList<>();
 
   /** Throws {@link IllegalArgumentException} if two resources have the same name. */
@@ -42,13 +48,24 @@ public final class WebApi {
       }
       routes.addAll(new ResourceRoutes(type, core).routes());
     }
+    // A module's own resource of that name goes first.
+    if (types.stream().noneMatch(type -> type.collection().equals("quotas"))) {
+      routes.addAll(new QuotaRoutes(types, core).routes());
+    }
     routes.add(
         new ApiRoute(
                 "GET",
                 "/openapi.json",
                 "Gives this document.",
                 _ -> CompletableFuture.completedFuture(OpenApi.document(routes, types)))
-            .giving(200, AttributeMap.of("type", "object")));
+            .giving(200, AttributeMap.of("type", "object"))
+            .forProjects());
+  }
+
+  /** True if a request's answer is small, and it may wait for long or must not wait for others. */
+  public static boolean isWatching(String target) {
+    return List.of("/v2.0/changes", "/v2.0/installed", "/healthcheck", "/metrics")
+        .contains(ApiCall.path(target));
   }
 
   /** Call it on the core's thread. The future never fails: an error is an answer too. */
@@ -64,6 +81,7 @@ public final class WebApi {
     for (ApiRoute route : routes) {
       Optional<List<String>> variables = route.match(segments);
       if (variables.isPresent() && route.method.equals(request.method())) {
+        request.caller().require(route.role, route.method + " " + route.path);
         return route
             .handler
             .apply(new ApiCall(request, route, variables.get()))
@@ -76,7 +94,10 @@ public final class WebApi {
     }
     String path = Printable.quoted(ApiCall.path(request.target()));
     if (allowed.isEmpty()) {
-      throw new ApiException(404, "HTTPNotFound", path + " does not exist; see /openapi.json");
+      boolean isNeutrons = segments.size() > 1 && UNSUPPORTED.contains(segments.get(1));
+      String reason =
+          isNeutrons ? " is a part of Neutron that is not supported" : " does not exist";
+      throw new ApiException(404, "HTTPNotFound", path + reason + "; see /openapi.json");
     }
     String message = path + " takes only " + String.join(", ", allowed);
     String body = ApiResponse.of(new ApiException(405, "HTTPMethodNotAllowed", message)).body();

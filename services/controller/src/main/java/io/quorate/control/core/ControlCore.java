@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ControlCore {
 
   /** Of the records in the store. */
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   private final String name;
   private final ControlLoop loop;
@@ -120,6 +120,9 @@ public final class ControlCore {
   }
 
   private boolean keepUp(Edit edit) {
+    if (Counter.read(edit, Counter.FORMAT) < FORMAT) {
+      Bindings.upgrade(edit);
+    }
     edit.put(Counter.FORMAT, new Counter(FORMAT));
     leases.sweep(edit);
     switches.release(edit);

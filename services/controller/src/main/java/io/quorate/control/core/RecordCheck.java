@@ -6,6 +6,7 @@ import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.ControllerRecord;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.ResolvedName;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.RecordSet;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class RecordCheck {
           case Binding.PREFIX -> Binding.class;
           case ControllerRecord.PREFIX -> ControllerRecord.class;
           case InterfaceRecord.PREFIX -> InterfaceRecord.class;
+          case ResolvedName.PREFIX -> ResolvedName.class;
           case Ownership.PREFIX -> Ownership.class;
           case SwitchRecord.PREFIX -> SwitchRecord.class;
           case Counter.PREFIX -> Counter.class;

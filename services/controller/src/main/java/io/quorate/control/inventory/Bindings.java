@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An interface that works goes before one that does not, then one on the switch that the port's
  * {@code binding:host_id} names, then the one that has the port already. So nothing flaps while two
  * interfaces ask, and the second takes over when the first goes.
+ *
+ * <p>A name is resolved once: when an interface begins to ask, or later when an administrator gives
+ * it to one port. See {@link ResolvedName}.
  */
 public final class Bindings implements ControlModule {
 
@@ -32,8 +35,12 @@ public final class Bindings implements ControlModule {
   private static final List<String> VIRTUAL =
       List.of("network:router_interface", "network:router_gateway", "network:floatingip");
 
+  /** Leaves room in the commit for other writes. */
+  private static final int UPGRADED_MAX = 2_000;
+
   private record Wanted(
       @Nullable String name,
+      @JsonKey("project_id") @Nullable String project,
       @JsonKey("binding:host_id") @Nullable String host,
       @JsonKey("device_owner") @Nullable String owner) {}
 
@@ -65,6 +72,7 @@ public final class Bindings implements ControlModule {
   public List<Index> indexes() {
     return List.of(
         PORTS_BY_NAME,
+        ResolvedName.BY_PORT,
         Binding.BY_SWITCH,
         Binding.BY_INTERFACE,
         InterfaceRecord.BY_IFACE_ID,
@@ -74,31 +82,122 @@ public final class Bindings implements ControlModule {
   @Override
   public void follow(String key, @Nullable String before, Edit edit) {
     Set<String> ports = new LinkedHashSet<>();
-    List<String> values = Stream.of(before, edit.get(key)).filter(Objects::nonNull).toList();
     if (key.startsWith(PORTS)) {
       ports.add(key.substring(PORTS.length()));
-      // Its name may have become, or have ceased to be, that of one other port alone.
-      values.forEach(json -> ports.addAll(named(edit, RecordSet.parse(Wanted.class, json).name())));
+      ports.addAll(followNames(key, before, edit));
     } else if (key.startsWith(InterfaceRecord.PREFIX)) {
-      ports.addAll(edit.ids(Binding.BY_INTERFACE, key.substring(InterfaceRecord.PREFIX.length())));
-      values.forEach(json -> ports.addAll(askedFor(edit, json)));
+      String face = key.substring(InterfaceRecord.PREFIX.length());
+      followIfaceId(face, before, edit);
+      ports.addAll(askedFor(edit, face));
     } else if (key.startsWith(SwitchRecord.PREFIX) && before != null) {
       String name = key.substring(SwitchRecord.PREFIX.length());
       edit.under(InterfaceRecord.prefix(name))
-          .values()
-          .forEach(json -> ports.addAll(askedFor(edit, json)));
+          .keySet()
+          .forEach(
+              each ->
+                  ports.addAll(askedFor(edit, each.substring(InterfaceRecord.PREFIX.length()))));
     }
     ports.forEach(port -> bind(port, edit));
   }
 
-  /** The port that an interface asks for by id or by an unambiguous name, and the one it has. */
-  private static List<String> askedFor(RecordSet records, String interfaceJson) {
-    InterfaceRecord plugged = RecordSet.parse(InterfaceRecord.class, interfaceJson);
-    String ifaceId = plugged.ifaceId();
-    List<String> ports =
-        new ArrayList<>(
-            records.get(PORTS + ifaceId) != null ? List.of(ifaceId) : named(records, ifaceId));
-    ports.addAll(records.ids(Binding.BY_INTERFACE, plugged.switchName() + "/" + plugged.name()));
+  /**
+   * Resolves a port's new name, and its old one if that is left to another port of its project.
+   * Returns the ports of these names.
+   */
+  private static List<String> followNames(String key, @Nullable String before, Edit edit) {
+    Wanted old = before == null ? null : RecordSet.parse(Wanted.class, before);
+    String oldName = old == null ? null : old.name();
+    String name = edit.find(Wanted.class, key).map(Wanted::name).orElse(null);
+    if (Objects.equals(name, oldName)) {
+      return List.of();
+    }
+    List<String> ports = new ArrayList<>(named(edit, name));
+    if (old != null) {
+      named(edit, oldName).stream()
+          .filter(heir -> Objects.equals(wanted(edit, heir).project(), old.project()))
+          .forEach(ports::add);
+    }
+    for (String port : ports) {
+      resolveAll(edit, Objects.requireNonNull(wanted(edit, port).name()), port);
+    }
+    return ports;
+  }
+
+  private static Wanted wanted(RecordSet records, String portId) {
+    return records.find(Wanted.class, PORTS + portId).orElseThrow();
+  }
+
+  /** An interface is given as {@code SWITCH/NAME}. */
+  private static void followIfaceId(String face, @Nullable String before, Edit edit) {
+    String ifaceId = plugged(edit, face).map(InterfaceRecord::ifaceId).orElse("");
+    if (before == null
+        || !RecordSet.parse(InterfaceRecord.class, before).ifaceId().equals(ifaceId)) {
+      edit.remove(ResolvedName.PREFIX + face);
+      named(edit, ifaceId).forEach(port -> resolve(edit, face, ifaceId, port));
+    }
+  }
+
+  /**
+   * Call it when a member names a port. The interfaces that wait for the name may be meant for any
+   * project, so they get no port.
+   */
+  public static void withhold(Edit edit, String name) {
+    if (!name.isEmpty() && edit.get(PORTS + name) == null) {
+      resolveAll(edit, name, "");
+    }
+  }
+
+  /** Writes down the names of a store of format 1, in which only the bindings show them. */
+  public static void upgrade(Edit edit) {
+    int count = 0;
+    for (String key : List.copyOf(edit.under(Binding.PREFIX).keySet())) {
+      String port = key.substring(Binding.PREFIX.length());
+      String ifaceId = edit.find(Binding.class, key).orElseThrow().ifaceId();
+      if (!ifaceId.equals(port) && ++count <= UPGRADED_MAX) {
+        resolveAll(edit, ifaceId, port);
+      }
+    }
+  }
+
+  private static void resolveAll(Edit edit, String name, String port) {
+    edit.ids(InterfaceRecord.BY_IFACE_ID, name).forEach(face -> resolve(edit, face, name, port));
+  }
+
+  /** Changes nothing for an interface that has found a port by this name before. */
+  private static void resolve(Edit edit, String face, String name, String port) {
+    if (resolved(edit, face, name).isEmpty()) {
+      String held =
+          edit.ids(Binding.BY_INTERFACE, face).stream()
+              .filter(
+                  id ->
+                      edit.find(Binding.class, Binding.key(id))
+                          .orElseThrow()
+                          .ifaceId()
+                          .equals(name))
+              .findFirst()
+              .orElse(port);
+      edit.put(ResolvedName.PREFIX + face, new ResolvedName(name, held));
+    }
+  }
+
+  private static Optional<String> resolved(RecordSet records, String face, String ifaceId) {
+    return records
+        .find(ResolvedName.class, ResolvedName.PREFIX + face)
+        .filter(each -> each.ifaceId().equals(ifaceId))
+        .map(ResolvedName::port);
+  }
+
+  private static Optional<InterfaceRecord> plugged(RecordSet records, String face) {
+    return records.find(InterfaceRecord.class, InterfaceRecord.PREFIX + face);
+  }
+
+  /** The port that an interface has, and the one that it asks for. */
+  private static List<String> askedFor(RecordSet records, String face) {
+    List<String> ports = new ArrayList<>(records.ids(Binding.BY_INTERFACE, face));
+    plugged(records, face)
+        .map(each -> resolved(records, face, each.ifaceId()).orElse(each.ifaceId()))
+        .filter(port -> records.get(PORTS + port) != null)
+        .ifPresent(ports::add);
     return ports;
   }
 
@@ -115,12 +214,17 @@ public final class Bindings implements ControlModule {
   private static void bind(String portId, Edit edit) {
     String key = Binding.key(portId);
     Binding held = edit.find(Binding.class, key).orElse(null);
+    if (held != null && !held.ifaceId().equals(portId)) {
+      // It may have got the port in format 1, and be one of too many for the upgrade.
+      String face = held.switchName() + "/" + held.interfaceName();
+      plugged(edit, face)
+          .filter(each -> isHeldBy(held, each))
+          .ifPresent(_ -> resolve(edit, face, held.ifaceId(), portId));
+    }
     InterfaceRecord best =
         edit.find(Wanted.class, PORTS + portId)
             .filter(port -> port.owner() == null || !VIRTUAL.contains(port.owner()))
-            .flatMap(
-                port ->
-                    candidates(portId, port, held, edit).stream().min(preference(port, held, edit)))
+            .flatMap(port -> candidates(portId, edit).min(preference(port, held, edit)))
             .orElse(null);
     if (best == null) {
       edit.remove(key);
@@ -129,19 +233,10 @@ public final class Bindings implements ControlModule {
     }
   }
 
-  /** A second port of the same name takes no interface from the first. */
-  private static List<InterfaceRecord> candidates(
-      String portId, Wanted port, @Nullable Binding held, RecordSet records) {
-    List<String> ids = new ArrayList<>(records.ids(InterfaceRecord.BY_IFACE_ID, portId));
-    String name = port.name();
-    if (name != null
-        && (named(records, name).contains(portId)
-            || (held != null && held.ifaceId().equals(name)))) {
-      ids.addAll(records.ids(InterfaceRecord.BY_IFACE_ID, name));
-    }
-    return ids.stream()
-        .flatMap(id -> records.find(InterfaceRecord.class, InterfaceRecord.PREFIX + id).stream())
-        .toList();
+  private static Stream<InterfaceRecord> candidates(String portId, RecordSet records) {
+    return Stream.of(InterfaceRecord.BY_IFACE_ID, ResolvedName.BY_PORT)
+        .flatMap(index -> records.ids(index, portId).stream())
+        .flatMap(face -> plugged(records, face).stream());
   }
 
   private static Comparator<InterfaceRecord> preference(

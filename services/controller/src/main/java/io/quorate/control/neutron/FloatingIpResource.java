@@ -35,7 +35,7 @@ final class FloatingIpResource {
   static final ResourceType TYPE =
       ResourceType.of(
               "floatingip",
-              required(NETWORK, ID, "An external network."),
+              required(NETWORK, ID, "An external network.").indexed(),
               chosen(ADDRESS, IPV4.orNull(), "By default the next free one.").indexed(),
               chosen(SUBNET, ID.orNull(), "The subnet that the address is from."),
               optional(PORT, ID.orNull(), null, "The port that it leads to; null for none.")
@@ -50,6 +50,7 @@ final class FloatingIpResource {
                   FloatingIpResource::status,
                   "ACTIVE if its port and its router's gateway are."),
               Allocation.NUMBER)
+          .forMembers(50)
           .onWrite(FloatingIpResource::allocate)
           .onWrite(FloatingIpResource::associate)
           .onDelete(FloatingIpResource::delete);
@@ -83,6 +84,12 @@ final class FloatingIpResource {
   static void release(Edit edit, AttributeMap port) {
     leadingTo(edit, port)
         .forEach(each -> TYPE.update(edit, each.id(), AttributeMap.of(PORT, null)));
+  }
+
+  static void deleteUnused(Edit edit, AttributeMap network) {
+    TYPE.under(edit, TYPE.index(NETWORK), network.id())
+        .filter(floating -> !floating.has(PORT))
+        .forEach(floating -> TYPE.delete(edit, floating.id()));
   }
 
   private static String status(RecordSet records, AttributeMap floating) {

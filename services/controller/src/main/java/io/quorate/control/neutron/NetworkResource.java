@@ -46,9 +46,11 @@ final class NetworkResource {
               chosen("mtu", PhysicalResources.MTU, "By default the most that can be carried.")
                   .editable(),
               optional(EXTERNAL, FLAG, false, "Whether it has gateways and floating addresses.")
-                  .editable(),
+                  .editable()
+                  .indexed(),
               optional("shared", FLAG, false, "Whether other projects may have ports on it.")
-                  .editable(),
+                  .editable()
+                  .indexed(),
               optional("port_security_enabled", FLAG, true, "The default for its new ports.")
                   .editable(),
               derived(
@@ -66,6 +68,7 @@ final class NetworkResource {
               constant("vlan_transparent", false),
               constant("availability_zone_hints", List.of()),
               Allocation.NUMBER)
+          .forMembers(100)
           .onWrite(NetworkSegments::assign)
           .onWrite(NetworkResource::write)
           .onDelete(NetworkResource::delete);
@@ -125,7 +128,11 @@ final class NetworkResource {
         .findFirst();
   }
 
+  /** As in Neutron, floating addresses that lead nowhere go with their network. */
   private static void delete(Edit edit, AttributeMap network) {
+    if (network.flag(EXTERNAL)) {
+      FloatingIpResource.deleteUnused(edit, network);
+    }
     Optional<String> port =
         Allocation.holder(edit, PortResource.TYPE.index("network_id"), network.id());
     if (port.isPresent()) {

@@ -1,6 +1,7 @@
 package io.quorate.control.neutron;
 
 import io.quorate.control.ControlModule;
+import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
 import io.quorate.control.resource.ResourceType;
 import java.util.List;
@@ -15,6 +16,11 @@ public final class NeutronModule implements ControlModule {
   public static final ResourceType FLOATING_IPS = FloatingIpResource.TYPE;
   public static final ResourceType SECURITY_GROUPS = SecurityGroupResource.TYPE;
   public static final ResourceType SECURITY_GROUP_RULES = SecurityRuleResource.TYPE;
+
+  /** The id of a project's default security group, which is created if it has none. */
+  public static String defaultGroup(Edit edit, String project) {
+    return SecurityGroupResource.defaultOf(edit, project);
+  }
 
   @Override
   public List<ResourceType> resources() {

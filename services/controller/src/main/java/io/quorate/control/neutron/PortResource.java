@@ -80,6 +80,16 @@ final class PortResource {
                       "",
                       "The switch that gets the port if interfaces of several ask for it.")
                   .editable(),
+              derived(
+                  "binding:vif_type",
+                  ValueType.oneOf("ovs", "unbound"),
+                  PortResource::vifType,
+                  "ovs once it has a host or an interface."),
+              derived(
+                  "binding:vif_details",
+                  ValueType.object(),
+                  (_, _) -> new AttributeMap(),
+                  "Empty."),
               constant("binding:vnic_type", "normal"),
               constant("binding:profile", new AttributeMap()),
               constant("extra_dhcp_opts", List.of()),
@@ -89,8 +99,10 @@ final class PortResource {
                   PortResource::status,
                   "ACTIVE once its interface is up and its switch has confirmed its flows."),
               derived("quorate:switch", TEXT.orNull(), PortResource::switchOf, "Where it is."))
+          .forMembers(500)
           .onWrite(PortResource::checkOwner)
           .onWrite(PortAddresses::assign)
+          .onWrite((_, change) -> keepServiceAddresses(change))
           .onWrite(PortResource::secure)
           .onWrite(FloatingIpResource::keepTargets)
           .onDelete(PortResource::delete);
@@ -158,10 +170,23 @@ final class PortResource {
         : records.find(Binding.class, Binding.key(port.id())).map(Binding::switchName).orElse(null);
   }
 
+  private static String vifType(RecordSet records, AttributeMap port) {
+    return port.text("binding:host_id").isEmpty() && records.get(Binding.key(port.id())) == null
+        ? "unbound"
+        : "ovs";
+  }
+
+  /** It runs once the addresses are assigned, since a request may name only their subnets. */
+  private static void keepServiceAddresses(ResourceChange change) {
+    if (!change.isNew() && isServicePort(change.before()) && change.changes(FIXED_IPS)) {
+      throw servicePort(change.before(), "change");
+    }
+  }
+
   private static void checkOwner(Edit edit, ResourceChange change) {
     AttributeMap port = change.next();
     if (!change.isNew() && isServicePort(change.before())) {
-      if (Stream.of(OWNER, DEVICE, FIXED_IPS, SECURITY).anyMatch(change::changes)) {
+      if (Stream.of(OWNER, DEVICE, SECURITY).anyMatch(change::changes)) {
         throw servicePort(change.before(), "change");
       }
     } else if (change.isGiven(OWNER) && isServicePort(port)) {

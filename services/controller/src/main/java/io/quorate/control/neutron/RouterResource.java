@@ -71,6 +71,7 @@ final class RouterResource {
               constant("ha", false),
               constant("availability_zone_hints", List.of()),
               Allocation.NUMBER)
+          .forMembers(10)
           .onWrite(RouterResource::write)
           .onWrite(ExtraRoutes::check)
           .onDelete(RouterResource::delete)

@@ -44,6 +44,7 @@ final class SecurityGroupResource {
               constant("stateful", true),
               constant("shared", false),
               Allocation.NUMBER)
+          .forMembers(10)
           .onWrite(SecurityGroupResource::write)
           .onDelete(SecurityGroupResource::delete)
           .onList(edit -> defaultOf(edit, ResourceType.DEFAULT_PROJECT));
@@ -84,11 +85,11 @@ final class SecurityGroupResource {
       return;
     }
     if (isDefault(group)) {
-      addRule(edit, group, "ingress", AttributeMap.of(SecurityRuleResource.REMOTE, group.id()));
+      addRules(edit, group, "ingress", AttributeMap.of(SecurityRuleResource.REMOTE, group.id()));
     } else {
       defaultOf(edit, group.text("project_id"));
     }
-    addRule(edit, group, "egress", new AttributeMap());
+    addRules(edit, group, "egress", new AttributeMap());
     Allocation.number(edit, TYPE, change);
   }
 
@@ -96,9 +97,12 @@ final class SecurityGroupResource {
     return DEFAULT.equals(group.get("name"));
   }
 
-  private static void addRule(Edit edit, AttributeMap group, String direction, AttributeMap own) {
+  private static void addRules(Edit edit, AttributeMap group, String direction, AttributeMap own) {
     own.with(SecurityRuleResource.GROUP, group.id()).with("project_id", group.get("project_id"));
-    SecurityRuleResource.TYPE.create(edit, AttributeMap.of("direction", direction), own);
+    for (String ethertype : List.of("IPv4", "IPv6")) {
+      own.put(SecurityRuleResource.ETHERTYPE, ethertype);
+      SecurityRuleResource.TYPE.create(edit, AttributeMap.of("direction", direction), own);
+    }
   }
 
   /** Rules of other groups that name this one go with it. */

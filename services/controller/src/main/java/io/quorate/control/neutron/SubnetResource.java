@@ -66,6 +66,7 @@ final class SubnetResource {
               constant("subnetpool_id", null),
               constant("segment_id", null),
               constant("service_types", List.of()))
+          .forMembers(100)
           .onWrite(SubnetResource::write)
           .onDelete(SubnetResource::delete);
 
@@ -140,7 +141,8 @@ final class SubnetResource {
     for (AttributeMap other : of(records, subnet.text("network_id"))) {
       if (NeutronValues.prefix(other).overlaps(prefix)) {
         throw ApiException.invalid(
-            "%s overlaps %s of subnet %s".formatted(prefix, other.get("cidr"), other.id()));
+            "%s overlaps with another subnet: %s of %s"
+                .formatted(prefix, other.get("cidr"), other.id()));
       }
     }
   }

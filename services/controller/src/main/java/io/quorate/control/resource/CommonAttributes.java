@@ -26,7 +26,10 @@ final class CommonAttributes {
       List.of(
           Attribute.optional("description", TEXT, "", "Free text.").editable(),
           Attribute.chosen(
-              "project_id", PROJECT, "By default that of what it belongs to, or \"default\"."),
+                  "project_id",
+                  PROJECT,
+                  "By default that of what it belongs to, or the token's, or \"default\".")
+              .indexed(),
           Attribute.chosen("tenant_id", PROJECT, "Another name for project_id.")
               .computedBy((_, resource) -> resource.get("project_id")),
           Attribute.optional("tags", ValueType.listOf(TAG, TAGS_MAX), List.of(), "For filters.")

@@ -7,11 +7,13 @@ import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ public final class ResourceType {
   private BiConsumer<Edit, ResourceChange> onWrite = (_, _) -> {};
   private BiConsumer<Edit, AttributeMap> onDelete = (_, _) -> {};
   private Consumer<Edit> onList = _ -> {};
+  private OptionalLong defaultQuota = OptionalLong.empty();
 
   private ResourceType(String name, List<Attribute> attributes) {
     this.name = name;
@@ -89,12 +92,51 @@ public final class ResourceType {
     return copy;
   }
 
+  /**
+   * Opens the collection to the members of projects; otherwise it is for administrators. A member
+   * gets the project's own resources, and can make them {@linkplain Attribute#belongsTo belong}
+   * only to others of its own. Further ids in them are for the hooks to check.
+   *
+   * @param quota how many a project may have, unless an administrator sets another number
+   */
+  public ResourceType forMembers(long quota) {
+    if (quota < 0) {
+      throw new IllegalArgumentException("a quota cannot be negative");
+    }
+    ResourceType copy = copy();
+    copy.defaultQuota = OptionalLong.of(quota);
+    return copy;
+  }
+
+  /** Empty unless it is {@linkplain #forMembers for members}. */
+  public OptionalLong defaultQuota() {
+    return defaultQuota;
+  }
+
+  /** The types that it {@linkplain Attribute#belongsTo belongs to}, by attribute. */
+  public Map<String, ResourceType> parents() {
+    Map<String, ResourceType> parents = new LinkedHashMap<>();
+    for (Attribute each : attributes) {
+      ResourceType parent = each.parent();
+      if (parent != null) {
+        parents.put(each.name(), parent);
+      }
+    }
+    return parents;
+  }
+
+  /** A client's values as they would be stored. Refuses the request if one has the wrong form. */
+  public AttributeMap checked(Map<?, ?> request) {
+    return wellFormed(() -> Attribute.checked(attributes, request));
+  }
+
   private ResourceType copy() {
     ResourceType copy = new ResourceType(name, attributes);
     copy.actions = actions;
     copy.onWrite = onWrite;
     copy.onDelete = onDelete;
     copy.onList = onList;
+    copy.defaultQuota = defaultQuota;
     return copy;
   }
 
@@ -175,7 +217,8 @@ public final class ResourceType {
     return find(records, id).orElseThrow(() -> notFound(id));
   }
 
-  private ApiException notFound(String id) {
+  /** The refusal for an id that no resource has. */
+  public ApiException notFound(String id) {
     String type =
         Arrays.stream(name.replace("floatingip", "floating_IP").split("_+"))
             .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
@@ -212,7 +255,7 @@ public final class ResourceType {
    * @param own further values, which are not checked and do not count as given by a client
    */
   public AttributeMap create(Edit edit, Map<?, ?> request, AttributeMap own) {
-    AttributeMap given = wellFormed(() -> Attribute.checked(attributes, request));
+    AttributeMap given = checked(request);
     AttributeMap all = AttributeMap.from(given).with("id", CommonAttributes.newId(edit.random()));
     all.putAll(own);
     AttributeMap next = wellFormed(() -> Attribute.completed(attributes, all));
@@ -240,7 +283,7 @@ public final class ResourceType {
   /** Updates a resource as a client would. If nothing changes, its revision stays. */
   public AttributeMap update(Edit edit, String id, Map<?, ?> request) {
     AttributeMap before = get(edit, id);
-    AttributeMap given = wellFormed(() -> Attribute.checked(attributes, request));
+    AttributeMap given = checked(request);
     for (Attribute each : attributes) {
       ResourceType parent = each.parent();
       if (given.containsKey(each.name()) && !each.isEditable()) {

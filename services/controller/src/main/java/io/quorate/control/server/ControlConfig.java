@@ -1,11 +1,14 @@
 package io.quorate.control.server;
 
 import io.quorate.control.ControlModule;
+import io.quorate.control.access.Caller;
 import io.quorate.control.etcd.EmbeddedEtcd;
 import io.quorate.control.etcd.EtcdLayout;
 import io.quorate.control.etcd.EtcdStore;
 import io.quorate.control.ovs.DriverConfig;
 import io.quorate.control.store.ControlStore;
+import io.quorate.control.store.StoreSettings;
+import io.quorate.control.web.Keystone;
 import io.quorate.net.http.ServerTls;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
@@ -13,8 +16,11 @@ import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import java.net.SocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one controller; immutable. {@code docs/controller.md} describes the file. */
@@ -32,14 +39,16 @@ public final class ControlConfig {
   public static final Address USUAL_ADDRESS = new Address("127.0.0.1", 9696);
 
   private static final List<String> KEYS =
-      List.of("name", "listen", "tls", "tokens-file", "data", "store", "jars", "switches");
+      List.of(
+          "name", "listen", "tls", "tokens-file", "keystone", "data", "store", "jars", "switches");
 
   /** Changed only before a configuration is made from it. */
   static final class Settings implements Cloneable {
     String name = "control";
     Address listen = new Address("127.0.0.1", 0);
     Supplier<@Nullable ServerTls> tls = () -> null;
-    List<String> tokens = List.of();
+    Map<String, Caller> tokens = Map.of();
+    Function<Consumer<String>, @Nullable Keystone> keystone = _ -> null;
     List<ControlModule> modules = ShippedModules.all();
     Consumer<String> log = _ -> {};
     DriverConfig switches = DriverConfig.NONE;
@@ -144,7 +153,14 @@ public final class ControlConfig {
         yield with(
             next -> next.tls = () -> value.check(() -> new ServerTls(certificate, secret, null)));
       }
-      case "tokens-file" -> withTokens(TokensFile.read(value));
+      case "tokens-file" -> with(next -> next.tokens = TokensFile.read(value));
+      case "keystone" -> {
+        ConfigValue address = value.allowKeys(List.of("url", "tls")).get("url");
+        URI url = address.check(() -> Keystone.url(address.text()));
+        SSLContext tls = value.find("tls").map(StoreSettings::tls).orElse(null);
+        yield with(
+            next -> next.keystone = log -> new Keystone(url, tls, InstantSource.system(), log));
+      }
       case "switches" ->
           with(
               next -> {
@@ -177,13 +193,14 @@ public final class ControlConfig {
     return with(next -> next.tls = () -> new ServerTls(certificate, key, null));
   }
 
-  /** Each request must have one of these. */
+  /** Each request must have one of these, which are administrators'. */
   public ControlConfig withTokens(List<String> tokens) {
     if (tokens.isEmpty()) {
       throw new IllegalArgumentException("there is no token; write one on each line");
     }
-    List<String> copy = List.copyOf(tokens);
-    return with(next -> next.tokens = copy);
+    Map<String, Caller> callers = new LinkedHashMap<>();
+    tokens.forEach(token -> callers.put(token, Caller.ADMINISTRATOR));
+    return with(next -> next.tokens = callers);
   }
 
   /** Switches connect to 127.0.0.1:6653 and 127.0.0.1:6640, unless another program has them. */

@@ -5,6 +5,8 @@ import io.quorate.control.core.ControlCore;
 import io.quorate.control.ovs.SwitchDriver;
 import io.quorate.control.records.Edit;
 import io.quorate.control.store.ControlStore;
+import io.quorate.control.web.Keystone;
+import io.quorate.control.web.Tokens;
 import io.quorate.control.web.WebServer;
 import io.quorate.net.http.ServerTls;
 import io.quorate.trunk.config.Address;
@@ -75,11 +77,15 @@ public final class ControlServer implements AutoCloseable {
   /** Returns the endpoint. */
   private String serve(ControlConfig.Settings settings, WebApi api) {
     ServerTls tls = settings.tls.get();
+    Keystone keystone = settings.keystone.apply(line -> loop.execute(() -> loop.report(line)));
+    if (keystone != null) {
+      closers.push(keystone::close);
+    }
     WebServer web =
         new WebServer(
             settings.listen.resolve(),
             tls,
-            settings.tokens,
+            new Tokens(settings.tokens, keystone),
             request -> loop.call(() -> api.handle(request)),
             PageFiles.all(),
             settings.log);

@@ -2,8 +2,14 @@ package io.quorate.control.store;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.store.transfer.EtcdGateway;
 import io.quorate.trunk.config.ConfigValue;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the settings that kinds of stores have in common. */
 public final class StoreSettings {
@@ -18,6 +24,23 @@ public final class StoreSettings {
       throw given.error("give at least one address, like 127.0.0.1:2379");
     }
     return endpoints;
+  }
+
+  /** A client's TLS, from the PEM files {@code trust}, {@code certificate} and {@code key}. */
+  public static SSLContext tls(ConfigValue files) {
+    files.allowKeys(List.of("trust", "certificate", "key"));
+    Function<String, @Nullable Path> file =
+        key -> files.find(key).map(ConfigValue::path).orElse(null);
+    return files.check(
+        () -> {
+          try {
+            return new EtcdGateway.Tls(
+                    file.apply("trust"), file.apply("certificate"), file.apply("key"))
+                .load();
+          } catch (SSLException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+          }
+        });
   }
 
   /** The one line of a file. */

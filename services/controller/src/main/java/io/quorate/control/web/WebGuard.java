@@ -1,18 +1,15 @@
 package io.quorate.control.web;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;
+import io.quorate.control.access.Caller;
 import io.quorate.control.resource.ApiException;
 import io.quorate.net.http.HttpExchange;
 import java.net.InetAddress;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,11 +25,11 @@ final class WebGuard {
       Pattern.compile("([a-z0-9._-]{1,253}|\\[[0-9a-f:.]{2,45}])(:[0-9]{1,5})?");
 
   private final String scheme;
-  private final List<byte[]> tokenDigests;
+  private final Tokens tokens;
 
-  WebGuard(boolean hasTls, List<String> tokens) {
+  WebGuard(boolean hasTls, Tokens tokens) {
     this.scheme = hasTls ? "https://" : "http://";
-    this.tokenDigests = tokens.stream().map(WebGuard::digest).toList();
+    this.tokens = tokens;
   }
 
   /**
@@ -46,13 +43,13 @@ final class WebGuard {
     if (!parts.matches()) {
       throw ApiException.malformed("the Host header is missing or invalid");
     }
-    if (tokenDigests.isEmpty() && !isLoopback(parts.group(1))) {
+    if (!tokens.areRequired() && !isLoopback(parts.group(1))) {
       throw forbidden("without tokens, the server answers only as localhost or 127.0.0.1");
     }
     return scheme + parts.group();
   }
 
-  private static boolean isLoopback(String host) {
+  static boolean isLoopback(String host) {
     InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
     return literal != null ? literal.isLoopbackAddress() : host.equals("localhost");
   }
@@ -66,26 +63,24 @@ final class WebGuard {
     }
   }
 
-  /** Digests are compared, and all of them, so that the time tells nothing about any token. */
-  void requireToken(HttpExchange exchange) {
+  CompletableFuture<Caller> identify(HttpExchange exchange) {
     String authorization = header(exchange, HttpHeaderNames.AUTHORIZATION);
     boolean isBearer = authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
-    byte[] given =
-        digest(
-            isBearer ? authorization.substring(BEARER.length()).strip() : header(exchange, TOKEN));
-    boolean isKnown = tokenDigests.isEmpty();
-    for (byte[] each : tokenDigests) {
-      isKnown |= MessageDigest.isEqual(each, given);
-    }
-    if (!isKnown) {
-      throw new ApiException(
-          401, "HTTPUnauthorized", "send a valid token, as X-Auth-Token or as a Bearer token");
-    }
+    return tokens.identify(
+        isBearer ? authorization.substring(BEARER.length()).strip() : header(exchange, TOKEN));
   }
 
-  /** A page can send a form or plain text anywhere without asking first, but not JSON. */
+  /**
+   * A page can send a form, plain text or bytes of no type anywhere without asking first, but not
+   * JSON. A browser sends Origin with any body, so one without either header is not from a page.
+   */
   void requireJson(HttpExchange exchange) {
     String type = header(exchange, HttpHeaderNames.CONTENT_TYPE).split(";", 2)[0].strip();
+    if (type.isEmpty()
+        && exchange.header(HttpHeaderNames.ORIGIN) == null
+        && exchange.header(FETCH_SITE) == null) {
+      return;
+    }
     if (!type.equalsIgnoreCase("application/json")) {
       throw new ApiException(
           415, "HTTPUnsupportedMediaType", "send the body with Content-Type: application/json");
@@ -98,13 +93,5 @@ final class WebGuard {
 
   private static ApiException forbidden(String message) {
     return new ApiException(403, "HTTPForbidden", message);
-  }
-
-  private static byte[] digest(String token) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JVM has SHA-256", e);
-    }
   }
 }

@@ -6,8 +6,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
+import io.quorate.control.access.Caller;
 import io.quorate.control.api.ApiRequest;
 import io.quorate.control.api.ApiResponse;
+import io.quorate.control.api.WebApi;
 import io.quorate.control.resource.ApiException;
 import io.quorate.net.http.HttpExchange;
 import io.quorate.net.http.HttpServer;
@@ -48,6 +50,13 @@ public final class WebServer implements AutoCloseable {
   private static final int READS_AT_A_TIME = 16;
 
   private static final int WRITES_AT_A_TIME = 256;
+  private static final int WATCHES_AT_A_TIME = 512;
+
+  /** Clients ask for the versions before they authenticate, and load balancers have no token. */
+  private static final List<String> WITHOUT_TOKEN = List.of("/", "/healthcheck");
+
+  private static final Caller ANYBODY = new Caller("", Caller.Role.READER);
+
   private static final Duration CLOSING_TIME = Duration.ofSeconds(5);
   private static final String PAGE = "/index.html";
 
@@ -65,11 +74,11 @@ public final class WebServer implements AutoCloseable {
   private final HttpServer server;
   private final Turns reads = new Turns(READS_AT_A_TIME);
   private final Turns writes = new Turns(WRITES_AT_A_TIME);
+  private final Turns watches = new Turns(WATCHES_AT_A_TIME);
 
   /**
    * Starts to listen.
    *
-   * @param tokens one of which a request must have; if there are none, it needs none
    * @param api is called on the server's threads, and must not block
    * @param files by path. They need no token, and browsers get {@code /index.html} for {@code /}
    * @param log is told of clients that are refused or dropped
@@ -79,17 +88,14 @@ public final class WebServer implements AutoCloseable {
   public WebServer(
       InetSocketAddress address,
       @Nullable ServerTls tls,
-      List<String> tokens,
+      Tokens tokens,
       Function<ApiRequest, CompletableFuture<ApiResponse>> api,
       Map<String, byte[]> files,
       Consumer<String> log) {
     boolean isLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
-    if (!isLoopback && (tls == null || tokens.isEmpty())) {
+    if (!isLoopback && (tls == null || !tokens.areRequired())) {
       throw new IllegalArgumentException(
           Address.of(address) + " is not a loopback address, so the API needs TLS and tokens");
-    }
-    if (tokens.stream().anyMatch(token -> !token.matches("[!-~]+"))) {
-      throw new IllegalArgumentException("a token must be printable ASCII without spaces");
     }
     this.guard = new WebGuard(tls != null, tokens);
     this.api = api;
@@ -134,18 +140,27 @@ public final class WebServer implements AutoCloseable {
         return HttpExchange.Listener.NONE;
       }
       guard.requireSameOrigin(exchange, origin);
-      // Clients ask for the versions before they authenticate.
-      if (!(isRead && path.equals("/"))) {
-        guard.requireToken(exchange);
+      CompletableFuture<Caller> caller =
+          isRead && WITHOUT_TOKEN.contains(path)
+              ? CompletableFuture.completedFuture(ANYBODY)
+              : guard.identify(exchange);
+      if (caller.isCompletedExceptionally()) {
+        throw refusal(caller.exceptionNow());
       }
-      return new Upload(exchange, origin);
+      return new Upload(exchange, origin, caller);
     } catch (ApiException refusal) {
       send(exchange, ApiResponse.of(refusal));
       return HttpExchange.Listener.NONE;
     }
   }
 
-  private static ApiException busy() {
+  private static ApiException refusal(Throwable failure) {
+    return failure instanceof ApiException refusal
+        ? refusal
+        : new ApiException(500, "HTTPInternalServerError", "internal error: " + failure);
+  }
+
+  static ApiException busy() {
     return new ApiException(
         429, "HTTPTooManyRequests", "too many requests; nothing was changed, so try again later");
   }
@@ -160,18 +175,20 @@ public final class WebServer implements AutoCloseable {
     private final String origin;
     private final boolean isRead;
     private final Turns turns;
+    private final CompletableFuture<Caller> caller;
     private ByteArrayOutputStream body = new ByteArrayOutputStream();
 
-    /** Null until the request is complete. */
+    /** Null until the request is complete and its caller is known. */
     private @Nullable Runnable start;
 
     private boolean isClosed;
 
-    Upload(HttpExchange exchange, String origin) {
+    Upload(HttpExchange exchange, String origin, CompletableFuture<Caller> caller) {
+      this.caller = caller;
       this.exchange = exchange;
       this.origin = origin;
       this.isRead = method(exchange).equals("GET");
-      this.turns = isRead ? reads : writes;
+      this.turns = WebApi.isWatching(exchange.uri()) ? watches : isRead ? reads : writes;
       exchange.setAwaitingRequest(true);
     }
 
@@ -191,16 +208,34 @@ public final class WebServer implements AutoCloseable {
     @Override
     public void onEndOfRequest() {
       exchange.setAwaitingRequest(false);
+      if (caller.isDone()) {
+        awaitTurn();
+      } else {
+        var _ = caller.whenCompleteAsync((_, _) -> awaitTurn(), exchange.channel().eventLoop());
+      }
+    }
+
+    private void awaitTurn() {
+      if (isClosed) {
+        return;
+      }
       try {
+        if (caller.isCompletedExceptionally()) {
+          throw refusal(caller.exceptionNow());
+        }
         if (!exchange.hold((long) GROWTH_WHEN_PARSED * body.size())) {
           throw busy();
         }
         String ifMatch = exchange.header(HttpHeaderNames.IF_MATCH);
         ApiRequest request =
-            new ApiRequest(method(exchange), exchange.uri(), text(), ifMatch, origin);
+            new ApiRequest(
+                method(exchange), exchange.uri(), text(), ifMatch, origin, caller.resultNow());
         body = new ByteArrayOutputStream(0);
         start = () -> passOn(request);
-        turns.await(start);
+        if (!turns.await(request.caller(), start)) {
+          start = null;
+          throw busy();
+        }
       } catch (ApiException refusal) {
         send(exchange, ApiResponse.of(refusal));
       }
@@ -226,7 +261,7 @@ public final class WebServer implements AutoCloseable {
 
     private void answer(@Nullable ApiResponse response, @Nullable Throwable failure) {
       start = null;
-      turns.pass();
+      turns.pass(caller.resultNow());
       exchange.hold(0);
       if (isClosed) {
         return;
@@ -247,7 +282,7 @@ public final class WebServer implements AutoCloseable {
     @Override
     public void onClose() {
       isClosed = true;
-      if (start == null || turns.withdraw(start)) {
+      if (start == null || turns.withdraw(caller.resultNow(), start)) {
         exchange.hold(0);
       }
     }

@@ -7,20 +7,23 @@
  * @typedef {Resource & {network_id: string, cidr: string, gateway_ip: ?string}} Subnet
  * @typedef {Resource & {network_id: string, mac_address: string, fixed_ips: {ip_address: string}[], status: string,
  *   device_owner: string, device_id: string, security_groups: string[], 'quorate:switch': ?string}} Port
- * @typedef {Resource & {routes: {destination: string, nexthop: string}[], 'quorate:switch': ?string}} Router
+ * @typedef {Resource & {routes: {destination: string, nexthop: string}[], 'quorate:switch': ?string,
+ *   external_gateway_info: ?{network_id: string}}} Router
  * @typedef {Resource & {floating_ip_address: string, port_id: ?string}} FloatingIp
  * @typedef {{name: string, ofport: number, iface_id: string, port_id: ?string, up: boolean, error: string}} Interface
  * @typedef {{name: string, datapath_id: string, tunnel_ip: string, status: string, controller: ?string,
  *   interfaces: Interface[]}} Switch
  * @typedef {{networks: Network[], subnets: Subnet[], ports: Port[], routers: Router[], floatingips: FloatingIp[],
- *   security_groups: Resource[], switches: Switch[], controllers: {name: string}[]}} Inventory
+ *   security_groups: Resource[], switches: Switch[], controllers: {name: string}[], isAdmin: boolean}} Inventory
  * @typedef {{kind: string, interface: ?string, to: string, packet: string}} Exit
  * @typedef {{switch: string, interface: string, steps: {table: number, stage: string, flow: ?string}[],
  *   outputs: Exit[]}} Hop
  * @typedef {{packet: string, hops: Hop[], summary: string}} Path
  */
 
-const COLLECTIONS = 'networks subnets ports routers floatingips security_groups switches controllers'.split(' ');
+const COLLECTIONS = 'networks subnets ports routers floatingips security_groups'.split(' ');
+/** Only administrators see these. */
+const MACHINES = ['switches', 'controllers'];
 
 export class Refusal extends Error {
   /** @param {number} status @param {string} message */
@@ -59,5 +62,10 @@ async function list(collection) {
 
 /** @returns {Promise<Inventory>} */
 export async function inventory() {
-  return Object.fromEntries(await Promise.all(COLLECTIONS.map(list)));
+  const isAdmin = await get('controllers').then(
+    () => true,
+    (failure) => (failure instanceof Refusal && failure.status === 403 ? false : Promise.reject(failure)),
+  );
+  const lists = await Promise.all([...COLLECTIONS, ...(isAdmin ? MACHINES : [])].map(list));
+  return { isAdmin, switches: [], controllers: [], ...Object.fromEntries(lists) };
 }

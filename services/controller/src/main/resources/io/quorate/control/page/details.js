@@ -1,7 +1,7 @@
 // The side pane: what is selected, and the path of a packet from it.
 
 import { element, facts, table } from 'report/dom.js';
-import { addresses, count, isPluggable, label, reference, state } from './words.js';
+import { addresses, count, isPluggable, isPlugged, label, reference, state } from './words.js';
 
 /** @import {Exit, Inventory, Network, Path, Port, Router, Switch} from './api.js' */
 
@@ -26,7 +26,7 @@ function ofPort(all, port) {
       ['switch', reference(all, 'switches', port['quorate:switch'])],
       ['id', port.id],
     ]),
-    port['quorate:switch'] || !isPluggable(port) ? '' : element('p', 'faint', hint),
+    isPlugged(port) || !isPluggable(port) ? '' : element('p', 'faint', hint),
   ];
 }
 
@@ -37,7 +37,7 @@ function ofNetwork(all, network) {
     heading(`${network['router:external'] ? 'External network' : 'Network'} ${label(network)}`),
     facts([
       ['tenant', network.project_id],
-      ['kind', `${network['provider:network_type']} ${network['provider:segmentation_id'] ?? ''}`],
+      ['kind', [network['provider:network_type'], network['provider:segmentation_id']].join(' ').trim()],
       ['physical', network['provider:physical_network'] ?? ''],
       ['MTU', String(network.mtu)],
       ['id', network.id],
@@ -118,8 +118,8 @@ export function pathSteps(all, path) {
     return element(
       'li',
       '',
-      element('span', 'subject', `${hop.switch}, from ${hop.interface}`),
-      element('details', '', element('summary', '', count(steps.length, 'table')), table([], steps)),
+      hop.switch && element('span', 'subject', `${hop.switch}, from ${hop.interface}`),
+      hop.switch && element('details', '', element('summary', '', count(steps.length, 'table')), table([], steps)),
       ...(hop.outputs.length ? hop.outputs.map((exit) => ofExit(all, exit)) : [element('div', 'bad', 'dropped')]),
     );
   });

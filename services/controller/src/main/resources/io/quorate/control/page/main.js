@@ -4,7 +4,7 @@ import { byId, element, publish, table } from 'report/dom.js';
 import { get, inventory, Refusal, signIn } from './api.js';
 import { details, pathSteps } from './details.js';
 import { topology } from './topology.js';
-import { addresses, count, isPluggable, label, reference, state } from './words.js';
+import { addresses, count, isPluggable, isPlugged, label, reference, state } from './words.js';
 
 /** @import {Inventory, Path, Port} from './api.js' */
 
@@ -65,14 +65,15 @@ function drawSummary(all) {
     count(tenants.length, 'tenant'),
     count(all.networks.length, 'network'),
     count(all.routers.length, 'router'),
-    count(all.controllers.length, 'controller'),
+    ...(all.isAdmin ? [count(all.controllers.length, 'controller')] : []),
   ].join(' · ');
   const up = all.switches.filter((each) => each.status === 'UP').length;
   const active = ports.filter((each) => each.status === 'ACTIVE').length;
   const switches = all.switches.length
     ? `Switches up: ${up} of ${all.switches.length}.`
     : 'No switch has joined; run "quorate control join" on a machine with Open vSwitch.';
-  announce('Live', `${switches} Ports active: ${active} of ${ports.length}.`, up < all.switches.length);
+  const headline = `${all.isAdmin ? `${switches} ` : ''}Ports active: ${active} of ${ports.length}.`;
+  announce('Live', headline, up < all.switches.length);
   publish({ switchesUp: up, portsActive: active, ports: ports.length, tenants: tenants.length });
 }
 
@@ -92,6 +93,7 @@ function drawTables(all, ports) {
     String(each.interfaces.filter((face) => face.port_id).length),
   ]);
   byId('switches').replaceChildren(table(['name', 'state', 'controller', 'tunnel address', 'ports'], switches));
+  byId('machines').hidden = !all.isAdmin;
   const rows = ports.slice(0, LISTED_PORTS_MAX).map((each) => [
     reference(all, 'ports', each.id),
     state(each.status),
@@ -115,7 +117,7 @@ function draw() {
   drawTables(all, ports);
   const { kind, id } = selected();
   selection.replaceChildren(...details(all, kind, id));
-  tracer.hidden = kind !== 'ports' || !all.ports.some((port) => port.id === id && port['quorate:switch']);
+  tracer.hidden = kind !== 'ports' || !all.ports.some((port) => port.id === id && isPlugged(port));
 }
 
 async function follow() {

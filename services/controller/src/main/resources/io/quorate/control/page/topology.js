@@ -101,7 +101,11 @@ function addRouters(layout, all, external) {
   layout.addLinked(routers.filter(([box, linked]) => linked.length || !byRouter.has(box.id)));
   layout.addLinked(
     external.map((network) => {
-      const attached = own.filter((port) => port.network_id === network.id).map((port) => port.device_id);
+      // A member sees its router's gateway, but not the gateway's port.
+      const attached = [
+        ...own.filter((port) => port.network_id === network.id).map((port) => port.device_id),
+        ...all.routers.filter((each) => each.external_gateway_info?.network_id === network.id).map((each) => each.id),
+      ];
       return [networkBox(all, network, EXTERNAL), layout.find('routers', attached)];
     }),
   );

@@ -46,6 +46,11 @@ export function isPluggable(port) {
   return !port.device_owner.startsWith('network:');
 }
 
+/** A member is not told a port's switch, but only its status. @param {Port} port */
+export function isPlugged(port) {
+  return Boolean(port['quorate:switch']) || (isPluggable(port) && port.status !== 'DOWN');
+}
+
 /** What the address selects. @param {Kind} kind @param {string} id */
 export function anchor(kind, id) {
   return `#${kind}/${encodeURIComponent(id)}`;

@@ -3,6 +3,7 @@ package io.quorate.control.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.control.ControlModule;
+import io.quorate.control.access.Caller;
 import io.quorate.control.core.ControlCore;
 import io.quorate.control.neutron.NeutronModule;
 import io.quorate.control.resource.AttributeMap;
@@ -34,6 +35,7 @@ public final class ApiFixture {
   final WebApi api;
   private final AttributeMap paths;
   private final SchemaCheck check;
+  private Caller caller = Caller.ADMINISTRATOR;
 
   public ApiFixture(ControlModule... more) {
     this(Map.of(), more);
@@ -56,6 +58,12 @@ public final class ApiFixture {
     return loop.finish(future);
   }
 
+  /** Makes the following requests with the token of this caller. */
+  public ApiFixture as(Caller next) {
+    caller = next;
+    return this;
+  }
+
   public ControlCore core() {
     return core;
   }
@@ -72,7 +80,7 @@ public final class ApiFixture {
   public CompletableFuture<ApiAnswer> start(
       String method, String path, String body, @Nullable String ifMatch) {
     String target = path.startsWith("/") ? path : "/v2.0/" + path;
-    ApiRequest request = new ApiRequest(method, target, body, ifMatch, "http://localhost");
+    ApiRequest request = new ApiRequest(method, target, body, ifMatch, "http://localhost", caller);
     return api.handle(request).thenApply(response -> checked(request, response));
   }
 

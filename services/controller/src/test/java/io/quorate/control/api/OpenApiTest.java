@@ -72,9 +72,11 @@ final class OpenApiTest {
     exercise("floatingip", "'floating_network_id':@", outside);
     AttributeMap group = exercise("security_group", "");
     exercise("security_group_rule", "'security_group_id':@,'direction':'ingress'", group);
+    send("PUT", "quotas/red", "{'quota':{'port':3}}");
+    api.call("DELETE", "quotas/red", "").is(204);
     FakeSwitch s1 = new FakeSwitch(api, "s1", port.id());
     for (String path :
-        "/ /v2.0 /openapi.json extensions extensions/router switches switches/s1 switches/s1/flows controllers changes"
+        "/ /v2.0 /openapi.json extensions extensions/router switches switches/s1 switches/s1/flows controllers changes quotas quotas/red quotas/red/default quotas/red/details"
             .split(" ", -1)) {
       api.get(path).is(200);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.control.access.Caller;
 import io.quorate.control.apps.LogicalNetworks;
 import io.quorate.control.resource.AttributeMap;
 import java.io.IOException;
@@ -88,5 +89,27 @@ final class StoredRecordsTest {
     api.delete("port", named("port", "vm-2")).is(204);
     AttributeMap port = api.create("port", "'network_id':@", named("network", "blue"));
     assertThat(ApiFixture.addresses(port)).containsExactly("10.1.0.4");
+  }
+
+  @Test
+  void anInterfaceStaysWithThePortThatItHadFoundByName() {
+    AttributeMap port = named("port", "vm-2");
+    AttributeMap blue = named("network", "blue");
+
+    api.update("port", port, "'name':'renamed'");
+    AttributeMap namesake = api.create("port", "'name':'vm-2','network_id':@", blue);
+    assertThat(api.show("port", port)).containsEntry("quorate:switch", "s2");
+
+    api.delete("port", port).is(204);
+    assertThat(api.show("port", namesake)).containsEntry("quorate:switch", null);
+  }
+
+  @Test
+  void itsResourcesBelongToTheProjectDefaultAndCountForItsQuotas() {
+    api.as(new Caller("default", Caller.Role.MEMBER));
+
+    assertThat(api.list("network", "")).hasSize(3);
+    assertThat(api.get("quotas/default/details").is(200).object("quota").object("network"))
+        .containsEntry("used", 3L);
   }
 }

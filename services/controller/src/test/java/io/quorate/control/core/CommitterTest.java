@@ -226,10 +226,10 @@ final class CommitterTest {
   @Test
   void recordsOfALaterFormatAreLeftAlone() {
     one.isDead = true;
-    rig.values.put("counters/format", "{\"value\":2}");
+    rig.values.put("counters/format", "{\"value\":3}");
     int before = rig.commits.size();
 
-    assertThat(rig.start("two").core.failure().getNow("")).contains("format 2");
+    assertThat(rig.start("two").core.failure().getNow("")).contains("format 3");
     assertThat(rig.commits).hasSize(before);
   }
 

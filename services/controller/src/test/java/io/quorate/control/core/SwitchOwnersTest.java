@@ -187,7 +187,7 @@ final class SwitchOwnersTest {
 
     var _ = one.remove("ports/p");
     rig.settle();
-    assertThat(one.status("a")).isEqualTo("ACTIVE");
+    assertThat(one.status("a")).isEqualTo("DOWN");
   }
 
   @Test

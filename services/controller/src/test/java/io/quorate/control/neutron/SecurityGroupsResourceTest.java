@@ -28,7 +28,12 @@ final class SecurityGroupsResourceTest {
   }
 
   private List<String> rules(AttributeMap of) {
+    return rules(of, "IPv4");
+  }
+
+  private List<String> rules(AttributeMap of, String ethertype) {
     return api.show(GROUP, of).objects("security_group_rules").stream()
+        .filter(rule -> rule.text("ethertype").equals(ethertype))
         .map(
             rule ->
                 rule.get("direction")
@@ -48,6 +53,8 @@ final class SecurityGroupsResourceTest {
     assertThat(rules(red))
         .containsExactlyInAnyOrder("egress null null", "ingress null " + red.id());
     assertThat(rules(group)).containsExactly("egress null null");
+    assertThat(rules(red, "IPv6")).containsExactlyInAnyOrderElementsOf(rules(red));
+    assertThat(rules(group, "IPv6")).isEqualTo(rules(group));
     assertThat(api.list(GROUP, "name=default")).hasSize(2);
     assertThat(new ApiFixture().list(GROUP, "name=default")).hasSize(1);
   }
@@ -125,15 +132,32 @@ final class SecurityGroupsResourceTest {
       'protocol':'icmp','port_range_max':0 | SecurityGroupMissingIcmpType
       'protocol':'icmp','port_range_min':256 | SecurityGroupInvalidIcmpValue
       'protocol':256 | SecurityGroupRuleInvalidProtocol
-      'protocol':'ipv6-icmp' | SecurityGroupRuleInvalidProtocol
+      'protocol':'ipv6-icmp' | SecurityGroupEthertypeConflictWithProtocol
       'remote_group_id':@,'remote_ip_prefix':'9.0.0.0/8' | SecurityGroupMultipleRemoteEntites
-      'ethertype':'IPv6' | HTTPBadRequest
-      'remote_ip_prefix':'::/0' | HTTPBadRequest
+      'ethertype':'IPv6','remote_ip_prefix':'10.0.0.0/8' | SecurityGroupRuleParameterConflict
+      'ethertype':'IPv6','remote_ip_prefix':'fd00::/129' | HTTPBadRequest
+      'ethertype':'IPv6','remote_ip_prefix':'fe80::1%eth0' | HTTPBadRequest
+      'remote_ip_prefix':'::/0' | SecurityGroupRuleParameterConflict
       """)
   void aWrongRuleIsRefused(String fields, String type) {
-    String message = ingress(fields, group).isError(400, type);
+    ingress(fields, group).isError(400, type);
+  }
 
-    assertThat(message.contains("IPv6 is not supported")).isEqualTo(fields.matches(".*(v6|::).*"));
+  @Test
+  void aRuleForIpv6IsKeptInNeutronsFormBesideItsTwinForIpv4() {
+    String ssh = "'protocol':'tcp','port_range_min':22,'port_range_max':22";
+    ingress(ssh).is(201);
+    ingress(ssh + ",'ethertype':'ipv6'").is(201);
+    ingress(ssh + ",'ethertype':'IPv6','remote_ip_prefix':'::/0'")
+        .isError(409, "SecurityGroupRuleExists");
+
+    assertThat(
+            ingress(
+                    "'ethertype':'IPv6','protocol':'icmp','port_range_min':128,'remote_ip_prefix':'2001:DB8:0:00ff::1/60'")
+                .is(201)
+                .object(RULE))
+        .containsEntry("protocol", "ipv6-icmp")
+        .containsEntry("remote_ip_prefix", "2001:db8:0:f0::/60");
   }
 
   @Test

@@ -3,11 +3,13 @@ package io.quorate.control.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.control.access.Caller;
 import io.quorate.control.inventory.ControllerRecord;
 import io.quorate.trunk.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +41,7 @@ final class ControlFileTest {
           {name: c1, store: {endpoints: ['127.0.0.1:1'], user: u}}    | password-file
           {data: d, jars: [missing.jar]}                              | cannot read
           {data: d, jars: [c1.yaml]}                                  | has no file META-INF
+          {data: d, keystone: {url: 'http://keystone.example'}}       | without TLS only
           {data: d, tokens-file: missing}                             | missing
           """)
   void aMistakeIsNamedWithItsPlace(String text, String cause) throws IOException {
@@ -75,7 +78,23 @@ final class ControlFileTest {
         "\uFEFF# the team\r\nfirst \r\n\r\nsecond  # for the build\r\nthi#rd");
 
     assertThat(ControlConfig.read(file("data: d\ntokens-file: tokens\n")).settings().tokens)
-        .containsExactly("first", "second", "thi#rd");
+        .containsOnlyKeys("first", "second", "thi#rd")
+        .allSatisfy((_, caller) -> assertThat(caller).isEqualTo(Caller.ADMINISTRATOR));
+  }
+
+  @Test
+  void aProjectAndARoleMayFollowAToken() throws IOException {
+    Path file = file("data: d\ntokens-file: tokens\n");
+    Files.writeString(folder.resolve("tokens"), "secret\tred  member # Ann\n");
+    assertThat(ControlConfig.read(file).settings().tokens)
+        .containsExactly(Map.entry("secret", new Caller("red", Caller.Role.MEMBER)));
+
+    for (String wrong : List.of("secret red", "member red secret", "secret\nsecret red reader")) {
+      Files.writeString(folder.resolve("tokens"), wrong);
+      assertThatThrownBy(() -> ControlConfig.read(file))
+          .hasMessageContainingAll("tokens:", "role")
+          .hasMessageNotContaining("secret");
+    }
   }
 
   @Test

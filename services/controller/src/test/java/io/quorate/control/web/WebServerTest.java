@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.control.access.Caller;
 import io.quorate.control.api.ApiRequest;
 import io.quorate.control.api.ApiResponse;
 import io.quorate.fixture.DummyOvs;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
@@ -53,7 +56,10 @@ final class WebServerTest {
         new WebServer(
             address,
             tls,
-            List.of(tokens),
+            new Tokens(
+                Stream.of(tokens)
+                    .collect(Collectors.toMap(token -> token, _ -> Caller.ADMINISTRATOR)),
+                null),
             request -> {
               passed.add(request);
               return answers.thenApply(_ -> new ApiResponse(200, "{}", List.of()));
@@ -112,7 +118,9 @@ final class WebServerTest {
     assertStatus(
         server, 403, "GET /v2.0/networks HTTP/1.1;Host: localhost;Sec-Fetch-Site: same-site", "");
     assertStatus(server, 415, POST + "Content-Type: text/plain", "{}");
-    assertStatus(server, 415, POST + "Accept: */*", "{}");
+    assertStatus(server, 415, POST + "Origin: http://localhost:9696", "{}");
+    assertStatus(server, 415, POST + "Sec-Fetch-Site: none", "{}");
+    assertStatus(server, 200, POST + "Accept: */*", "{}");
   }
 
   @Test
@@ -191,7 +199,12 @@ final class WebServerTest {
     assertThat(passed)
         .containsExactly(
             new ApiRequest(
-                "POST", "/v2.0/networks", most, "revision_number=3", "http://localhost:9696"));
+                "POST",
+                "/v2.0/networks",
+                most,
+                "revision_number=3",
+                "http://localhost:9696",
+                Caller.ADMINISTRATOR));
   }
 
   @Test

@@ -47,11 +47,12 @@ public final class EtcdGateway implements AutoCloseable {
    */
   public record Tls(@Nullable Path trust, @Nullable Path certificate, @Nullable Path key) {
 
-    private boolean isUsed() {
+    public boolean isUsed() {
       return trust != null || certificate != null || key != null;
     }
 
-    private SSLContext load() throws SSLException {
+    /** Throws IllegalArgumentException for a wrong file. */
+    public SSLContext load() throws SSLException {
       SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
       if (trust != null) {
         builder.trustManager(PemFiles.certificates(trust));
