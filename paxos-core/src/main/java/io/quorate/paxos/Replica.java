@@ -389,6 +389,11 @@ public final class Replica {
     return parts.appliedState.describeEvictions();
   }
 
+  /** For diagnosis: a summary of the session table, equal on all replicas at the same slot. */
+  public String describeSessions() {
+    return parts.appliedState.describeSessions();
+  }
+
   public Counters counters() {
     return counters;
   }

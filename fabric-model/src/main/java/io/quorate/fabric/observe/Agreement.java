@@ -64,20 +64,25 @@ public final class Agreement implements Observer {
     long slot = delivery.slot();
     if (!first.delivery().value().equals(delivery.value())) {
       report.violation("agreement", describe(slot, first, node, delivery.value()));
-    } else if (first.delivery().last() != delivery.last()
-        || first.delivery().outcome() != delivery.outcome()) {
+    } else if (first.delivery().last() != delivery.last()) {
       report.violation(
           "equal execution",
-          "slot "
-              + slot
-              + ": node "
-              + first.node()
-              + " "
-              + first.delivery().outcome()
-              + ", node "
-              + node
-              + " "
-              + delivery.outcome());
+          "slot %d holds a batch: node %d ends it after value number %d, but node %d delivers more of it"
+              .formatted(
+                  slot,
+                  delivery.last() ? node : first.node(),
+                  delivery.index() + 1,
+                  delivery.last() ? first.node() : node));
+    } else if (first.delivery().outcome() != delivery.outcome()) {
+      report.violation(
+          "equal execution",
+          "slot %d: node %d %s, but node %d %s"
+              .formatted(
+                  slot,
+                  first.node(),
+                  ValueText.fate(first.delivery().outcome()),
+                  node,
+                  ValueText.fate(delivery.outcome())));
     } else if (first.delivery().stateDigest() != delivery.stateDigest()) {
       report.violation(
           "equal state",
@@ -153,7 +158,8 @@ public final class Agreement implements Observer {
         + ", node "
         + node
         + " delivered "
-        + ValueText.of(value);
+        + ValueText.of(value)
+        + ValueText.difference(first.delivery().value(), value);
   }
 
   /** Slots that at least one replica has delivered. */

@@ -107,7 +107,7 @@ public final class DeliveryOrder implements Observer {
               + node
               + " executed in slot "
               + slot
-              + " a request that belongs to slot "
+              + " a request that was already executed in slot "
               + before.slot()
               + ": "
               + ValueText.of(value));

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,20 +119,49 @@ public final class HostAgreement implements Observer {
 
   /** A server on which no fault has acted has received its datagram with this index. */
   public void handed(String host, long index, byte[] payload) {
-    if (index >= log.size()) {
+    if (!isInPlace(index, payload)) {
       report.violation(
-          "hosts follow the log", host + " received '" + text(payload) + "', which no slot holds");
-    } else if (!Arrays.equals(log.get((int) index), payload)) {
-      report.violation(
-          "same packets in the same order",
-          String.format(
-              Locale.ROOT,
-              "%s received as packet %d '%s', but the log has '%s'",
-              host,
-              index,
-              text(payload),
-              text(log.get((int) index))));
+          index >= log.size() ? "hosts follow the log" : "same packets in the same order",
+          misplaced(host, index, payload));
     }
+  }
+
+  /** The first of a host's packets that is not the log's, in words; empty if there is none. */
+  public String firstMisplaced(String host, List<byte[]> payloads) {
+    return IntStream.range(0, payloads.size())
+        .filter(index -> !isInPlace(index, payloads.get(index)))
+        .mapToObj(index -> misplaced(host, index, payloads.get(index)))
+        .findFirst()
+        .orElse("");
+  }
+
+  private boolean isInPlace(long index, byte[] payload) {
+    return index < log.size() && Arrays.equals(log.get((int) index), payload);
+  }
+
+  private String misplaced(String host, long index, byte[] payload) {
+    String received = "%s received as packet %d '%s'".formatted(host, index, text(payload));
+    int place =
+        IntStream.range(0, log.size())
+            .filter(each -> Arrays.equals(log.get(each), payload))
+            .findFirst()
+            .orElse(-1);
+    String known =
+        place < 0
+            ? ", which no slot holds"
+            : place < index
+                ? ", which it has had already as packet " + place
+                : ", which is only due as packet " + place;
+    if (index >= log.size()) {
+      return received + known;
+    }
+    byte[] right = log.get((int) index);
+    String bytes =
+        place >= 0
+            ? ""
+            : " (%d bytes for %d, the first other one is byte %d)"
+                .formatted(payload.length, right.length, Arrays.mismatch(right, payload));
+    return received + known + "; the log has '" + text(right) + "'" + bytes;
   }
 
   private static String text(byte[] payload) {

@@ -1,7 +1,16 @@
 package io.quorate.fabric.switchprogram;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Ends a step in which an invariant does not hold. */
 public final class BrokenRule extends RuntimeException {
+  /** Follows the place at which an exception was thrown. */
+  public static final String CALLERS = ", called from ";
+
+  private static final String DRIVER = "io\\.quorate\\.fabric\\.(sim|explore|nodes)\\..*";
+  private static final int CALLERS_MAX = 8;
+
   private final String invariant;
 
   public BrokenRule(String invariant, String what) {
@@ -9,14 +18,28 @@ public final class BrokenRule extends RuntimeException {
     this.invariant = invariant;
   }
 
-  /** What the code under test has thrown. */
+  /** What the code under test has thrown, where, and on whose behalf. */
   public static BrokenRule of(Throwable thrown) {
     StackTraceElement[] trace = thrown.getStackTrace();
     return thrown instanceof BrokenRule rule
         ? rule
         : new BrokenRule(
             "no assertion fails, nothing is thrown",
-            thrown + (trace.length == 0 ? "" : ", at " + trace[0]));
+            thrown + (trace.length == 0 ? "" : ", at " + trace[0] + callers(trace)));
+  }
+
+  /** The nearest callers, up to the simulator that drives the code. */
+  private static String callers(StackTraceElement[] trace) {
+    List<String> names =
+        Stream.of(trace)
+            .skip(1)
+            .filter(each -> !each.getClassName().startsWith("java."))
+            .takeWhile(each -> !each.getClassName().matches(DRIVER))
+            .map(each -> each.getClassName().replaceFirst(".*\\.", "") + "." + each.getMethodName())
+            .distinct()
+            .limit(CALLERS_MAX)
+            .toList();
+    return names.isEmpty() ? "" : CALLERS + String.join(" < ", names);
   }
 
   public String invariant() {

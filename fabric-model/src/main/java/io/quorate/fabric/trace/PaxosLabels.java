@@ -84,7 +84,8 @@ public final class PaxosLabels implements Traceable {
             value.isNoop() ? "no-op" : Long.toHexString(value.session()) + ":" + value.sequence());
   }
 
-  private static String describe(Message message, Function<Value, String> values) {
+  /** As {@link #describe(Message)}, with these names for values. */
+  public static String describe(Message message, Function<Value, String> values) {
     String content = content(message, values);
     return EtherType.of(message) + (content.isEmpty() ? "" : " [" + content + "]");
   }
@@ -203,9 +204,10 @@ public final class PaxosLabels implements Traceable {
   }
 
   private static String held(List<StoreRecord.Held> held) {
-    return held.isEmpty()
+    List<StoreRecord.Held> votes = held.stream().filter(each -> each.voted() != null).toList();
+    return votes.isEmpty()
         ? "no votes"
-        : "keeps slots " + held.getFirst().slot() + " to " + held.getLast().slot();
+        : "votes in slots " + votes.getFirst().slot() + " to " + votes.getLast().slot();
   }
 
   /** The text of a delivery's event. */

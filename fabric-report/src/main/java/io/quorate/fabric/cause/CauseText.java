@@ -89,8 +89,10 @@ public final class CauseText {
     }
     List<String> lines = new ArrayList<>(cause.summary());
     if (!cause.keySteps().isEmpty()) {
-      lines.add("Key steps:");
-      cause.keySteps().forEach(each -> lines.add(line(each)));
+      List<String> steps = cause.keySteps().stream().map(CauseText::line).toList();
+      List<String> all = Stream.concat(lines.stream(), steps.stream()).toList();
+      lines.add("Key steps" + Glossary.of(all, run.fabric()) + ":");
+      lines.addAll(steps);
     }
     return lines.stream().map(CauseText::printable).toList();
   }

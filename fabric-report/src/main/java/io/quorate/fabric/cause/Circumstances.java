@@ -1,23 +1,17 @@
 package io.quorate.fabric.cause;
 
-import io.quorate.fabric.trace.PaxosLabels;
-import io.quorate.fabric.trace.TraceEvent.Kind;
+import io.quorate.fabric.trace.RecordedLabels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What was so at a step, and makes it wrong, although the step alone does not show it. */
 final class Circumstances {
-  private static final Pattern CLOCK_RATE =
-      Pattern.compile("(" + Narration.OVER + ")?clock-rate \\S+ x(\\d{1,9}(?:\\.\\d{1,9})?)");
-
   private final EventGraph graph;
   private final Suspects suspects;
   private final CausalStep step;
@@ -58,7 +52,7 @@ final class Circumstances {
 
   /** A lease began before its holder last heard from the member that granted it. */
   private String lease(long leaseNs) {
-    if (leaseNs == 0 || !step.has(each -> each.event.text().startsWith(PaxosLabels.BY_LEASE))) {
+    if (leaseNs == 0 || !step.has(Occurrence::reliesOnLease)) {
       return "";
     }
     List<String> expired = new ArrayList<>();
@@ -87,22 +81,8 @@ final class Circumstances {
                 Words.millis(onClockOf(step.node(), latestNs)));
   }
 
-  /** The nanoseconds that a node's clock counts from a time until the step, without jumps. */
   private double onClockOf(String node, long fromNs) {
-    double ns = 0;
-    double rate = 1;
-    long sinceNs = fromNs;
-    for (Occurrence each : graph.events()) {
-      boolean isOwn = each.kind() == Kind.FAULT && each.node().equals(node);
-      Matcher change = CLOCK_RATE.matcher(isOwn ? each.event.text() : "");
-      if (change.matches() && each.position < step.start()) {
-        long atNs = Math.max(fromNs, each.event.timeNs());
-        ns += rate * (double) (atNs - sinceNs);
-        sinceNs = atNs;
-        rate = change.group(1) == null ? Double.parseDouble(change.group(2)) : 1;
-      }
-    }
-    return ns + rate * (double) (step.timeNs() - sinceNs);
+    return Clocks.counted(graph, node, fromNs, step);
   }
 
   /** A member that became leader after the step's node did. */
@@ -120,10 +100,15 @@ final class Circumstances {
       return "";
     }
     Occurrence stored = lastWrite(answer.node(), answer.position);
-    return stored == null || answer.event.text().contains("slot " + stored.event.slot() + " =")
+    return stored == null || mayReport(answer, stored.event.slot())
         ? ""
         : "%s has stored %s, of which its %s says nothing"
             .formatted(stored.node(), stored.record(), answer.type());
+  }
+
+  private static boolean mayReport(Occurrence answer, long slot) {
+    return RecordedLabels.mayHide(answer.label(), slot)
+        || RecordedLabels.votes(answer.label()).stream().anyMatch(vote -> vote.slot() == slot);
   }
 
   /** What a new leader has stored in the slot itself. */
@@ -139,13 +124,14 @@ final class Circumstances {
     boolean isOlder =
         stored != null
             && !ballot.isEmpty()
-            && stored.record().startsWith("vote ")
-            && !stored.record().endsWith("ballot " + ballot + "]")
+            && stored.writes(RecordedLabels.Stored.VOTE)
+            && RecordedLabels.votes(stored.record()).stream()
+                .noneMatch(vote -> vote.ballot().equals(ballot))
             && step.has(
                 each ->
                     each.isWrite()
                         && each.event.slot() == stored.event.slot()
-                        && each.record().endsWith("its own vote]"));
+                        && RecordedLabels.isOwnVote(each.record()));
     return stored != null && isOlder ? "its own is the " + stored.record() : "";
   }
 
@@ -197,8 +183,7 @@ final class Circumstances {
     if (found == null || step.events.contains(found)) {
       return "";
     }
-    String what = found.kind() == Kind.DELIVERED ? " installed a snapshot at " : " restarted at ";
-    return node + what + Words.seconds(found.event.timeNs());
+    return node + found.replacement();
   }
 
   /** Who has written what about a slot; empty if nobody has. */

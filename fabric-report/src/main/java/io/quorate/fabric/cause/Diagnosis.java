@@ -1,11 +1,10 @@
 package io.quorate.fabric.cause;
 
 import io.quorate.fabric.trace.TraceEvent.Kind;
+import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,7 +20,7 @@ final class Diagnosis {
   private final Suspects suspects;
   private final Set<String> hosts;
 
-  /** Takes the names of the service's hosts. */
+  /** Takes the names of the service's hosts that may be involved. */
   Diagnosis(List<CausalStep> steps, EventGraph graph, Suspects suspects, Set<String> hosts) {
     this.hosts = hosts;
     this.steps = steps;
@@ -52,9 +51,17 @@ final class Diagnosis {
     CausalStep cause = culprit.parent;
     Stream<Optional<CausalStep>> evidence =
         Stream.of(
+            divergence(),
+            divergence().map(step -> step.parent),
             Optional.ofNullable(cause),
-            last(step -> step.has(Kind.FAULT) && hosts.contains(step.node())),
+            culprit.first().isSync() ? lastWrite(culprit) : Optional.<CausalStep>empty(),
+            last(step -> step.has(Kind.FAULT) && hosts.contains(step.node()) && !step.endsAFault()),
             last(step -> step.has(this::isAboutAHost)),
+            last(
+                step ->
+                    step.has(Kind.ELECTION)
+                        && step.has(each -> each.sends(EtherType.HANDOVER))
+                        && !culprit.has(suspects::touches)),
             last(step -> step.has(each -> each.kind() == Kind.CHOSEN && suspects.touches(each))),
             last(step -> isSuspect(step) && step.has(Occurrence::replacesState)),
             lastAct(culprit.node(), culprit),
@@ -100,11 +107,9 @@ final class Diagnosis {
       return furthest.map(
           step -> stalled(step, "; nothing new happens to the request after that" + fate()));
     }
-    Map<String, Long> next = graph.nextSlots();
-    long most = next.values().stream().reduce(0L, Math::max);
-    return next.keySet().stream()
-        .filter(member -> next.getOrDefault(member, most) < most && !graph.down().contains(member))
-        .min(Comparator.comparing(next::get))
+    long most = graph.nextSlots().values().stream().reduce(0L, Math::max);
+    return graph
+        .slowest()
         .flatMap(member -> last(step -> step.node().equals(member) && step.has(Kind.DELIVERED)))
         .map(step -> stalled(step, "; it delivers no more, while others reach slot " + (most - 1)));
   }
@@ -126,6 +131,9 @@ final class Diagnosis {
   /** The evidence is the last faults of nodes, and what the members keep doing in the end. */
   private Blame stalled(CausalStep step, String remark) {
     List<CausalStep> evidence = new ArrayList<>();
+    divergence().ifPresent(evidence::add);
+    last(each -> each.node().equals(step.node()) && each.has(Occurrence::replacesState))
+        .ifPresent(evidence::add);
     last(each -> each.has(Kind.FAULT) && !each.node().isEmpty() && !each.endsAFault())
         .ifPresent(evidence::add);
     last(each -> each.has(Kind.NOTE) && each.first().kind() == Kind.NOTE).ifPresent(evidence::add);
@@ -141,6 +149,19 @@ final class Diagnosis {
           .ifPresent(evidence::add);
     }
     return new Blame("Progress stops at", step, remark, evidence);
+  }
+
+  /** The step since which a member's state has differed from the others'. */
+  private Optional<CausalStep> divergence() {
+    return last(step -> step.has(Occurrence::notesAnotherState));
+  }
+
+  private Optional<CausalStep> lastWrite(CausalStep before) {
+    return last(
+        step ->
+            step.node().equals(before.node())
+                && step.start() < before.start()
+                && step.has(Occurrence::isWrite));
   }
 
   private static String kinds(CausalStep step) {

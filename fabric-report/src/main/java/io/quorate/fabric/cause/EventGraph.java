@@ -4,11 +4,13 @@ import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -196,6 +198,15 @@ final class EventGraph {
     return events;
   }
 
+  /** The events that pass a test, in order. */
+  List<Occurrence> all(Predicate<Occurrence> test) {
+    return events.stream().filter(test).toList();
+  }
+
+  @Nullable Occurrence last(Predicate<Occurrence> test) {
+    return events.reversed().stream().filter(test).findFirst().orElse(null);
+  }
+
   /** The last state event of each member that is up. */
   Map<String, Occurrence> states() {
     return states;
@@ -204,6 +215,14 @@ final class EventGraph {
   /** The slot that each member delivers next, if it has delivered one since it started. */
   Map<String, Long> nextSlots() {
     return nextSlots;
+  }
+
+  /** The running member that is furthest behind the others, if any is. */
+  Optional<String> slowest() {
+    long most = nextSlots.values().stream().reduce(0L, Math::max);
+    return nextSlots.keySet().stream()
+        .filter(member -> nextSlots.getOrDefault(member, most) < most && !down.contains(member))
+        .min(Comparator.comparing(nextSlots::get));
   }
 
   Set<String> down() {

@@ -1,5 +1,6 @@
 package io.quorate.fabric.cause;
 
+import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -224,9 +225,12 @@ final class Lapses {
         answers.values().stream().flatMap(step -> Stream.ofNullable(step.parent)), won.stream());
   }
 
-  /** The last number in the step's message, which in an answer mostly says how far it reaches. */
+  /** How far an answer reaches: its slot or, for a protocol that names none, its last number. */
   private static BigInteger claim(CausalStep step) {
     Occurrence sent = step.first().origin;
+    if (sent != null && sent.event.slot() != TraceEvent.NO_SLOT) {
+      return BigInteger.valueOf(sent.event.slot());
+    }
     return NUMBER
         .matcher(sent == null ? "" : sent.event.text())
         .results()

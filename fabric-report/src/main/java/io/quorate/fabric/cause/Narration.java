@@ -144,6 +144,7 @@ final class Narration {
         Stream.of(
                 Stream.of(heads.getLast()),
                 heads.reversed().stream().filter(each -> each.kind() == Kind.STATE).limit(1),
+                heads.stream().filter(Occurrence::notesAnotherState),
                 heads.stream().filter(suspects::touches),
                 heads.stream()
                     .filter(each -> each.kind() != Kind.STATE)

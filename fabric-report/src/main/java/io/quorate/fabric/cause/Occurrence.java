@@ -1,7 +1,10 @@
 package io.quorate.fabric.cause;
 
+import io.quorate.fabric.trace.PaxosLabels;
+import io.quorate.fabric.trace.RecordedLabels;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
+import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -94,6 +97,45 @@ final class Occurrence {
         .anyMatch(word -> text.contains(word + " slot " + event.slot()));
   }
 
+  /** The whole text of a frame's message, which only its departure has. */
+  String label() {
+    return Suspects.GROUP.matcher((origin == null ? this : origin).event.text()).replaceFirst("");
+  }
+
+  String time() {
+    return Words.seconds(event.timeNs());
+  }
+
+  boolean sends(EtherType message) {
+    return kind() == Kind.SEND && type().equals(message.name());
+  }
+
+  /** True for a message that a running node receives. */
+  boolean reaches(String node) {
+    return isArrival() && !isIgnored && node().equals(node);
+  }
+
+  boolean reaches(String node, EtherType message) {
+    return reaches(node) && type().equals(message.name());
+  }
+
+  boolean writes(RecordedLabels.Stored kind) {
+    return isWrite() && kind.is(record());
+  }
+
+  /** True for what a member finds on its disk after a restart. */
+  boolean readsItsDisk() {
+    return kind() == Kind.DISK && event.text().startsWith(RecordedLabels.FINDS);
+  }
+
+  boolean reliesOnLease() {
+    return event.text().startsWith(PaxosLabels.BY_LEASE);
+  }
+
+  boolean notesAnotherState() {
+    return kind() == Kind.NOTE && event.text().startsWith(RecordedLabels.DIFFERS);
+  }
+
   boolean isSync() {
     return kind() == Kind.DISK && event.text().startsWith("synced");
   }
@@ -110,6 +152,11 @@ final class Occurrence {
   /** True if the node starts again or installs a snapshot. */
   boolean replacesState() {
     return kind() == Kind.DELIVERED ? type().equals("installed") : restarts();
+  }
+
+  /** How and when its state was replaced, as a predicate after a space. */
+  String replacement() {
+    return (kind() == Kind.DELIVERED ? " installed a snapshot at " : " restarted at ") + time();
   }
 
   boolean restarts() {

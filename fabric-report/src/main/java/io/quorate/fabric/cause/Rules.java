@@ -27,6 +27,7 @@ final class Rules {
       hosts follow the log: a service host gets only packets that the log holds
       liveness: after all faults are healed, every request is answered
       loss of memory is reported: a member that cannot recover its state says so
+      no assertion fails, nothing is thrown: the code's own checks hold
       no vote after a lost disk: a member that has lost its promises neither votes nor promises
       no vote for an earlier incarnation: proposals from before a known restart get no votes
       no way back: a member restores only a snapshot that holds every slot that it has decided

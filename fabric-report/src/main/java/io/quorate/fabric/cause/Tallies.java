@@ -53,9 +53,24 @@ final class Tallies {
           parts.add("%s from %s (for %s)".formatted(number, at, Words.list(names)));
         });
     long sent = count(events, Kind.REQUEST) + count(events, Kind.RETRY);
-    return ("The client's edge %s answers once enough hosts agree. For %s, which was sent %s, it has had"
-            + " these hosts' replies: %s.")
-        .formatted(edge, request, sent == 1 ? "once" : sent + " times", String.join(", ", parts));
+    return ("Members pass their hosts' replies to the client's switch %s, which may answer once %d of them agree. For %s, which was sent %s, it has had"
+            + " these replies: %s.")
+        .formatted(
+            edge,
+            agreeing(),
+            request,
+            sent == 1 ? "once" : sent + " times",
+            String.join(", ", parts));
+  }
+
+  private int agreeing() {
+    return fabric == null
+        ? 1
+        : fabric.services().stream()
+            .filter(each -> suspects.group() == 0 || each.group().id() == suspects.group())
+            .mapToInt(each -> Math.max(1, each.service().agree()))
+            .findFirst()
+            .orElse(1);
   }
 
   private static String times(long count) {

@@ -29,9 +29,6 @@ final class ViolationCause {
   private static final List<String> OF_PROGRESS =
       List.of("liveness", "convergence", "a minority stops nobody");
 
-  /** These are broken at the client's edge. */
-  private static final List<String> OF_REPLIES = List.of("right answers", "answered once");
-
   /** These are about ordinary hosts and their apps, so no step of Paxos leads to them. */
   private static final List<String> OF_THE_NETWORK =
       List.of(
@@ -48,6 +45,8 @@ final class ViolationCause {
 
   /** With the summary and a heading, they fit in ten lines. */
   private static final int KEY_STEPS_MAX = 6;
+
+  private static final int FACTS_MAX = 4;
 
   private final SavedRun run;
   private final Violation violation;
@@ -137,6 +136,11 @@ final class ViolationCause {
     return OF_PROGRESS.contains(violation.invariant());
   }
 
+  /** A member that restores a snapshot breaks that rule in a step of its own. */
+  private boolean isAtTheEnd() {
+    return AT_THE_END.contains(violation.invariant()) && !violation.what().contains(" restored ");
+  }
+
   private long slot() {
     return suspects.slots().stream().findFirst().orElse(TraceEvent.NO_SLOT);
   }
@@ -149,15 +153,27 @@ final class ViolationCause {
   }
 
   private @Nullable Blame blame(List<CausalStep> steps, @Nullable CausalStep culprit) {
-    Set<String> hosts = new LinkedHashSet<>(tallies.hosts().stream().map(Host::name).toList());
-    Diagnosis diagnosis = new Diagnosis(steps, graph, suspects, hosts);
+    Diagnosis diagnosis = new Diagnosis(steps, graph, suspects, hosts());
     // A live run's violations have no name, and no time of their own.
     if (besidePaxos || violation.invariant().isEmpty()) {
       return null;
     }
+    return (isOfProgress() ? diagnosis.ofStall() : diagnosis.ofStep(culprit, leaseNs()))
+        .orElse(null);
+  }
+
+  /** The hosts that the violation names or, if it is about answers, all. */
+  private Set<String> hosts() {
+    boolean isOfAnswers = violation.invariant().contains("answer");
+    return tallies.hosts().stream()
+        .map(Host::name)
+        .filter(host -> isOfAnswers || suspects.nodes().contains(host))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private long leaseNs() {
     PaxosGroup group = Suspects.group(run.fabric(), suspects.group());
-    long leaseNs = group == null ? 0 : group.reads().lease().ticks() * group.tickNs();
-    return (isOfProgress() ? diagnosis.ofStall() : diagnosis.ofStep(culprit, leaseNs)).orElse(null);
+    return group == null ? 0 : group.reads().lease().ticks() * group.tickNs();
   }
 
   private static String sentence(@Nullable Blame blame, Narration narration) {
@@ -206,10 +222,12 @@ final class ViolationCause {
 
   /** What no single step shows. */
   private List<String> facts(Blame blame) {
-    String election = isOfProgress() ? "" : tallies.election(blame.step());
-    boolean isOfReplies = isOfProgress() || OF_REPLIES.contains(violation.invariant());
-    return Stream.of(isOfReplies ? tallies.replies() : "", election, standing(blame))
+    Facts facts = new Facts(graph, suspects, tallies, violation.invariant(), blame.step());
+    List<String> telling = isOfProgress() ? facts.ofStall() : facts.ofStep(leaseNs());
+    return Stream.concat(telling.stream(), Stream.of(standing(blame)))
         .filter(each -> !each.isEmpty())
+        .map(each -> Words.ofStep(each, suspects.members()))
+        .limit(FACTS_MAX)
         .toList();
   }
 
@@ -242,7 +260,7 @@ final class ViolationCause {
 
   /** The event at which the violation was noticed, if one was recorded at that time. */
   private @Nullable Occurrence lastEvent() {
-    if (besidePaxos || isOfProgress() || AT_THE_END.contains(violation.invariant())) {
+    if (besidePaxos || isOfProgress() || isAtTheEnd()) {
       return null;
     }
     return graph.events().reversed().stream()

@@ -138,8 +138,8 @@ public final class Activation implements Observer {
     if (enough < there.quorums().phase1()) {
       report.violation(
           "phase 1 before phase 2",
-          "%s proposes in slot %d, whose configuration is %s, with promises only from %s"
-              .formatted(ballot, slot, there, promisers));
+          "node %d proposes in slot %d with ballot %s; the slot's configuration is %s, and besides its own it has complete promises only from %s"
+              .formatted(ballot.node(), slot, ballot, there, promisers));
     } else {
       prepared.put(ballot, there.version());
     }

@@ -8,6 +8,7 @@ import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class AnsweredOnce implements Observer {
 
   private record Asked(String name, int client, int port) {
-    @Override
-    public String toString() {
-      return name + " of " + Ipv4Address.format(client) + ":" + port;
+    long endpoint() {
+      return (long) client << Short.SIZE | port;
     }
   }
 
@@ -70,16 +70,32 @@ public final class AnsweredOnce implements Observer {
     count.answered++;
     if (count.answered > count.asked) {
       answeredTooOften++;
-      report.violation(
-          "answered once",
-          "request "
-              + request
-              + " was answered more often than it was sent ("
-              + count.answered
-              + " against "
-              + count.asked
-              + ")");
+      report.violation("answered once", excess(request, count));
     }
+  }
+
+  private String excess(Asked request, Count count) {
+    String client = Ipv4Address.format(request.client()) + ":" + request.port();
+    if (count.asked > 0) {
+      return "%s gets answer number %d to request %s, but has sent it only %s"
+          .formatted(
+              client,
+              count.answered,
+              request.name(),
+              count.asked == 1 ? "once" : count.asked + " times");
+    }
+    List<String> waiting =
+        counts.computeIfAbsent(request.endpoint(), _ -> new LinkedHashMap<>()).entrySet().stream()
+            .filter(each -> each.getValue().asked > 0 && each.getValue().answered == 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    return "%s gets the answer to request %s, which it never sent%s"
+        .formatted(
+            client,
+            request.name(),
+            waiting.isEmpty()
+                ? ""
+                : "; it waits for the answer to its own request " + waiting.getLast());
   }
 
   /** Answers given beyond the number of packets that asked. */
@@ -89,8 +105,7 @@ public final class AnsweredOnce implements Observer {
 
   private Count count(Asked request) {
     return counts
-        .computeIfAbsent(
-            (long) request.client() << Short.SIZE | request.port(), _ -> new LinkedHashMap<>())
+        .computeIfAbsent(request.endpoint(), _ -> new LinkedHashMap<>())
         .computeIfAbsent(request.name(), _ -> new Count());
   }
 

@@ -103,7 +103,7 @@ public final class BoundedMemory implements Observer {
 
   private String progress(Configuration there) {
     return there.acceptors().stream()
-        .map(node -> "node " + node + " has delivered " + next(node))
+        .map(node -> "node " + node + " has delivered " + next(node) + " slots")
         .collect(Collectors.joining(", "));
   }
 
@@ -123,8 +123,17 @@ public final class BoundedMemory implements Observer {
     if (forgotten >= watermark || forgotten >= next(node)) {
       report.violation(
           "bounded memory",
-          "node %d votes for slot %d and so forgets slot %d; the watermark is %d, its next slot %d"
-              .formatted(node, slot, forgotten, watermark, next(node)));
+          "node %d votes for slot %d, which in a window of %d slots overwrites slot %d, although %s"
+              .formatted(
+                  node,
+                  slot,
+                  windowSlots,
+                  forgotten,
+                  forgotten >= next(node)
+                      ? "it has delivered only the slots below " + next(node)
+                      : "the watermark is only "
+                          + watermark
+                          + ", so others may still need that slot"));
     }
   }
 }

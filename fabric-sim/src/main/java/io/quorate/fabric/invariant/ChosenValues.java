@@ -154,7 +154,8 @@ public final class ChosenValues implements Observer {
               + ", and "
               + accept.ballot()
               + " proposes "
-              + ValueText.of(accept.value()));
+              + ValueText.of(accept.value())
+              + ValueText.difference(already.value(), accept.value()));
     }
   }
 
@@ -313,7 +314,8 @@ public final class ChosenValues implements Observer {
               + " was chosen, but node "
               + node
               + " delivered "
-              + ValueText.of(delivery.value()));
+              + ValueText.of(delivery.value())
+              + ValueText.difference(expected.value(), delivery.value()));
     }
   }
 }

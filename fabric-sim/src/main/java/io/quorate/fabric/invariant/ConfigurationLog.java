@@ -52,7 +52,7 @@ public final class ConfigurationLog implements Observer {
     }
     next += delivery.last() ? 1 : 0;
     if (delivery.outcome() == Execution.Outcome.RECONFIGURED) {
-      changed(delivery);
+      changed(node, delivery);
     }
   }
 
@@ -79,7 +79,7 @@ public final class ConfigurationLog implements Observer {
     }
   }
 
-  private void changed(Effect.Deliver delivery) {
+  private void changed(int node, Effect.Deliver delivery) {
     long slot = delivery.slot();
     Configuration read = ConfigurationBytes.read(delivery.value().bytes());
     Term last = terms.getLast();
@@ -88,7 +88,8 @@ public final class ConfigurationLog implements Observer {
         || last.fromSlot() > slot) {
       report.violation(
           "one change at a time",
-          "slot " + slot + " changes the group to " + read + ", after " + last);
+          "node %d accepts in slot %d a change of the group to (%s), but the last configuration is (%s), which governs from slot %d"
+              .formatted(node, slot, read, last.configuration(), last.fromSlot()));
       return;
     }
     terms.add(new Term(slot, slot + windowSlots + 1, read));

@@ -159,7 +159,7 @@ public final class ConfirmedReads implements Observer {
     if (now.equals(changes.at(0)) && confirming.size() < now.quorums().meetingPhase1()) {
       report.violation(
           RULE,
-          "node %d answers a read, but that it led when the read arrived is confirmed only by nodes %s; %d acceptors must hold a lease for it then, or answer a heartbeat of its ballot that it sends later"
+          "node %d answers a read, but that it led when the read arrived is confirmed only by nodes %s; it needs %d acceptors, itself included, whose lease still ran then or who answer a heartbeat sent after the read arrived"
               .formatted(node, confirming, now.quorums().meetingPhase1()));
     }
   }

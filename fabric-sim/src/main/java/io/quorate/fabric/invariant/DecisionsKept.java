@@ -3,6 +3,7 @@ package io.quorate.fabric.invariant;
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
+import io.quorate.fabric.observe.ValueText;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.store.StoreRecord;
@@ -65,7 +66,16 @@ public final class DecisionsKept implements Observer {
     if (value == null || (before != null && !before.equals(value))) {
       report.violation(
           "stored what was delivered",
-          "node " + node + " has " + value + " on its disk for slot " + slot + ", not " + before);
+          value == null || before == null
+              ? "node %d stores its own vote as the decision of slot %d, but has stored no vote there"
+                  .formatted(node, slot)
+              : "node %d stores %s as the decision of slot %d, but others have stored %s%s"
+                  .formatted(
+                      node,
+                      ValueText.of(value),
+                      slot,
+                      ValueText.of(before),
+                      ValueText.difference(before, value)));
     }
   }
 }

@@ -39,8 +39,14 @@ public final class EqualCheckpoints implements Observer {
     if (first != null && !first.state().equals(state)) {
       report.violation(
           "equal checkpoints",
-          "nodes %d and %d have stored different states before slot %d"
-              .formatted(first.node(), node, nextSlot));
+          "nodes %d and %d have stored different states before slot %d (%d and %d bytes, which differ from byte %d on)"
+              .formatted(
+                  first.node(),
+                  node,
+                  nextSlot,
+                  first.state().remaining(),
+                  state.remaining(),
+                  state.mismatch(first.state())));
     }
   }
 }

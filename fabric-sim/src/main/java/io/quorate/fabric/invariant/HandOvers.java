@@ -89,9 +89,14 @@ public final class HandOvers implements Observer {
     if (deliveredBelow[heir] < term.proposedBelow) {
       report.violation(
           "drained before handed over",
-          ("node %d hands over to %d, which has delivered only the slots below %d of those proposed"
-                  + " below %d")
-              .formatted(node, heir, deliveredBelow[heir], term.proposedBelow));
+          "node %d hands over to node %d, which has not delivered slot %d; node %d has proposed up to slot %d, and has itself delivered the slots below %d"
+              .formatted(
+                  node,
+                  heir,
+                  deliveredBelow[heir],
+                  node,
+                  term.proposedBelow - 1,
+                  deliveredBelow[node]));
     }
   }
 
@@ -99,7 +104,7 @@ public final class HandOvers implements Observer {
     if (heir == preferred && term.heartbeats < heartbeatsLeast) {
       report.violation(
           "handed back when earned",
-          "node %d hands back to %d after %d heartbeats, not %d"
+          "node %d hands back to the preferred leader, node %d, after %d of the %d heartbeats for which it must wait"
               .formatted(node, heir, term.heartbeats, heartbeatsLeast));
     }
   }

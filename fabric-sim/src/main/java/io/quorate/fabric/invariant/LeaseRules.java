@@ -101,8 +101,15 @@ public final class LeaseRules implements Observer {
         && !isHandedOver(pledged)) {
       report.violation(
           "pledge",
-          "node %d %s %s, %d ticks before the lease that it granted to %s ends"
-              .formatted(node, does, ballot, follower.boundBelow - follower.ticks, pledged));
+          "node %d %s %s, %d ticks before the lease that it granted to %s ends; that lease lasts %d ticks, and its holder, node %d, has not handed over"
+              .formatted(
+                  node,
+                  does,
+                  ballot,
+                  follower.boundBelow - follower.ticks,
+                  pledged,
+                  leaseTicks,
+                  pledged.node()));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.fabric.invariant;
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
+import io.quorate.fabric.observe.ValueText;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
@@ -85,14 +86,14 @@ public final class Promises implements Observer {
     if (before != null && !before.equals(accept.value())) {
       report.violation(
           "one value a ballot",
-          "in ballot "
-              + accept.ballot()
-              + " slot "
-              + accept.slot()
-              + " got "
-              + before
-              + " and "
-              + accept.value());
+          "node %d proposes %s for slot %d in ballot %s, where it has already proposed %s%s"
+              .formatted(
+                  node,
+                  ValueText.of(accept.value()),
+                  accept.slot(),
+                  accept.ballot(),
+                  ValueText.of(before),
+                  ValueText.difference(before, accept.value())));
     }
   }
 }

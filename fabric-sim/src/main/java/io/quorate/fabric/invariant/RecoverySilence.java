@@ -27,6 +27,12 @@ public final class RecoverySilence implements Observer {
     final int incarnation;
     final Set<Integer> informants = new LinkedHashSet<>();
 
+    /** Those whose last page is still missing. */
+    final Set<Integer> begun = new LinkedHashSet<>();
+
+    /** Those who have answered an earlier incarnation. */
+    final Set<Integer> late = new LinkedHashSet<>();
+
     Recovering(int incarnation) {
       this.incarnation = incarnation;
     }
@@ -61,11 +67,16 @@ public final class RecoverySilence implements Observer {
   @Override
   public void received(int node, int from, Message message) {
     Recovering state = recovering.get(node);
-    if (state != null
-        && message instanceof Message.Recovered page
-        && page.last()
-        && page.incarnation() == state.incarnation) {
+    if (state == null || !(message instanceof Message.Recovered page)) {
+      return;
+    }
+    if (page.incarnation() != state.incarnation) {
+      state.late.add(from);
+    } else if (page.last()) {
       state.informants.add(from);
+      state.begun.remove(from);
+    } else if (!state.informants.contains(from)) {
+      state.begun.add(from);
     }
   }
 
@@ -83,8 +94,14 @@ public final class RecoverySilence implements Observer {
               + node
               + ", in incarnation "
               + state.incarnation
-              + ", has heard only from "
+              + ", has complete answers to its RECOVER only from "
               + state.informants
+              + (state.begun.isEmpty()
+                  ? ""
+                  : " (and an incomplete one from nodes " + state.begun + ")")
+              + (state.late.isEmpty()
+                  ? ""
+                  : " (and one to an earlier start from nodes " + state.late + ")")
               + " but sends "
               + PaxosLabels.describe(message)
               + "; it needs the answers of "

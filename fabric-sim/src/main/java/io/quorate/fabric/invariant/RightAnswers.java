@@ -22,7 +22,11 @@ import java.util.Map;
  */
 public final class RightAnswers implements Observer, HostAgreement.Listener {
 
-  private record Answer(long session, String bytes) {}
+  private record Answer(long session, String bytes) {
+    String text() {
+      return bytes.substring(0, Math.min(200, bytes.length()));
+    }
+  }
 
   private final UdpService reference;
   private final int address;
@@ -74,15 +78,21 @@ public final class RightAnswers implements Observer, HostAgreement.Listener {
     Answer answer = answer(SessionId.ofPacket(client, port), Udp.payload(whole, udp));
     Integer left = due.remove(answer);
     if (left == null) {
-      String text = answer.bytes().substring(0, Math.min(200, answer.bytes().length()));
+      String right =
+          due.keySet().stream()
+              .filter(each -> each.session() == answer.session())
+              .reduce((_, later) -> later)
+              .map(each -> "; the latest answer that is due to it is '" + each.text() + "'")
+              .orElse("; no answer is due to it");
       report.violation(
           "right answers",
           String.format(
               Locale.ROOT,
-              "%s:%d got '%s', which a single server would not have sent it, or not so often",
+              "%s:%d got '%s', which a single server would not have sent it, or not so often%s",
               Ipv4Address.format(client),
               port,
-              text));
+              answer.text(),
+              right));
     } else if (left > 1) {
       due.put(answer, left - 1);
     }

@@ -2,6 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.observe.LogCursor;
 import io.quorate.fabric.observe.Observer;
+import io.quorate.fabric.observe.ValueText;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -60,12 +61,12 @@ public final class SessionsKept implements Observer {
     if (last != null && ahead > 0 && ahead <= leapMax && !executed) {
       report.violation(
           "sessions kept",
-          ("node %d treats the next request of a session as %s: %s; the table has room for %d"
-                  + " sessions, %d should be in it, and %d of them were used since this one")
+          ("node %d %s: %s; but its session must still be known, since the table has room for %d"
+                  + " sessions, %d should be in it, and only %d of them were used since this one")
               .formatted(
                   node,
-                  delivery.outcome(),
-                  value,
+                  ValueText.fate(delivery.outcome()),
+                  ValueText.of(value),
                   sessionsMax,
                   sessions.size() + 1,
                   usedSince(last)));

@@ -177,7 +177,7 @@ public final class StaleIncarnationRules implements Observer {
               + ")"
               + ", where incarnations "
               + known
-              + " are known");
+              + " are known; an answer is void once its sender is known to have restarted");
     }
   }
 
@@ -192,7 +192,7 @@ public final class StaleIncarnationRules implements Observer {
               + memory.promised()
               + ", but node "
               + told.from
-              + " reported "
+              + " reported the higher promise "
               + page.promised());
     }
     if (memory.nextSlot() < page.deliveredBelow()) {
@@ -204,7 +204,7 @@ public final class StaleIncarnationRules implements Observer {
               + memory.nextSlot()
               + ", but node "
               + told.from
-              + " reported "
+              + " reported that it has delivered all below slot "
               + page.deliveredBelow());
     }
     for (Message.Vote vote : page.votes()) {

@@ -52,6 +52,7 @@ public final class Validity implements Observer {
   public void delivered(int node, Effect.Deliver delivery) {
     Value value = delivery.value();
     if (!value.isNoop() && !wasSubmitted(value)) {
+      Value submitted = first.of(value.session()).get(value.sequence());
       report.violation(
           "validity",
           "node "
@@ -59,7 +60,8 @@ public final class Validity implements Observer {
               + " delivered in slot "
               + delivery.slot()
               + " a value that was never submitted: "
-              + ValueText.of(value));
+              + ValueText.of(value)
+              + (submitted == null ? "" : ValueText.difference(submitted, value)));
     }
   }
 }

@@ -159,11 +159,23 @@ final class HostsRun {
       if (each.receivedDigest() != inStep.getFirst().receivedDigest()) {
         report.violation(
             "same packets in the same order",
-            "%s and %s count as in step, but have had different packets"
-                .formatted(inStep.getFirst().host().name(), each.host().name()));
+            "%s and %s count as in step, but have had different packets%s"
+                .formatted(
+                    inStep.getFirst().host().name(),
+                    each.host().name(),
+                    firstMisplaced(inStep.getFirst(), each)));
         return;
       }
     }
+  }
+
+  private String firstMisplaced(ServedPort one, ServedPort other) {
+    return Stream.of(one, other)
+        .map(each -> agreement.firstMisplaced(each.host().name(), each.payloads()))
+        .filter(text -> !text.isEmpty())
+        .map(text -> ": " + text)
+        .findFirst()
+        .orElse(": the same payloads, from different senders");
   }
 
   /** Client datagrams that were ordered whole. */

@@ -6,6 +6,7 @@ import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.Tap;
 import io.quorate.fabric.trace.PcapngWriter;
+import io.quorate.fabric.trace.RecordedLabels;
 import io.quorate.fabric.trace.TraceDigest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,7 @@ record LaneRecorder(
       return "";
     }
     StringBuilder text = new StringBuilder();
-    append(text, alterations & Lane.CORRUPTED, "one bit flipped by a fault");
+    append(text, alterations & Lane.CORRUPTED, RecordedLabels.DAMAGED);
     append(text, alterations & Lane.DUPLICATE, "second copy made by a fault");
     append(text, alterations & Lane.HELD, "held back by a fault");
     return text.toString();

@@ -4,6 +4,7 @@ import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.trace.PaxosLabels;
+import io.quorate.fabric.trace.RecordedLabels;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Detail;
 import io.quorate.fabric.trace.TraceEvent.Kind;
@@ -34,6 +35,7 @@ final class MemberTrace {
   private final List<String> members;
   private final String suffix;
   private final PaxosLabels paxos;
+  private final FirstStates states;
   private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
 
   /** The tick or sync that began the current step, until it is written. */
@@ -41,6 +43,8 @@ final class MemberTrace {
 
   private int starts;
   private long readsByLease;
+  private long comparedBelow;
+  private boolean differs;
   private boolean isRestarting;
   private String role = "";
   private String state = "";
@@ -54,6 +58,7 @@ final class MemberTrace {
     this.at = at;
     this.members = members;
     this.suffix = suffix;
+    this.states = context.firstStates.computeIfAbsent(at.serviceIndex(), _ -> new FirstStates());
     this.paxos =
         new PaxosLabels(() -> Objects.requireNonNull(at.replica()), context.requests::describe);
   }
@@ -79,7 +84,7 @@ final class MemberTrace {
 
   void crashed() {
     if (!unsynced.isEmpty()) {
-      String text = "had not synced " + unsynced() + ", which may or may not survive";
+      String text = RecordedLabels.UNSYNCED + unsynced() + ", which may or may not survive";
       log(event(Kind.DISK, TraceEvent.NO_SLOT, text, Detail.NONE));
     }
   }
@@ -153,6 +158,10 @@ final class MemberTrace {
       LongMessages parts = context.serviceRuns.get(at.serviceIndex()).watch.longMessages;
       return parts.label((Message.Accept) message, labels());
     }
+    if (message instanceof Message.Reply) {
+      String text = PaxosLabels.describe(message, context.requests::describeResult);
+      return new LongMessages.Label(text, TraceEvent.NO_SLOT);
+    }
     byte[] frame = PaxosFrame.of(0, 0, replica.envelope(message));
     return new LongMessages.Label(labels().describe(frame), labels().slot(frame));
   }
@@ -199,11 +208,27 @@ final class MemberTrace {
       long next = replica.nextSlot();
       String decisions = next == 0 ? "no decisions" : "all decisions below slot " + next;
       String found =
-          "finds %s and %s on its disk, and resumes at slot %s".formatted(votes, decisions, next);
+          RecordedLabels.FINDS
+              + "%s and %s on its disk, and resumes at slot %s".formatted(votes, decisions, next);
       log(event(Kind.DISK, TraceEvent.NO_SLOT, found, Detail.NONE));
+    }
+    if (replica != null && (isRestarting || replica.nextSlot() != comparedBelow)) {
+      compare(replica);
     }
     isRestarting = false;
     trigger = null;
+  }
+
+  /** Notes the step from which the member's state is not the one that others had at its slot. */
+  private void compare(Replica replica) {
+    comparedBelow = replica.nextSlot();
+    String difference = states.compare(at.name(), replica);
+    if (difference != null) {
+      if (!difference.isEmpty() && (!differs || isRestarting)) {
+        log(event(Kind.NOTE, TraceEvent.NO_SLOT, RecordedLabels.DIFFERS + difference, Detail.NONE));
+      }
+      differs = !difference.isEmpty();
+    }
   }
 
   private void noteState() {

@@ -11,7 +11,10 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +35,11 @@ final class RequestNames implements TraceLog {
   private static final Pattern SESSION_AND_SEQUENCE =
       Pattern.compile("(?<!' \\()\\b[0-9a-f]{8,16}:\\d+");
 
+  /** A value as it first appeared. */
+  private record Form(long session, long sequence, int bytesHash) {}
+
   private final TraceLog timeline;
+  private final LinkedHashMap<String, List<Form>> forms = new LinkedHashMap<>();
   private final Map<String, String> latestOfHost = new LinkedHashMap<>();
   private final LinkedHashMap<String, String> names = new LinkedHashMap<>();
 
@@ -127,12 +134,41 @@ final class RequestNames implements TraceLog {
     if (value.isNoop()) {
       return "no-op";
     }
-    String requests = of(value);
-    if (!requests.isEmpty()) {
-      return requests.replace(", ", " + ");
+    if (!of(value).isEmpty()) {
+      return value.parts().stream()
+          .filter(part -> !name(part).isEmpty())
+          .map(this::distinctName)
+          .collect(Collectors.joining(" + "));
     }
     return value.isChange()
         ? "a change of the group"
         : Long.toHexString(value.session()) + ":" + value.sequence();
+  }
+
+  /** A result has the name of its request. */
+  String describeResult(Value result) {
+    String request = of(result);
+    return request.isEmpty() ? describe(result) : request;
+  }
+
+  /** Values that differ get different names, although they hold the same request. */
+  private String distinctName(Value value) {
+    String name = name(value);
+    List<Form> known = forms.computeIfAbsent(name, _ -> new ArrayList<>(1));
+    if (forms.size() > KEPT_MAX) {
+      forms.pollFirstEntry();
+    }
+    Form form = new Form(value.session(), value.sequence(), Arrays.hashCode(value.bytes()));
+    for (int i = 0; i < known.size(); i++) {
+      if (known.get(i).session == form.session && known.get(i).sequence == form.sequence) {
+        return name + copy(i) + (known.get(i).equals(form) ? "" : " (altered)");
+      }
+    }
+    known.add(form);
+    return name + copy(known.size() - 1);
+  }
+
+  private static String copy(int index) {
+    return index == 0 ? "" : " (copy " + (index + 1) + ")";
   }
 }

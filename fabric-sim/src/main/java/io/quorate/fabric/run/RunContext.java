@@ -79,6 +79,10 @@ final class RunContext {
   final Outputs outputs;
   final TraceLog timeline;
   final RequestNames requests;
+
+  /** By the index of a service; filled only while a timeline is recorded. */
+  final Map<Integer, FirstStates> firstStates = new TreeMap<>();
+
   private final Classifier classifier;
 
   /** Used only to describe frames; null for Paxos. */

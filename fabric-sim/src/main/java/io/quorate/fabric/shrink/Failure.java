@@ -3,6 +3,7 @@ package io.quorate.fabric.shrink;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.run.RunResult;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.Optional;
 
 /**
@@ -26,7 +27,8 @@ public record Failure(String invariant, String place) {
 
   /** Exceptions from different places are different failures. */
   private static Failure of(Violation violation) {
-    String what = violation.what();
+    int callers = violation.what().lastIndexOf(BrokenRule.CALLERS);
+    String what = callers < 0 ? violation.what() : violation.what().substring(0, callers);
     int place = what.lastIndexOf(THROWN);
     boolean thrown = violation.invariant().endsWith("nothing is thrown") && place >= 0;
     return new Failure(

@@ -164,4 +164,9 @@ public final class ServedPort implements DatagramHandler {
   public long receivedDigest() {
     return received.value();
   }
+
+  /** The payloads that make up the server's state, in order. */
+  public List<byte[]> payloads() {
+    return handled.stream().map(Datagram::payload).toList();
+  }
 }

@@ -122,7 +122,8 @@ public final class Learner {
 
   /** Continues at the first slot after a snapshot. */
   public void skipTo(long slot) {
-    assert slot > nextSlot : "back from slot " + nextSlot + " to " + slot;
+    assert slot > nextSlot
+        : "a snapshot must lead forward, but leads from slot " + nextSlot + " to slot " + slot;
     nextSlot = slot;
   }
 

@@ -46,7 +46,11 @@ public final class Phase2 {
 
   /** <b>Phase 2a</b>: sends ACCEPT, and votes. {@link Proposer} picks the slot and the value. */
   void propose(Ballot ballot, long slot, Value value, boolean isLean, EffectSink out) {
-    assert !acceptor.refuses(ballot) : "a leader whose own acceptor has promised above " + ballot;
+    assert !acceptor.refuses(ballot)
+        : "a leader proposes in "
+            + ballot
+            + ", but its own acceptor has promised "
+            + acceptor.promised();
     out.add(new Effect.Broadcast(new Accept(ballot, slot, value, isLean)));
     vote(ballot, slot, value, isLean, out);
   }

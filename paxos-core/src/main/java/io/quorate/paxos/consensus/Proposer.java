@@ -145,7 +145,9 @@ public final class Proposer {
     for (; slot < leader.repeatEnd() && left > 0; slot++) {
       if (learner.chosen(slot) == null) {
         Value value = acceptor.votedValue(slot);
-        assert value != null : "a leader has voted for all that it proposed, slot " + slot;
+        assert value != null
+            : "a leader must propose in every open slot below %d, but has no proposal to repeat in slot %d"
+                .formatted(leader.repeatEnd(), slot);
         out.add(new Effect.Broadcast(new Accept(leader.ballot(), slot, value)));
         counts.acceptsRepeated++;
         left -= MessageSizes.weight(value.length());

@@ -87,7 +87,8 @@ abstract class Ring {
 
   private void extendTo(long slot) {
     if (slot < floor()) {
-      throw new AssertionError("slot " + slot + " is forgotten, all below " + floor() + " are");
+      throw new AssertionError(
+          "slot " + slot + " is written to, but all slots below " + floor() + " are forgotten");
     }
     first = Math.max(first, slot - length + 1);
     if (first > end - 1) {

@@ -49,7 +49,8 @@ final class Votes extends Ring {
   void put(long slot, long ballot, Value value) {
     int place = reach(slot);
     if (ballot <= ballots[place]) {
-      throw new AssertionError("a vote is replaced by one that is not higher, slot " + slot);
+      throw new AssertionError(
+          "the vote in slot " + slot + " is replaced by one whose ballot is not higher");
     }
     ballots[place] = ballot;
     values[place] = value;

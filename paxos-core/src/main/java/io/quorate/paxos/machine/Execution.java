@@ -163,6 +163,11 @@ public final class Execution {
     return sessions.describeEvictions();
   }
 
+  /** For diagnosis: the session table's size and horizon, which all replicas have alike. */
+  public String describeSessions() {
+    return sessions.describe();
+  }
+
   /** Sessions and machine in bytes, the same on every replica that executed the same slots. */
   public byte[] snapshot() {
     SnapshotWriter out = new SnapshotWriter();

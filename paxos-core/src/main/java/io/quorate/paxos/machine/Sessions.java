@@ -138,6 +138,11 @@ public final class Sessions {
     }
   }
 
+  String describe() {
+    return "sessions known: %d, highest request of a forgotten session: %s"
+        .formatted(windows.size(), horizon == NOTHING_FORGOTTEN ? "none" : horizon);
+  }
+
   String describeEvictions() {
     if (evictions == 0) {
       return "";
@@ -149,7 +154,8 @@ public final class Sessions {
   /** Keeps the result of a request that was just admitted. */
   public void remember(long session, long sequence, byte[] result) {
     SessionWindow window = windows.getRecent(session);
-    assert window != null : "a result for a session that is not known";
+    assert window != null
+        : "request " + sequence + " was just executed, but its session is not in the table";
     windows.order().changes(window);
     window.remember(sequence, result);
   }

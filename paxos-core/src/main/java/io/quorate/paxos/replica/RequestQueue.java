@@ -52,7 +52,8 @@ final class RequestQueue {
   }
 
   void add(Leader leader, Value value) {
-    assert isEmpty() || taker == leader : "requests that another leader took in";
+    assert isEmpty() || taker == leader
+        : "a new leader finds " + waiting.size() + " requests waiting from an earlier term";
     taker = leader;
     waiting.add(value);
   }

@@ -144,6 +144,9 @@ public final class Replay {
   private void deliver(StoreRecord.Delivered record) {
     long slot = record.slot();
     Value value = record.value() == null ? acceptor.votedValue(slot) : record.value();
+    if (value == null && slot == learner.nextSlot()) {
+      throw contradiction("the decision of slot " + slot + " refers to a vote that is not stored");
+    }
     if (value == null || slot != learner.nextSlot()) {
       throw contradiction("delivered slot " + slot + " when " + learner.nextSlot() + " was next");
     }

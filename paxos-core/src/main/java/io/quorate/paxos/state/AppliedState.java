@@ -124,4 +124,8 @@ public final class AppliedState {
   public String describeEvictions() {
     return execution.describeEvictions();
   }
+
+  public String describeSessions() {
+    return execution.describeSessions();
+  }
 }
