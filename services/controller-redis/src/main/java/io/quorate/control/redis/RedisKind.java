@@ -4,9 +4,12 @@ import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreKind;
 import io.quorate.control.store.StoreSettings;
 import io.quorate.trunk.config.Address;
+import io.quorate.trunk.config.ConfigException;
 import io.quorate.trunk.config.ConfigValue;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLParameters;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClient;
@@ -38,7 +41,10 @@ public final class RedisKind implements ControlStoreKind {
             .blockingSocketTimeoutMillis(RedisStore.BLOCK_MS + TIMEOUT_MS);
     settings.find("user").map(ConfigValue::text).ifPresent(client::user);
     settings.find("password-file").map(StoreSettings::password).ifPresent(client::password);
-    if (settings.find("tls").map(ConfigValue::bool).orElse(false)) {
+    Optional<ConfigValue> tls = settings.find("tls");
+    if (tls.filter(RedisKind::namesFiles).isPresent()) {
+      useFiles(client, tls.get());
+    } else if (tls.map(ConfigValue::bool).orElse(false)) {
       client.sslOptions(SslOptions.builder().build());
     }
     return () ->
@@ -48,5 +54,23 @@ public final class RedisKind implements ControlStoreKind {
                 .clientConfig(client.build())
                 .build(),
             prefix);
+  }
+
+  private static boolean namesFiles(ConfigValue tls) {
+    try {
+      return !tls.map().isEmpty();
+    } catch (ConfigException _) {
+      return false;
+    }
+  }
+
+  @SuppressWarnings("deprecation") // Its successor takes only key stores, not PEM files.
+  private static void useFiles(DefaultJedisClientConfig.Builder client, ConfigValue files) {
+    SSLParameters checked = new SSLParameters();
+    checked.setEndpointIdentificationAlgorithm("HTTPS");
+    client
+        .ssl(true)
+        .sslSocketFactory(StoreSettings.tls(files).getSocketFactory())
+        .sslParameters(checked);
   }
 }

@@ -1,18 +1,25 @@
 package io.quorate.control.redis;
 
 import io.quorate.control.store.BlockingStore;
+import io.quorate.control.store.StoreRefusedException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.XReadParams;
 import redis.clients.jedis.resps.StreamEntry;
 
 /**
  * A counter for the revision, a hash of the records, and a stream of the latest commits, whose ids
- * are their revisions. Scripts read and change them at once.
+ * are their revisions. A script changes them at once.
  */
 final class RedisStore extends BlockingStore {
 
@@ -21,18 +28,22 @@ final class RedisStore extends BlockingStore {
   private static final int HISTORY = 1_000;
   private static final int COMMITS_PER_ANSWER = 100;
 
-  private static final String READ =
-      "return {redis.call('GET', KEYS[1]) or '0', redis.call('HGETALL', KEYS[2])}";
+  private static final int RECORDS_PER_PAGE = 2_000;
+
+  /** How Redis's answers begin if it will not write. */
+  private static final Pattern REFUSAL =
+      Pattern.compile("\\b(OOM|MISCONF|READONLY|NOPERM|NOREPLICAS)\\b");
 
   /**
-   * The arguments are the revision before, the one after, the writes as JSON, and the history's
-   * length. A script is not undone, so the one call that may fail, for lack of memory, is the
-   * first.
+   * The arguments are the revision before, the one after, the writes as JSON, the history's length,
+   * and whether {@code maxmemory} may be exceeded. A script is not undone, so Redis checks its
+   * memory only at the first write; if that is a deletion, all writes are allowed.
    */
   private static final String COMMIT =
       """
       if (redis.call('GET', KEYS[1]) or '0') ~= ARGV[1] then return 0 end
       local writes = cjson.decode(ARGV[3])
+      if ARGV[5] == 'true' then redis.call('HDEL', KEYS[2], '') end
       redis.call('XADD', KEYS[3], 'MAXLEN', ARGV[4], ARGV[2] .. '-0', 'writes', ARGV[3])
       for key, value in pairs(writes) do
         if value == cjson.null then
@@ -47,6 +58,7 @@ final class RedisStore extends BlockingStore {
 
   private final UnifiedJedis redis;
   private final String revisionKey;
+  private final String recordsKey;
   private final String streamKey;
   private final List<String> keys;
 
@@ -54,18 +66,44 @@ final class RedisStore extends BlockingStore {
     this.redis = redis;
     this.revisionKey = prefix + "revision";
     this.streamKey = prefix + "commits";
-    this.keys = List.of(revisionKey, prefix + "records", streamKey);
+    this.recordsKey = prefix + "records";
+    this.keys = List.of(revisionKey, recordsKey, streamKey);
+  }
+
+  /** Pages may be of different revisions, so the commits made meanwhile are applied to them. */
+  @Override
+  protected Contents readNow() throws IOException {
+    long revision = revisionNow();
+    Map<String, String> values = new TreeMap<>();
+    ScanParams size = new ScanParams().count(RECORDS_PER_PAGE);
+    String cursor = ScanParams.SCAN_POINTER_START;
+    do {
+      var page = redis.hscan(recordsKey, cursor, size);
+      page.getResult().forEach(each -> values.put(each.getKey(), each.getValue()));
+      cursor = page.getCursor();
+    } while (!cursor.equals(ScanParams.SCAN_POINTER_START));
+    long latest = revisionNow();
+    while (revision < latest) {
+      List<StreamEntry> entries =
+          redis.xrange(
+              streamKey,
+              new StreamEntryID(revision + 1, 0),
+              new StreamEntryID(latest, 0),
+              COMMITS_PER_ANSWER);
+      if (entries.isEmpty() || entries.getFirst().getID().getTime() != revision + 1) {
+        throw new IOException("more than " + HISTORY + " commits were made during one read");
+      }
+      for (StreamEntry each : entries) {
+        commit(each).writes().forEach((key, value) -> values.compute(key, (_, _) -> value));
+        revision++;
+      }
+    }
+    return new Contents(revision, values);
   }
 
   @Override
-  protected Contents readNow() {
-    List<?> answer = (List<?>) redis.eval(READ, keys, List.of());
-    List<?> pairs = (List<?>) answer.get(1);
-    Map<String, String> values = new TreeMap<>();
-    for (int i = 0; i < pairs.size(); i += 2) {
-      values.put((String) pairs.get(i), (String) pairs.get(i + 1));
-    }
-    return new Contents(Long.parseLong((String) answer.getFirst()), values);
+  public CompletableFuture<Optional<String>> get(String key) {
+    return callBlocking(() -> Optional.ofNullable(redis.hget(recordsKey, key)));
   }
 
   @Override
@@ -74,14 +112,32 @@ final class RedisStore extends BlockingStore {
   }
 
   @Override
-  protected boolean commitNow(Commit commit) {
+  protected boolean commitNow(Commit commit) throws StoreRefusedException {
+    return write(commit, false);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> commitFromReserve(Commit commit) {
+    return callBlocking(() -> write(commit, true));
+  }
+
+  private boolean write(Commit commit, boolean mayExceedMemory) throws StoreRefusedException {
     List<String> arguments =
         List.of(
             Long.toString(commit.revision() - 1),
             Long.toString(commit.revision()),
             commit.json(),
-            Integer.toString(HISTORY));
-    return redis.eval(COMMIT, keys, arguments).equals(1L);
+            Integer.toString(HISTORY),
+            Boolean.toString(mayExceedMemory));
+    try {
+      return redis.eval(COMMIT, keys, arguments).equals(1L);
+    } catch (JedisDataException e) {
+      String message = String.valueOf(e.getMessage());
+      if (REFUSAL.matcher(message).find()) {
+        throw new StoreRefusedException(message, e);
+      }
+      throw e;
+    }
   }
 
   @Override

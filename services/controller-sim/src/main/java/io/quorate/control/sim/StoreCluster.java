@@ -55,7 +55,7 @@ final class StoreCluster {
       List<Event> events =
           keys.changes(keys.revision(), keys.revision()).stream().map(StoreCluster::event).toList();
       scope.count(Figure.COMMITS);
-      EtcdLayout.USUAL.commits(events).forEach(log::append);
+      EtcdLayout.USUAL.commits(log.size(), events).forEach(log::append);
     }
   }
 

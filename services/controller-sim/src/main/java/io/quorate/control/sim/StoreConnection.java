@@ -12,6 +12,7 @@ import io.quorate.store.proto.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -59,6 +60,16 @@ final class StoreConnection implements ControlStore {
   }
 
   @Override
+  public CompletableFuture<Optional<String>> get(String key) {
+    return ask(member -> member.range(LAYOUT.rangeOf(key)))
+        .thenApply(
+            found ->
+                found.getKvsList().stream()
+                    .findFirst()
+                    .map(each -> each.getValue().toStringUtf8()));
+  }
+
+  @Override
   public CompletableFuture<Boolean> commit(Commit commit) {
     return ask(member -> member.txn(LAYOUT.transaction(commit)))
         .thenApply(
@@ -74,7 +85,7 @@ final class StoreConnection implements ControlStore {
     return this.<WatchResponse>call(member -> member.firstChanges(request))
         .thenApply(
             response -> {
-              List<Commit> commits = LAYOUT.commits(response.getEventsList());
+              List<Commit> commits = LAYOUT.commits(after, response.getEventsList());
               if (commits.isEmpty()) {
                 scope.count(Figure.WATCHES_COMPACTED);
               } else {

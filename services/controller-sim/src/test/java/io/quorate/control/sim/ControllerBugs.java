@@ -37,7 +37,7 @@ final class ControllerBugs {
                       "control/core/Committer",
                       "streak = 0; runAgain(sent);",
                       "Map<String, String> writes = new java.util.TreeMap<>(sent.commit.writes());"
-                          + " writes.put(leases.ownKey(), leases.ownRecord(mirror.revision() + 1));"
+                          + " writes.put(leases.ownKey(), ownRecord(mirror.revision() + 1));"
                           + " round = new Round(sent.requests,"
                           + " new Commit(mirror.revision() + 1, writes), sent.startNs);"
                           + " send(round);"),

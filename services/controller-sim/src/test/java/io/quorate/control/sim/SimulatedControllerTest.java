@@ -35,25 +35,24 @@ final class SimulatedControllerTest {
         - {at: 21s, link-down: C3-back, for: 8s}
       """;
 
-  /**
-   * A switch refuses a former owner only if that wakes up with a change of an interface to send.
-   */
-  private static final String PAUSES =
+  /** Updates wait in a link that is down, and reach the switches when these have another owner. */
+  private static final String LATE_UPDATES =
       """
       faults:
-        - {at: 3s, pause: C1, for: 7s}
-        - {at: 3s, pause: C2, for: 7s}
-        - {at: 11s, pause: C3, for: 7s}
-        - {at: 19s, pause: C1, for: 7s}
-        - {at: 19s, pause: C2, for: 7s}
+        - {at: 3s, link-down: C1-underlay, for: 9s}
+        - {at: 5s, link-down: C1-back, for: 8s}
+        - {at: 3s, link-down: C2-underlay, for: 9s}
+        - {at: 5s, link-down: C2-back, for: 8s}
+        - {at: 16s, link-down: C3-underlay, for: 9s}
+        - {at: 18s, link-down: C3-back, for: 8s}
       """;
 
   private static final int FURTHER_SEEDS_MAX = 30;
 
   private static Scenario scenario(long seed) {
     Scenario drawn = ControllerTrial.drawn(seed);
-    String faults = seed == 0 ? LONG_FAULTS : PAUSES;
-    return seed == 0 || seed >= SEEDS
+    String faults = seed == 0 ? LONG_FAULTS : LATE_UPDATES;
+    return seed <= 1 || seed >= SEEDS
         ? drawn.with(TestFabrics.faults(faults, drawn.fabric()))
         : drawn;
   }
@@ -95,7 +94,7 @@ final class SimulatedControllerTest {
   void aSeedHasItsDigest() {
     RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(result.digestText()).isEqualTo("152ee262809af935");
+    assertThat(result.digestText()).isEqualTo("f7a299c2091674c7");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.quorate.control.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.control.store.BlockingStore;
+import io.quorate.control.store.StoreRefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -42,12 +46,15 @@ final class ZooKeeperStore extends BlockingStore {
   /** Before compression, and well below the megabyte that a node may have. */
   private static final int PIECE_CHARS = 300_000;
 
+  private static final int READS_AT_A_TIME = 100;
+
   private static final byte[] EMPTY = {};
 
   private final ZooKeeperSession session;
   private final String root;
   private final String commits;
   private final String snapshots;
+  private volatile Consumer<String> log = _ -> {};
 
   /** One object for all watches, so that the client keeps it only once. */
   private final Semaphore news = new Semaphore(0);
@@ -59,6 +66,11 @@ final class ZooKeeperStore extends BlockingStore {
     this.root = root;
     this.commits = root + "/commits";
     this.snapshots = root + "/snapshots";
+  }
+
+  @Override
+  public void reportTo(Consumer<String> operator) {
+    log = operator;
   }
 
   @Override
@@ -104,12 +116,36 @@ final class ZooKeeperStore extends BlockingStore {
         .forEach(piece -> paths.add(snapshot + "/" + piece));
     LongStream.rangeClosed(start + 1, revision).forEach(each -> paths.add(commits + "/" + each));
     Map<String, String> values = new TreeMap<>();
-    for (String path : paths) {
-      decode(revision, client.getData(path, false, null))
-          .writes()
-          .forEach((key, value) -> values.compute(key, (_, _) -> value));
+    for (int i = 0; i < paths.size(); i += READS_AT_A_TIME) {
+      for (byte[] data : all(paths.subList(i, Math.min(paths.size(), i + READS_AT_A_TIME)))) {
+        decode(revision, data)
+            .writes()
+            .forEach((key, value) -> values.compute(key, (_, _) -> value));
+      }
     }
     return new Contents(revision, values);
+  }
+
+  /** Reads nodes in one round trip. If the connection is lost, the client fails each read. */
+  private List<byte[]> all(List<String> paths)
+      throws IOException, InterruptedException, KeeperException {
+    @SuppressWarnings("ArrayRecordComponent")
+    record Answer(int code, byte[] data) {}
+    ZooKeeper client = session.client();
+    BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+    for (String path : paths) {
+      client.getData(
+          path, false, (code, _, _, data, _) -> answers.add(new Answer(code, data)), null);
+    }
+    List<byte[]> found = new ArrayList<>();
+    for (String path : paths) {
+      Answer answer = answers.take();
+      if (answer.code() != KeeperException.Code.OK.intValue()) {
+        throw KeeperException.create(KeeperException.Code.get(answer.code()), path);
+      }
+      found.add(answer.data());
+    }
+    return found;
   }
 
   /** The last whole snapshot up to a revision; -1 if there is none. */
@@ -141,6 +177,8 @@ final class ZooKeeperStore extends BlockingStore {
                   Op.setData(root, digits(revision), -1)));
     } catch (KeeperException.NodeExistsException | KeeperException.NoNodeException _) {
       return false;
+    } catch (KeeperException.NoAuthException | KeeperException.QuotaExceededException e) {
+      throw new StoreRefusedException(String.valueOf(e.getMessage()), e);
     }
     if (revision % COMMITS_PER_SNAPSHOT == 0) {
       Thread.startVirtualThread(() -> compact(revision));
@@ -165,8 +203,10 @@ final class ZooKeeperStore extends BlockingStore {
         deletions.add(Op.delete(snapshot, -1));
         client.multi(deletions);
       }
-    } catch (IOException | InterruptedException | KeeperException _) {
-      // The next snapshot does this one's work too.
+    } catch (IOException | InterruptedException | KeeperException e) {
+      log.accept(
+          "the store has not compacted its history; the next snapshot tries again: "
+              + e.getMessage());
     }
   }
 
@@ -195,15 +235,20 @@ final class ZooKeeperStore extends BlockingStore {
     while (true) {
       news.drainPermits();
       long latest = number(session.client().getData(root, watcher, null));
-      List<Commit> found = new ArrayList<>();
-      for (long each = after + 1; each <= Math.min(latest, after + COMMITS_PER_ANSWER); each++) {
-        byte[] commit = data(commits + "/" + each);
-        if (commit == null) {
+      long last = Math.min(latest, after + COMMITS_PER_ANSWER);
+      if (last > after) {
+        List<Commit> found = new ArrayList<>();
+        try {
+          for (byte[] data :
+              all(
+                  LongStream.rangeClosed(after + 1, last)
+                      .mapToObj(each -> commits + "/" + each)
+                      .toList())) {
+            found.add(decode(after + 1 + found.size(), data));
+          }
+        } catch (KeeperException.NoNodeException _) {
           return List.of();
         }
-        found.add(decode(each, commit));
-      }
-      if (!found.isEmpty()) {
         return found;
       }
       news.acquire();

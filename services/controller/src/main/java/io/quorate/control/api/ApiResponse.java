@@ -9,10 +9,16 @@ import java.util.List;
 /**
  * An answer.
  *
- * @param body JSON, or empty
+ * @param body may be empty
  * @param allowed with status 405, the methods that the path has
  */
-public record ApiResponse(int status, String body, List<String> allowed) {
+public record ApiResponse(int status, String body, List<String> allowed, String mediaType) {
+
+  static final String JSON = "application/json";
+
+  public ApiResponse(int status, String body, List<String> allowed) {
+    this(status, body, allowed, JSON);
+  }
 
   /** An error in Neutron's form. */
   public static ApiResponse of(ApiException refusal) {

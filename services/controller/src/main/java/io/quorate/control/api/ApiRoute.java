@@ -1,5 +1,6 @@
 package io.quorate.control.api;
 
+import io.quorate.base.json.JsonText;
 import io.quorate.control.access.Caller;
 import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
@@ -22,6 +23,7 @@ final class ApiRoute {
   @Nullable AttributeMap answer;
   int status = 204;
   boolean isConditional;
+  String mediaType = ApiResponse.JSON;
 
   /** The least role that may use it. */
   Caller.Role role = Caller.Role.ADMIN;
@@ -68,6 +70,19 @@ final class ApiRoute {
   ApiRoute forProjects() {
     role = method.equals("GET") ? Caller.Role.READER : Caller.Role.MEMBER;
     return this;
+  }
+
+  /** Its handler gives the text of the answer, in Prometheus's format. */
+  ApiRoute asText() {
+    mediaType = "text/plain; version=0.0.4; charset=utf-8";
+    return this;
+  }
+
+  String body(Object value) {
+    if (answer == null) {
+      return "";
+    }
+    return mediaType.equals(ApiResponse.JSON) ? JsonText.write(value) : value.toString();
   }
 
   /** It heeds If-Match. */

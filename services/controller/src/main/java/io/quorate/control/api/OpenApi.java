@@ -74,16 +74,20 @@ final class OpenApi {
   }
 
   private static AttributeMap operation(ApiRoute route) {
-    AttributeMap responses = AttributeMap.of("" + route.status, response("Success.", route.answer));
+    AttributeMap responses =
+        AttributeMap.of("" + route.status, response("Success.", route.mediaType, route.answer));
     TreeSet<Integer> errors = new TreeSet<>(COMMON_ERRORS);
     errors.addAll(route.errors);
     AttributeMap error = reference("NeutronError").schema();
-    errors.forEach(status -> responses.put("" + status, response(meaning(status), error)));
+    errors.forEach(
+        status -> responses.put("" + status, response(meaning(status), ApiResponse.JSON, error)));
     AttributeMap operation =
         AttributeMap.of("summary", route.summary).with("parameters", parameters(route));
     if (route.request != null) {
       operation.put(
-          "requestBody", AttributeMap.of("required", true).with("content", json(route.request)));
+          "requestBody",
+          AttributeMap.of("required", true)
+              .with("content", content(ApiResponse.JSON, route.request)));
     }
     return operation.with("responses", responses);
   }
@@ -108,13 +112,14 @@ final class OpenApi {
     return parameter.with("schema", attribute.type().schema());
   }
 
-  private static AttributeMap response(String description, @Nullable AttributeMap schema) {
+  private static AttributeMap response(
+      String description, String mediaType, @Nullable AttributeMap schema) {
     AttributeMap response = AttributeMap.of("description", description);
-    return schema == null ? response : response.with("content", json(schema));
+    return schema == null ? response : response.with("content", content(mediaType, schema));
   }
 
-  private static AttributeMap json(AttributeMap schema) {
-    return AttributeMap.of("application/json", AttributeMap.of("schema", schema));
+  private static AttributeMap content(String mediaType, AttributeMap schema) {
+    return AttributeMap.of(mediaType, AttributeMap.of("schema", schema));
   }
 
   private static String meaning(int status) {

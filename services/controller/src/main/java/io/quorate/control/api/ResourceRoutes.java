@@ -9,6 +9,7 @@ import static io.quorate.control.resource.ValueType.listOf;
 import io.quorate.base.text.Printable;
 import io.quorate.control.access.Policy;
 import io.quorate.control.core.ControlCore;
+import io.quorate.control.core.StoreUnavailableException;
 import io.quorate.control.records.Edit;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.AttributeMap;
@@ -167,10 +168,15 @@ final class ResourceRoutes {
   private CompletableFuture<?> list(ApiCall call) {
     ResourceListing listing = new ResourceListing(type, call);
     return core.transact(
-        edit -> {
-          policy(call).prepareList(edit);
-          return listing.read(edit);
-        });
+            edit -> {
+              policy(call).prepareList(edit);
+              return listing.read(edit);
+            })
+        .exceptionallyCompose(
+            failure ->
+                failure instanceof StoreUnavailableException store && store.isRefusal()
+                    ? core.transact(listing::read)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<?> show(ApiCall call) {

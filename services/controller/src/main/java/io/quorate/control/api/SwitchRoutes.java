@@ -162,4 +162,10 @@ final class SwitchRoutes {
         .filter(name -> owner(records, name).equals(Optional.of(controller.name())))
         .toList();
   }
+
+  /** That of each switch. */
+  static Stream<String> statuses(RecordSet records) {
+    return all(records, SwitchRecord.class, SwitchRecord.PREFIX)
+        .map(known -> show(records, known).text("status"));
+  }
 }

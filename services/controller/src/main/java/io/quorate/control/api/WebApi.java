@@ -1,6 +1,5 @@
 package io.quorate.control.api;
 
-import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.control.ControlModule;
 import io.quorate.control.core.ControlCore;
@@ -32,11 +31,14 @@ public final class WebApi {
           " ");
 
   private final List<ApiRoute> routes = new ArrayList<>();
+  private final MonitoringRoutes monitoring;
 
   /** Throws {@link IllegalArgumentException} if two resources have the same name. */
   public WebApi(List<ControlModule> modules, ControlCore core) {
     List<ResourceType> types = modules.stream().flatMap(m -> m.resources().stream()).toList();
+    monitoring = new MonitoringRoutes(types, core);
     routes.addAll(DiscoveryRoutes.of(types));
+    routes.addAll(monitoring.routes());
     routes.addAll(new SwitchRoutes(core).routes());
     routes.addAll(new FlowRoutes(core).routes());
     for (ResourceType type : types) {
@@ -72,7 +74,8 @@ public final class WebApi {
   public CompletableFuture<ApiResponse> handle(ApiRequest request) {
     return CompletableFuture.completedFuture(request)
         .thenCompose(this::dispatch)
-        .exceptionally(failure -> ApiResponse.of(refusal(failure)));
+        .exceptionally(failure -> ApiResponse.of(refusal(failure)))
+        .whenComplete((answer, _) -> monitoring.count(answer));
   }
 
   private CompletableFuture<ApiResponse> dispatch(ApiRequest request) {
@@ -87,8 +90,7 @@ public final class WebApi {
             .apply(new ApiCall(request, route, variables.get()))
             .thenApply(
                 body ->
-                    new ApiResponse(
-                        route.status, route.answer == null ? "" : JsonText.write(body), List.of()));
+                    new ApiResponse(route.status, route.body(body), List.of(), route.mediaType));
       }
       variables.ifPresent(_ -> allowed.add(route.method));
     }

@@ -54,6 +54,10 @@ final class CommitDraft implements Edit {
     return writes.isEmpty();
   }
 
+  int writeCount() {
+    return writes.size();
+  }
+
   /** Runs a transaction and lets the modules follow it. If that throws, it leaves no trace. */
   <T> T run(Function<Edit, T> transaction) {
     int start = writes.size();

@@ -3,6 +3,7 @@ package io.quorate.control.core;
 import io.quorate.control.ControlModule;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStore.Commit;
+import io.quorate.control.store.StoreRefusedException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each commit rewrites this controller's record. So the mirror tells whose commit has won, even
  * if the store's answer is lost.
+ *
+ * <p>While the store refuses commits, each has one transaction. So reads go on, and what takes no
+ * room is not held up by what does.
  */
 final class Committer {
 
@@ -31,25 +35,8 @@ final class Committer {
 
   private static final Duration TURN_OF_OVERDUE_PEER = Duration.ofMillis(200);
 
-  /** Requests that have run on one revision. Without writes, they wait for proof that it is new. */
-  private static final class Round {
-    final List<PendingTransaction<?>> requests;
-    final Commit commit;
-    final long startNs;
-    int attempts;
-    int ticks;
-    int unansweredTicks;
-
-    Round(List<PendingTransaction<?>> requests, Commit commit, long startNs) {
-      this.requests = requests;
-      this.commit = commit;
-      this.startNs = startNs;
-    }
-
-    boolean writes() {
-      return !commit.writes().isEmpty();
-    }
-  }
+  /** What the store has said of a commit. */
+  private record Reply(boolean isDone, @Nullable String refusal) {}
 
   private final ControlStore store;
   private final Mirror mirror;
@@ -62,6 +49,14 @@ final class Committer {
   private boolean isScheduled;
   private boolean isHeartbeatDue;
   private int streak;
+
+  /** The controller's own transactions that were refused. They are tried again at the next tick. */
+  private final List<PendingTransaction<?>> postponed = new ArrayList<>();
+
+  private boolean isRefusing;
+  private long commits;
+  private long conflicts;
+  private long refusals;
 
   Committer(
       ControlStore store,
@@ -88,6 +83,16 @@ final class Committer {
     schedule(Duration.ZERO);
   }
 
+  boolean isRefusing() {
+    return isRefusing;
+  }
+
+  StoreStatus status(@Nullable String problem, long failures) {
+    int open = waiting.size() + postponed.size() + (round == null ? 0 : round.requests.size());
+    return new StoreStatus(
+        problem, isRefusing, open, commits, conflicts, refusals, mirror.restores(), failures);
+  }
+
   private void schedule(Duration pause) {
     if (!isScheduled) {
       isScheduled = true;
@@ -106,13 +111,15 @@ final class Committer {
     }
     CommitDraft draft = new CommitDraft(mirror.records(), modules, loop);
     List<PendingTransaction<?>> requests = new ArrayList<>();
-    while (!waiting.isEmpty() && waiting.getFirst().runIn(draft)) {
+    while (!waiting.isEmpty()
+        && (!isRefusing || draft.isEmpty())
+        && waiting.getFirst().runIn(draft)) {
       requests.add(waiting.removeFirst());
     }
     Map<String, @Nullable String> writes = draft.finish();
     long revision = mirror.revision() + 1;
     if (!writes.isEmpty() || isHeartbeatDue) {
-      writes.put(leases.ownKey(), leases.ownRecord(revision));
+      writes.put(leases.ownKey(), ownRecord(revision));
     } else {
       List<PendingTransaction<?>> fresh =
           requests.stream().filter(each -> !each.mayBeStale()).toList();
@@ -120,11 +127,21 @@ final class Committer {
       fresh.forEach(PendingTransaction::answer);
     }
     if (!writes.isEmpty() || !requests.isEmpty()) {
-      round = new Round(requests, new Commit(revision, writes), loop.nowNs());
-      send(round);
+      open(requests, new Commit(revision, writes));
     } else if (!waiting.isEmpty()) {
       schedule(Duration.ZERO);
     }
+  }
+
+  private String ownRecord(long revision) {
+    return leases.ownRecord(revision, mirror.records());
+  }
+
+  private void open(List<PendingTransaction<?>> requests, Commit commit) {
+    round = new Round(requests, commit, loop.nowNs());
+    round.isSingle = isRefusing || requests.isEmpty();
+    round.restores = mirror.restores();
+    send(round);
   }
 
   private void send(Round sent) {
@@ -133,30 +150,110 @@ final class Committer {
     }
     int attempt = ++sent.attempts;
     sent.unansweredTicks = 0;
-    Consumer<String> retry =
-        reason -> {
-          mirror.unreachable(reason);
+    Runnable again =
+        () -> {
           if (attempt == sent.attempts) {
             sent.unansweredTicks = 0;
             loop.after(RETRY, () -> send(sent));
           }
         };
-    if (sent.writes()) {
-      loop.await(store.commit(sent.commit), isDone -> answered(sent, isDone), retry);
+    Consumer<String> retry =
+        reason -> {
+          mirror.unreachable(reason);
+          again.run();
+        };
+    if (!mirror.isTrusted()) {
+      again.run();
+    } else if (sent.writes()) {
+      sent.unrefused++;
+      Commit offered = sent.offered();
+      var call =
+          sent.way == Round.Way.ORDINARY ? store.commit(offered) : store.commitFromReserve(offered);
+      loop.await(
+          call.thenApply(isDone -> new Reply(isDone, null))
+              .exceptionallyCompose(Committer::refusal),
+          reply -> {
+            mirror.reachable();
+            if (reply.refusal() != null) {
+              refused(sent, reply.refusal(), retry);
+            } else if (sent == round) {
+              answered(offered, reply.isDone());
+            }
+          },
+          retry);
     } else {
       loop.await(store.revision(), latest -> compare(sent, latest), retry);
     }
   }
 
-  private void answered(Round sent, boolean isDone) {
-    mirror.reachable();
-    if (sent == round) {
-      // A refusal may follow an earlier attempt that has succeeded, so only the mirror can tell.
-      mirror.expect(sent.commit.revision());
-      if (isDone) {
-        mirror.apply(sent.commit);
-      }
+  private static CompletableFuture<Reply> refusal(Throwable failure) {
+    return failure.getCause() instanceof StoreRefusedException refusal
+        ? CompletableFuture.completedFuture(new Reply(false, String.valueOf(refusal.getMessage())))
+        : CompletableFuture.failedFuture(failure);
+  }
+
+  private void answered(Commit offered, boolean isDone) {
+    // False may follow an earlier attempt that has succeeded, so only the mirror can tell.
+    mirror.expect(offered.revision());
+    if (isDone) {
+      mirror.apply(offered);
     }
+  }
+
+  private void refused(Round sent, String reason, Consumer<String> retry) {
+    refusals++;
+    sent.unrefused--;
+    if (!isRefusing) {
+      loop.report("the store refuses changes: " + reason);
+    }
+    isRefusing = true;
+    if (sent != round) {
+      return;
+    }
+    if (sent.tryNextWay(mirror.records())) {
+      send(sent);
+      return;
+    }
+    // Until the revision is known: etcd makes the commit that fills it, and refuses it too.
+    sent.unrefused++;
+    loop.await(
+        store.revision(),
+        latest -> {
+          if (sent == round && latest == sent.base()) {
+            sent.unrefused--;
+            reject(sent);
+          } else if (sent == round) {
+            mirror.expect(sent.commit.revision());
+          }
+        },
+        retry);
+  }
+
+  /** The store is still at the revision before the round's commit. */
+  private void reject(Round sent) {
+    if (!sent.isSingle) {
+      if (sent.mayHaveHappened()) {
+        sent.requests.stream()
+            .filter(each -> each.hasWritten() && !each.isUpkeep())
+            .forEach(each -> each.fail(true));
+      }
+      runAgain(sent);
+      return;
+    }
+    isHeartbeatDue = false;
+    end(
+        sent,
+        request -> {
+          if (!request.hasWritten()) {
+            request.answer();
+          } else if (request.isUpkeep()) {
+            postponed.add(request);
+          } else if (sent.mayHaveHappened()) {
+            request.fail(true);
+          } else {
+            request.refuse();
+          }
+        });
   }
 
   private void compare(Round sent, long latest) {
@@ -164,7 +261,7 @@ final class Committer {
     if (sent != round) {
       return;
     }
-    long base = sent.commit.revision() - 1;
+    long base = sent.base();
     if (latest == base) {
       end(sent, PendingTransaction::answer);
       return;
@@ -174,7 +271,6 @@ final class Committer {
       awaitedRevision = latest;
       mirror.expect(latest);
     } else {
-      loop.report("the store has gone back to revision " + latest + "; reading it again");
       mirror.read();
     }
     runAgain(sent);
@@ -185,25 +281,47 @@ final class Committer {
     Round sent = round;
     if (commit == null) {
       awaitedRevision = 0;
+      // A slow read may show less than these have been told to wait for.
+      waiting.forEach(PendingTransaction::markStale);
     }
-    if (sent != null && sent.writes() && mirror.revision() != sent.commit.revision() - 1) {
-      String own = mirror.records().get(leases.ownKey());
-      if (own != null && own.equals(sent.commit.writes().get(leases.ownKey()))) {
-        won(sent);
-      } else if (commit != null || leases.isOwnRecord(own)) {
-        streak = 0;
-        runAgain(sent);
-      } else {
-        // Our record has expired, and with it the evidence.
-        end(sent, request -> request.fail(true));
-      }
+    if (sent != null && sent.writes() && mirror.revision() != sent.base()) {
+      decide(sent, commit);
+    }
+    if (round != null && round.restores != mirror.restores()) {
+      runAgain(round);
     }
     schedule(Duration.ZERO);
   }
 
+  private void decide(Round sent, @Nullable Commit commit) {
+    String own = mirror.records().get(leases.ownKey());
+    boolean leavesNoRecord = sent.way == Round.Way.REMOVALS_ONLY;
+    if (own != null && own.equals(sent.commit.writes().get(leases.ownKey()))) {
+      won(sent);
+    } else if (leavesNoRecord && sent.offered().equals(commit)) {
+      commits++;
+      isHeartbeatDue = false;
+      end(sent, PendingTransaction::answer);
+    } else if (commit != null
+        || !sent.mayHaveHappened()
+        || (leases.isOwnRecord(own) && !leavesNoRecord)) {
+      conflicts++;
+      streak = 0;
+      runAgain(sent);
+    } else {
+      // Our record has expired, and with it the evidence.
+      end(sent, request -> request.fail(true));
+    }
+  }
+
   private void won(Round sent) {
+    commits++;
     isHeartbeatDue = false;
-    leases.renewed();
+    leases.renewed(sent.commit.revision());
+    if (isRefusing && sent.way == Round.Way.ORDINARY && sent.isSingle) {
+      isRefusing = false;
+      loop.report("the store takes changes again");
+    }
     if (++streak % STREAK_MAX == 0 && leases.hasPeers()) {
       schedule(
           leases.isPeerOverdue()
@@ -227,6 +345,11 @@ final class Committer {
   }
 
   void tick() {
+    if (!postponed.isEmpty()) {
+      waiting.addAll(postponed);
+      postponed.clear();
+      schedule(Duration.ZERO);
+    }
     waiting.forEach(PendingTransaction::tick);
     List<PendingTransaction<?>> overdue =
         waiting.stream().filter(PendingTransaction::isOverdue).toList();
@@ -237,7 +360,7 @@ final class Committer {
       sent.requests.forEach(PendingTransaction::tick);
       sent.requests.stream()
           .filter(PendingTransaction::isOverdue)
-          .forEach(request -> request.fail(sent.writes()));
+          .forEach(request -> request.fail(sent.mayHaveHappened()));
       if (++sent.ticks > PendingTransaction.PATIENCE_TICKS && sent.commit.writes().size() > 1) {
         giveUp(sent);
       } else if (++sent.unansweredTicks > UNANSWERED_TICKS_MAX) {
@@ -253,10 +376,9 @@ final class Committer {
   private void giveUp(Round sent) {
     runAgain(sent);
     long revision = sent.commit.revision();
-    Commit heartbeat =
-        new Commit(revision, Collections.singletonMap(leases.ownKey(), leases.ownRecord(revision)));
-    round = new Round(new ArrayList<>(), heartbeat, loop.nowNs());
-    send(round);
+    open(
+        new ArrayList<>(),
+        new Commit(revision, Collections.singletonMap(leases.ownKey(), ownRecord(revision))));
   }
 
   /** Fails all requests. */
@@ -264,8 +386,10 @@ final class Committer {
     Round sent = round;
     round = null;
     if (sent != null) {
-      sent.requests.forEach(request -> request.fail(sent.writes()));
+      sent.requests.forEach(request -> request.fail(sent.mayHaveHappened()));
     }
+    waiting.addAll(postponed);
+    postponed.clear();
     while (!waiting.isEmpty()) {
       waiting.removeFirst().fail(false);
     }

@@ -43,6 +43,8 @@ public final class ControlCore {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
   private CompletableFuture<?> upkeep = CompletableFuture.completedFuture(null);
+  private boolean hasJoined;
+  private long storeFailures;
 
   /**
    * Throws {@link IllegalArgumentException} or {@link BadFile} if the modules do not fit together.
@@ -62,6 +64,13 @@ public final class ControlCore {
     this.mirror = new Mirror(store, indexes, loop, new Follower());
     this.committer = new Committer(store, mirror, all, leases, loop);
     this.switches = new Switches(all, indexes, mirror.records(), leases, committer, loop);
+    store.reportTo(
+        line ->
+            loop.execute(
+                () -> {
+                  storeFailures++;
+                  loop.report(line);
+                }));
   }
 
   private final class Follower implements Mirror.Listener {
@@ -80,7 +89,8 @@ public final class ControlCore {
         stop("another controller called " + name + " has started; give each its own name");
       } else {
         committer.reached(commit);
-        if (leases.isRegistered() && !ready.isDone()) {
+        if (leases.isRegistered() && !hasJoined) {
+          hasJoined = true;
           switches.reviewAll();
           ready.complete(null);
         }
@@ -109,7 +119,13 @@ public final class ControlCore {
     mirror.tick();
     committer.tick();
     leases.tick(records());
-    if (leases.hasPeers() || !leases.isOwnRecord(records().get(leases.ownKey()))) {
+    if (committer.isRefusing()) {
+      // It cannot join yet, but it serves what the store allows.
+      ready.complete(null);
+    }
+    if (committer.isRefusing()
+        || leases.hasPeers()
+        || !leases.isOwnRecord(records().get(leases.ownKey()))) {
       committer.beat();
     }
     if (upkeep.isDone()) {
@@ -160,6 +176,14 @@ public final class ControlCore {
   /** The store as this controller last saw it. Not for use within a transaction. */
   public RecordSet records() {
     return mirror.records();
+  }
+
+  public StoreStatus status() {
+    String problem =
+        failure.isDone()
+            ? "the controller has stopped"
+            : mirror.problem().orElse(ready.isDone() ? null : "the controller is starting");
+    return committer.status(problem, storeFailures);
   }
 
   /** That of {@link #records}. */

@@ -1,6 +1,5 @@
 package io.quorate.control.core;
 
-import io.quorate.base.json.JsonText;
 import io.quorate.control.inventory.ControllerRecord;
 import io.quorate.control.inventory.Ownership;
 import io.quorate.control.inventory.SwitchRecord;
@@ -37,7 +36,11 @@ final class ControllerLeases {
   /** For each switch that is not lost yet, the ticks since it last had an owner. */
   private Map<String, Integer> ownerlessTicks = new TreeMap<>();
 
-  private boolean isRegistered;
+  private long rounds;
+
+  /** That of its last commit; 0 before the first. */
+  private long committedRevision;
+
   private boolean hasReachedStore;
 
   ControllerLeases(String name, long incarnation) {
@@ -49,8 +52,9 @@ final class ControllerLeases {
     return ControllerRecord.key(name);
   }
 
-  String ownRecord(long revision) {
-    return JsonText.write(new ControllerRecord(name, incarnation, revision));
+  /** For a commit on these records. No two calls give the same. */
+  String ownRecord(long revision, RecordSet records) {
+    return Lineage.stamp(new ControllerRecord(name, incarnation, revision), ++rounds, records);
   }
 
   boolean isOwnRecord(@Nullable String json) {
@@ -66,19 +70,21 @@ final class ControllerLeases {
     return new Ownership(name, incarnation, generation, synced, waited);
   }
 
-  /** True if a later controller has taken this one's name. */
+  /**
+   * True if a later controller has taken this one's name. A restored store may show an earlier one.
+   */
   boolean isReplaced(RecordSet records) {
     String json = records.get(ownKey());
-    return isRegistered && json != null && !isOwnRecord(json);
+    return isRegistered() && !isOwnRecord(json) && Lineage.revision(json) > committedRevision;
   }
 
   boolean isRegistered() {
-    return isRegistered;
+    return committedRevision > 0;
   }
 
   /** A commit of this controller has succeeded. */
-  void renewed() {
-    isRegistered = true;
+  void renewed(long revision) {
+    committedRevision = revision;
     hasReachedStore = true;
   }
 

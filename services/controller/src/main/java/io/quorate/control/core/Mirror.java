@@ -8,6 +8,7 @@ import io.quorate.control.store.ControlStore.Commit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of the whole store: one read, and then each commit in order. */
@@ -27,6 +28,7 @@ final class Mirror {
   /** A watch may fall silent without failing, as that of a member cut off from the others does. */
   private static final int BEHIND_TICKS_MAX = 2;
 
+  /** Then a second read starts beside the first, and a third after twice as long. */
   private static final int READ_TICKS_MAX = 15;
 
   private final ControlStore store;
@@ -37,7 +39,15 @@ final class Mirror {
   private long expected;
   private int stalledTicks;
   private boolean isReading = true;
+  private long readTicksMax = READ_TICKS_MAX;
   private boolean isUnreachable;
+
+  /** A call has failed, so the store may have been restarted from a backup. */
+  private boolean isInDoubt;
+
+  private int checks;
+  private boolean hasDiverged;
+  private long restores;
 
   /** Answers to the calls of an earlier attempt are ignored. */
   private int attempt;
@@ -62,19 +72,62 @@ final class Mirror {
     return !isReading;
   }
 
+  /** True if the store, should it be at the mirror's revision, has the mirror's records. */
+  boolean isTrusted() {
+    return !isInDoubt;
+  }
+
+  /** How often the store was found to have lost commits. */
+  long restores() {
+    return restores;
+  }
+
+  /** Why the mirror may be behind for long. */
+  Optional<String> problem() {
+    return isUnreachable
+        ? Optional.of("the store does not answer")
+        : Optional.of("the store is being read").filter(_ -> isReading);
+  }
+
   /** Reads the whole store. The records stay as they are until that has succeeded. */
   void read() {
-    int mine = ++attempt;
+    attempt++;
     isReading = true;
     stalledTicks = 0;
+    readTicksMax = READ_TICKS_MAX;
+    askForAll();
+  }
+
+  /** Of several reads, the first to be answered counts. Only the latest is repeated. */
+  private void askForAll() {
+    int mine = attempt;
+    long patience = readTicksMax;
     loop.await(
         store.read(),
         contents -> during(mine, () -> replace(contents)),
-        reason -> retry(mine, reason, this::read));
+        reason ->
+            retry(
+                mine,
+                reason,
+                () -> {
+                  if (patience == readTicksMax) {
+                    stalledTicks = 0;
+                    askForAll();
+                  }
+                }));
   }
 
   private void replace(ControlStore.Contents contents) {
+    attempt++;
     reachable();
+    if (hasDiverged || Lineage.contradicts(contents, records, revision)) {
+      restores++;
+      loop.report(
+          "the store has gone back, as after a restore: it lacks commits up to revision %s, and is now at %s; switches will follow it"
+              .formatted(revision, contents.revision()));
+    }
+    hasDiverged = false;
+    isInDoubt = false;
     List<String> gone =
         records.under("").keySet().stream()
             .filter(key -> !RecordMap.isIndexKey(key) && !contents.values().containsKey(key))
@@ -99,7 +152,12 @@ final class Mirror {
   private void follow(List<Commit> commits) {
     reachable();
     int mine = attempt;
+    long before = revision;
     commits.forEach(this::apply);
+    if (revision > before && !isReading) {
+      // The store has gone on from the mirror's records.
+      isInDoubt = false;
+    }
     if (commits.isEmpty() || commits.getLast().revision() > revision) {
       // The pause keeps a store that compacts all the time from causing a busy loop.
       loop.after(RETRY, () -> during(mine, this::read));
@@ -111,6 +169,12 @@ final class Mirror {
   /** Takes the next commit, from the watch or from the controller that has just made it. */
   void apply(Commit commit) {
     if (!isReading && commit.revision() == revision + 1) {
+      if (!Lineage.continues(commit, records)) {
+        hasDiverged = true;
+        isInDoubt = true;
+        read();
+        return;
+      }
       commit.writes().forEach(this::set);
       revision++;
       stalledTicks = 0;
@@ -151,7 +215,58 @@ final class Mirror {
   void tick() {
     boolean isStalled = isReading || expected > revision;
     stalledTicks = isStalled ? stalledTicks + 1 : 0;
-    if (stalledTicks > (isReading ? READ_TICKS_MAX : BEHIND_TICKS_MAX)) {
+    if (isReading && stalledTicks > readTicksMax) {
+      loop.report("reading the store has taken " + stalledTicks + " s so far");
+      readTicksMax *= 2;
+      askForAll();
+    } else if (!isReading && stalledTicks > BEHIND_TICKS_MAX) {
+      read();
+    } else if (isInDoubt) {
+      check();
+    }
+  }
+
+  /** Asks whether the store still has the last commit that the mirror has, or a later one. */
+  private void check() {
+    Optional<String> key = Lineage.lastKey(records);
+    if (isReading || !isInDoubt) {
+      return;
+    }
+    if (key.isEmpty()) {
+      isInDoubt = false;
+      return;
+    }
+    int mine = attempt;
+    int asked = ++checks;
+    String known = records.get(key.get());
+    long knownRevision = revision;
+    loop.await(
+        store.get(key.get()),
+        found ->
+            during(
+                mine,
+                () ->
+                    checked(
+                        found
+                            .filter(
+                                json ->
+                                    json.equals(known) || Lineage.revision(json) > knownRevision)
+                            .isPresent())),
+        reason ->
+            retry(
+                mine,
+                reason,
+                () -> {
+                  if (asked == checks) {
+                    check();
+                  }
+                }));
+  }
+
+  private void checked(boolean isSame) {
+    if (isSame) {
+      isInDoubt = false;
+    } else {
       read();
     }
   }
@@ -172,6 +287,10 @@ final class Mirror {
       loop.report("the store does not answer: " + reason);
     }
     isUnreachable = true;
+    if (!isInDoubt) {
+      isInDoubt = true;
+      check();
+    }
   }
 
   void reachable() {

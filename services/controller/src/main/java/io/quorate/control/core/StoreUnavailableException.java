@@ -5,7 +5,15 @@ public final class StoreUnavailableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  StoreUnavailableException(String message) {
+  private final boolean isRefusal;
+
+  StoreUnavailableException(String message, boolean isRefusal) {
     super(message);
+    this.isRefusal = isRefusal;
+  }
+
+  /** True if the store answers, so that a transaction which only reads would succeed. */
+  public boolean isRefusal() {
+    return isRefusal;
   }
 }

@@ -34,10 +34,21 @@ public final class EmbeddedEtcd implements EtcdCalls {
 
   @Override
   public RangeResponse range(RangeRequest request) throws IOException, InterruptedException {
-    Store.Listing found = get(store.list(request.getKey().toStringUtf8()));
+    String key = request.getKey().toStringUtf8();
+    if (request.getRangeEnd().isEmpty()) {
+      List<KeyValue> one = get(store.get(key)).map(EmbeddedEtcd::keyValue).stream().toList();
+      return RangeResponse.newBuilder().addAllKvs(one).setCount(one.size()).build();
+    }
+    Store.Listing found = get(store.list(key));
+    String end = request.getRangeEnd().toStringUtf8();
+    List<StoreEntry> entries =
+        found.entries().stream().filter(each -> each.key().compareTo(end) < 0).toList();
+    // There is no network to spare, so a page is as large as the rest.
+    long limit = request.getLimit() == 1 ? 1 : entries.size();
     return RangeResponse.newBuilder()
         .setHeader(ResponseHeader.newBuilder().setRevision(found.revision()))
-        .addAllKvs(found.entries().stream().map(EmbeddedEtcd::keyValue).toList())
+        .setCount(entries.size())
+        .addAllKvs(entries.stream().limit(limit).map(EmbeddedEtcd::keyValue).toList())
         .build();
   }
 

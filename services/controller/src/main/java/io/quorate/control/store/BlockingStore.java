@@ -32,17 +32,17 @@ public abstract class BlockingStore implements ControlStore {
 
   @Override
   public final CompletableFuture<Contents> read() {
-    return call(this::readNow);
+    return callBlocking(this::readNow);
   }
 
   @Override
   public final CompletableFuture<Long> revision() {
-    return call(this::revisionNow);
+    return callBlocking(this::revisionNow);
   }
 
   @Override
   public final CompletableFuture<Boolean> commit(Commit commit) {
-    return call(() -> commitNow(commit));
+    return callBlocking(() -> commitNow(commit));
   }
 
   @Override
@@ -53,7 +53,8 @@ public abstract class BlockingStore implements ControlStore {
     return result;
   }
 
-  private <T> CompletableFuture<T> call(Callable<T> blocking) {
+  /** Runs a further call that blocks. */
+  protected final <T> CompletableFuture<T> callBlocking(Callable<T> blocking) {
     CompletableFuture<T> result = new CompletableFuture<>();
     var _ = start(blocking, result);
     return result;

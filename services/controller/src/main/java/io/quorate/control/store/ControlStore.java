@@ -4,7 +4,9 @@ import io.quorate.base.json.JsonText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,9 +55,26 @@ public interface ControlStore extends AutoCloseable {
 
   /**
    * Makes all writes at once, if the store's revision is the one before the commit's; otherwise the
-   * result is false. After a failure it may or may not have happened, and may be repeated.
+   * result is false. After a failure it may or may not have happened, and may be repeated. If the
+   * store refuses it, the future fails with {@link StoreRefusedException}.
    */
   CompletableFuture<Boolean> commit(Commit commit);
+
+  /**
+   * As {@link #commit}, for one that was refused although it takes little room: the store may use
+   * what it has kept for this. If that is refused too, the commit may come with its removals alone.
+   */
+  default CompletableFuture<Boolean> commitFromReserve(Commit commit) {
+    return commit(commit);
+  }
+
+  /** One value. After each failure, a controller checks by it that the store is still the same. */
+  default CompletableFuture<Optional<String>> get(String key) {
+    return read().thenApply(contents -> Optional.ofNullable(contents.values().get(key)));
+  }
+
+  /** Says where failures go that belong to no call, such as a compaction's. Any thread may log. */
+  default void reportTo(Consumer<String> log) {}
 
   /**
    * Waits for commits that follow a revision, and gives them in order. Returns an empty list if the

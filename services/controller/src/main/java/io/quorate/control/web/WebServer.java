@@ -300,7 +300,7 @@ public final class WebServer implements AutoCloseable {
           case 405 -> List.of("allow", String.join(", ", response.allowed()));
           default -> List.of();
         };
-    send(exchange, response.status(), "application/json", response.body().getBytes(UTF_8), more);
+    send(exchange, response.status(), response.mediaType(), response.body().getBytes(UTF_8), more);
   }
 
   private static void send(

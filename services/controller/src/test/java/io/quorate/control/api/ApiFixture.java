@@ -101,7 +101,10 @@ public final class ApiFixture {
     assertThat(responses).as("%s: %s", request, answer).containsKey("" + answer.status());
     AttributeMap declared = responses.object("" + answer.status());
     assertThat(declared.has("content")).isEqualTo(!answer.body().isEmpty());
-    if (declared.has("content")) {
+    if (!answer.body().isEmpty()) {
+      assertThat(declared.object("content")).containsOnlyKeys(response.mediaType());
+    }
+    if (declared.has("content") && response.mediaType().equals(ApiResponse.JSON)) {
       assertThat(violations(declared, answer.body())).as("%s", request).isEmpty();
     }
     if (answer.status() < 300) {

@@ -76,9 +76,9 @@ final class OpenApiTest {
     api.call("DELETE", "quotas/red", "").is(204);
     FakeSwitch s1 = new FakeSwitch(api, "s1", port.id());
     for (String path :
-        "/ /v2.0 /openapi.json extensions extensions/router switches switches/s1 switches/s1/flows controllers changes quotas quotas/red quotas/red/default quotas/red/details"
+        "/ /v2.0 /openapi.json /healthcheck /metrics extensions extensions/router switches switches/s1 switches/s1/flows controllers changes quotas quotas/red quotas/red/default quotas/red/details"
             .split(" ", -1)) {
-      api.get(path).is(200);
+      assertThat(api.get(path).status()).as(path).isEqualTo(200);
     }
     String trace = path("port", port) + "/path";
     assertThat(

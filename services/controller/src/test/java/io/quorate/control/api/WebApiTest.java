@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.control.ControlModule;
+import io.quorate.control.access.Caller;
 import io.quorate.control.apps.LogicalNetworks;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.resource.AttributeMap;
@@ -218,5 +219,24 @@ final class WebApiTest {
     assertThat(cloud.show("floatingip", floating)).containsEntry("status", "DOWN");
     cloud.create("physical_port", "'physical_network':'p','interface':'tap1'");
     assertThat(cloud.show("floatingip", floating)).containsEntry("status", "ACTIVE");
+  }
+
+  @Test
+  void theMetersAreInPrometheussFormatAndNeedNoStore() {
+    new FakeSwitch(api, "s1");
+    api.get("networks/none").is(404);
+    api.loop.isStoreDown = true;
+
+    assertThat(api.get("/metrics").body().lines())
+        .allMatch(
+            line ->
+                line.matches(
+                    "# HELP \\w+ .+|# TYPE \\w+ (gauge|counter)|\\w+(\\{\\w+=\"\\w+\"})? \\d+"))
+        .contains(
+            "# TYPE quorate_control_answers_total counter",
+            "quorate_control_answers_total{code=\"404\"} 1",
+            "quorate_control_resources{type=\"network\"} 1",
+            "quorate_control_switches{status=\"UP\"} 1");
+    api.as(new Caller("red", Caller.Role.MEMBER)).get("/metrics").is(403);
   }
 }

@@ -8,6 +8,7 @@ import io.quorate.control.records.RecordSet;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStore.Commit;
 import io.quorate.control.store.ControlStore.Contents;
+import io.quorate.control.store.StoreRefusedException;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
@@ -18,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -65,6 +68,15 @@ final class CoreRig {
   /** Watches cannot start before this revision. */
   long compacted;
 
+  /** It refuses ordinary commits. */
+  boolean isFull;
+
+  /** While it is full, it takes more than removals from its reserve. */
+  boolean hasReserve;
+
+  /** It makes the next commit that it refuses, as etcd does with the one that fills it. */
+  boolean makesRefusedCommit;
+
   private long nowNs;
   private long order;
 
@@ -108,6 +120,7 @@ final class CoreRig {
     boolean isWatchSilent;
     int writesMax = Integer.MAX_VALUE;
     int reads;
+    Duration readTime = Duration.ZERO;
     private CompletableFuture<List<Commit>> watch = new CompletableFuture<>();
 
     private Member(String name) {
@@ -188,7 +201,18 @@ final class CoreRig {
     @Override
     public CompletableFuture<Contents> read() {
       reads++;
-      return call(() -> new Contents(commits.size(), new TreeMap<>(values)));
+      if (readTime.isZero()) {
+        return call(() -> new Contents(commits.size(), new TreeMap<>(values)));
+      }
+      Contents contents = new Contents(commits.size(), new TreeMap<>(values));
+      CompletableFuture<Contents> slow = new CompletableFuture<>();
+      later(readTime, () -> slow.complete(contents));
+      return slow;
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> get(String key) {
+      return call(() -> Optional.ofNullable(values.get(key)));
     }
 
     @Override
@@ -198,6 +222,24 @@ final class CoreRig {
 
     @Override
     public CompletableFuture<Boolean> commit(Commit commit) {
+      if (!isFull) {
+        return write(commit);
+      }
+      boolean isMade = makesRefusedCommit;
+      makesRefusedCommit = false;
+      return (isMade ? write(commit) : call(() -> true))
+          .thenCompose(
+              _ -> CompletableFuture.failedFuture(new StoreRefusedException("no space", null)));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> commitFromReserve(Commit commit) {
+      return hasReserve || commit.writes().values().stream().allMatch(Objects::isNull)
+          ? write(commit)
+          : commit(commit);
+    }
+
+    private CompletableFuture<Boolean> write(Commit commit) {
       if (commit.writes().size() > writesMax) {
         return CompletableFuture.failedFuture(new IOException("the request is too large"));
       }

@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +32,12 @@ final class ControlPageTest {
         Browser browser = new Browser(folder.resolve("profile"))) {
       ovs.addBridge("br-int", 1, 2);
       ovs.tool("ovs-vsctl", "set", "open", ".", "external_ids:quorate-name=s1");
-      ControlConfig config =
-          ControlConfig.temporary()
-              .withTokens(List.of(TOKEN))
-              .withDialledSwitch(ovs.databaseSocket());
+      Files.writeString(folder.resolve("tokens"), TOKEN + "\nfor-the-shop shop member\n");
+      Path file =
+          Files.writeString(
+              folder.resolve("c1.yaml"),
+              "{data: d, listen: '127.0.0.1:0', tokens-file: tokens, switches: {openflow: '127.0.0.1:0', ovsdb: '127.0.0.1:0'}}");
+      ControlConfig config = ControlConfig.read(file).withDialledSwitch(ovs.databaseSocket());
       try (ControlServer server = ControlServer.open(config)) {
         endpoint = server.endpoint();
         server.ready().get();
@@ -44,8 +45,9 @@ final class ControlPageTest {
         String web = watchPortsComeUp(browser, ovs);
         follow(browser, web);
         filter(browser);
-        // The browser logs the refusals of the missing token and of the nonsense.
-        assertThat(browser.complaints()).allMatch(line -> line.matches(".*status of 40[01].*"));
+        seeAsMember(browser);
+        // The browser logs the refusals of the missing token, the nonsense and the member.
+        assertThat(browser.complaints()).allMatch(line -> line.matches(".*status of 40[013].*"));
       }
       await(browser, "#outcome", "Offline");
       assertThat(browser.text("#ports")).contains("web");
@@ -98,6 +100,16 @@ final class ControlPageTest {
     browser.search("");
     browser.evaluate("tenant.value = 'shop'; tenant.dispatchEvent(new Event('change'))");
     assertThat(browser.text("#topology")).contains("blue").doesNotContain("red");
+  }
+
+  private static void seeAsMember(Browser browser) throws IOException {
+    browser.evaluate("sessionStorage.setItem('token', 'for-the-shop'); location.reload()");
+    await(browser, "#headline", "Ports active: 2 of 2");
+    submit(browser, "packet", "10.1.0.6");
+    await(browser, "#steps", "to port db");
+    assertThat(browser.evaluate("document.body.innerText"))
+        .contains("blue")
+        .doesNotContain("s1", "br-int", "onerror", "undefined", "Switches");
   }
 
   private static int count(Browser browser, String selector) {

@@ -119,6 +119,36 @@ public abstract class ControlStoreContract {
   }
 
   @Test
+  final void oneValueCanBeRead() throws InterruptedException {
+    make(commit(1, "a/1", "{}", "a/10", "{\"n\":1}"));
+
+    assertThat(answer(() -> other.get("a/1"))).contains("{}");
+    assertThat(answer(() -> other.get("a/"))).isEmpty();
+  }
+
+  @Test
+  final void aCommitFromTheReserveIsACommitLikeAnyOther() throws InterruptedException {
+    List<Commit> made =
+        List.of(
+            commit(1, "a/1", "{}", "a/2", "{}"),
+            commit(2, "a/1", "-"),
+            commit(3, "a/2", "-"),
+            commit(4, "a/3", "{}"));
+    make(made.getFirst());
+
+    for (Commit next : made.subList(1, 4)) {
+      var _ = answer(() -> one.commitFromReserve(next));
+      assertThat(answer(() -> other.commit(commit(next.revision(), "a/stale", "{}")))).isFalse();
+      assertThat(answer(() -> other.commitFromReserve(commit(next.revision(), "a/3", "-"))))
+          .isFalse();
+      assertThat(answer(other::revision)).isEqualTo(next.revision());
+    }
+
+    assertThat(watch(0, 4)).isEqualTo(made);
+    assertThat(answer(other::read)).isEqualTo(new Contents(4, Map.of("a/3", "{}")));
+  }
+
+  @Test
   final void aCommitOnAnyOtherRevisionChangesNothing() throws InterruptedException {
     assertThat(answer(() -> other.commit(commit(2, "a/early", "{}")))).isFalse();
     make(commit(1, "a/1", "{}"));
