@@ -36,6 +36,9 @@ public final class SwitchJoin {
   /** Tells our controllers and managers from those of other programs. */
   private static final String MARK = "external_ids:quorate=join";
 
+  /** The longest pause between two attempts to connect is also the longest time for a handshake. */
+  private static final String PATIENCE = "max_backoff=8000";
+
   private final Shell shell;
   private final List<String> prefix;
   private final Path socket;
@@ -174,6 +177,13 @@ public final class SwitchJoin {
       }
     }
     Map<String, String> managers = managers(MARK);
+    // Earlier releases allowed a second.
+    for (String table : List.of("Controller", "Manager")) {
+      vsctl("--bare", "--columns=_uuid", "find", table, MARK, "max_backoff=1000")
+          .lines()
+          .filter(uuid -> !uuid.isEmpty())
+          .forEach(uuid -> add("set", table, uuid, PATIENCE));
+    }
     List<JoinOptions.Peer> peers = options.peers();
     if (peers.isEmpty() && !managers.isEmpty() && !controllers.isEmpty()) {
       return;
@@ -224,7 +234,7 @@ public final class SwitchJoin {
     for (String target :
         wanted.stream().distinct().filter(each -> !have.containsKey(each)).toList()) {
       String id = "@row" + transaction.size();
-      add("--id=" + id, "create", table, "target=\"" + target + "\"", "max_backoff=1000", MARK);
+      add("--id=" + id, "create", table, "target=\"" + target + "\"", PATIENCE, MARK);
       add("add", column.get(0), column.get(1), column.get(2), id);
     }
   }
