@@ -2,7 +2,7 @@
 # machines with Open vSwitch. Tenants, their networks and their guests are drawn from the seed
 # (docs/controller-simulator.md). It runs in the simulator only.
 #
-#   D1 D2 D3 ── back ── C1 C2 C3 ── underlay ── S1 S2 S3       (D1, D2, D3: linked to each other)
+#   D1 D2 D3 ── back ── C1 C2 C3 ── underlay ── S1 S2 S3       (D1, D2, D3: linked to each other; so are S1, S2, S3)
 #
 # Each machine is the one host on a switch of its own, and faults name that switch.
 
@@ -47,3 +47,6 @@ links:
   - {between: [S1, underlay], latency: 100us}
   - {between: [S2, underlay], latency: 100us}
   - {between: [S3, underlay], latency: 100us}
+  - {between: [S1, S2], latency: 100us}      # tunnels, which can so fail without the controllers
+  - {between: [S1, S3], latency: 100us}
+  - {between: [S2, S3], latency: 100us}

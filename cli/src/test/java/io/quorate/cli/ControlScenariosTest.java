@@ -94,14 +94,14 @@ final class ControlScenariosTest extends TwoTenantLab {
   @Test
   void ovsVswitchdRestartsWithEmptyTables() {
     Guest guest = boot(red, "vswitchd", "10.1.0.24", s3);
-    String flows = flows(s3);
     s3.daemon("ovs-vswitchd").end(false);
     Wait.until("the port stays active", () -> !api.isActive(guest.port()));
     s3.startSwitchDaemon();
 
     traffic.assertReaches(guest.host().namespace(), "10.1.0.11");
     awaitActive(guest, s3);
-    assertFlows(s3, flows);
+    // Its routers have moved meanwhile.
+    traffic.assertReaches(guest.host().namespace(), SwitchLab.OUTSIDE_ADDRESS);
   }
 
   @Test

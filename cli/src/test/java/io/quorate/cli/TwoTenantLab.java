@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.base.json.JsonObject;
 import io.quorate.cli.DemoTenants.Guest;
 import io.quorate.cli.DemoTenants.Tenant;
+import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.server.ControlServer;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.join.JoinOptions;
@@ -18,6 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +58,11 @@ abstract class TwoTenantLab {
     blue1 = boot(tenants.add("blue"), "blue1", "10.1.0.11", s2);
   }
 
+  @BeforeEach
+  void settle() {
+    awaitWitnesses();
+  }
+
   /** Neither our own deletions nor the switch's way to write a flow may pass for a stranger's. */
   @AfterEach
   void noFalseAlarm() {
@@ -89,6 +96,27 @@ abstract class TwoTenantLab {
     Wait.until(
         guest.host().device() + " is not active on " + at.name(),
         () -> api.isActive(guest.port()) && port(guest).text("quorate:switch").equals(at.name()));
+    api.awaitInstalled();
+  }
+
+  /** Until then, the guards in the switches' flows may change, and gateways may move. */
+  void awaitWitnesses() {
+    Wait.until(
+        "a BFD session is not up",
+        () ->
+            api.call("GET", "switches", "").objects("switches").stream()
+                .allMatch(
+                    each ->
+                        each.text("status").equals("UP")
+                            && each.objects("interfaces").stream()
+                                    .filter(
+                                        it ->
+                                            TunnelWatch.isPortName(it.text("name"))
+                                                && it.flag("up"))
+                                    .count()
+                                == 2));
+    // One round for the switches to get their guards, and one for the store to know of that.
+    api.awaitInstalled();
     api.awaitInstalled();
   }
 

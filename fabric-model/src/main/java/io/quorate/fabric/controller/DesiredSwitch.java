@@ -116,13 +116,16 @@ final class DesiredSwitch {
     }
   }
 
-  /** Throws {@link BadFile} if a changed table does not go with the others. */
+  /**
+   * Throws {@link BadFile} if a changed table does not go with the others. One that has not grown
+   * always has room, so a full switch still loses the entries that it should lose.
+   */
   void requireFit(AppTable table) {
     int flows = written.flows().size();
     for (AppTable each : tables) {
       flows += each.flows();
     }
-    if (flows > Pipeline.FLOWS_MAX) {
+    if (flows > Pipeline.FLOWS_MAX && table.hasGrown()) {
       throw BadFile.whole(
           "switch " + name, flows + " entries", "a switch holds at most " + Pipeline.FLOWS_MAX);
     }
@@ -209,6 +212,10 @@ final class DesiredSwitch {
     List<String> taken = List.copyOf(warnings);
     warnings.clear();
     return taken;
+  }
+
+  boolean hasAnnouncements() {
+    return !unannounced.isEmpty();
   }
 
   /** The announcements that are new since the last call. */

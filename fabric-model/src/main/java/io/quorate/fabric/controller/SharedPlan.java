@@ -150,6 +150,10 @@ public final class SharedPlan {
     return plan.takeUpdates();
   }
 
+  public boolean hasAnnouncements(String switchName) {
+    return plan.switchNamed(switchName).hasAnnouncements();
+  }
+
   /** What an added switch must send after the updates so far; each frame is returned once. */
   public List<PacketOut> takeAnnouncements(String switchName) {
     return plan.switchNamed(switchName).takeAnnouncements();

@@ -28,6 +28,7 @@ public final class AppTable {
   private final Table writer;
   private final Piece root;
   private @Nullable Piece running;
+  private int acceptedFlows;
 
   /** True if the app has read back what it added; then its pieces depend on each other. */
   private boolean indivisible;
@@ -73,6 +74,11 @@ public final class AppTable {
     return contents.flows();
   }
 
+  /** True if it had more entries at the last {@link #check} than at the last {@link #accept}. */
+  public boolean hasGrown() {
+    return contents.flows() > acceptedFlows;
+  }
+
   /** As of the last {@link #check}. */
   public @Nullable Installed get(Object key) {
     return contents.get(key);
@@ -86,6 +92,7 @@ public final class AppTable {
   /** The caller has taken over the changes, which have passed {@link #check}. */
   public void accept() {
     contents.accept();
+    acceptedFlows = contents.flows();
     changedTables.remove(this);
   }
 

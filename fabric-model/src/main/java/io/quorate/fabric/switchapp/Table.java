@@ -2,6 +2,7 @@ package io.quorate.fabric.switchapp;
 
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Meter;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.random.TextDigest;
@@ -71,6 +72,10 @@ public final class Table {
     String head =
         "cookie=0x" + Long.toHexString(cookie) + ",table=" + app.table() + ",priority=" + priority;
     table.add(new Line(cookie, join(head, match, "actions=" + join(actions))));
+  }
+
+  void add(Group group) {
+    table.add(new Installed.OfGroup(group));
   }
 
   void add(Flow flow) {

@@ -2,6 +2,7 @@ package io.quorate.fabric.switchapp;
 
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.LearnTemplate;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.flow.Ports;
@@ -21,6 +22,12 @@ public final class TypedTable {
 
   public void add(int priority, Match match, Actions... actions) {
     table.add(new Flow(number(), priority, Table.COOKIE, 0, 0, match, Actions.all(actions).list()));
+  }
+
+  /** Adds the group, and returns the action that goes to it. */
+  public Actions group(Group group) {
+    table.add(group);
+    return Actions.of(new Action.ToGroup(group.id()));
   }
 
   public void piece(Runnable entries) {

@@ -119,6 +119,7 @@ public enum Figure {
   RESYNCS("times that an owner found flows in a switch"),
   FENCED("roles and updates that switches refused to former owners"),
   SWITCHES_LOST("times that a switch counted as lost"),
+  GATEWAY_MOVES("moves of gateways that were timed"),
   GUEST_STARTS("times that a guest's port became active"),
   MOVES("moves of guests"),
   RENUMBERINGS("changes of port numbers"),

@@ -158,6 +158,37 @@ public final class Ovsdb implements AutoCloseable {
    * @throws OvsdbException also if the interface does not work; it is then removed again
    */
   public OvsdbInterface addPort(String bridge, PortSpec port) {
+    Operations operations = new Operations().demandBridge(bridge);
+    insertPort(operations, bridge, port, Map.of());
+    String what = "port " + port.name() + " of bridge " + bridge;
+    carryOut(operations, "adding " + what);
+    return demandWorks(port.name(), what, () -> deletePort(bridge, port.name()));
+  }
+
+  /**
+   * Deletes some ports and adds others, in one transaction. One that does not work stays, with its
+   * error.
+   *
+   * @param bfd the column of that name, for the new interfaces
+   */
+  public void replacePorts(
+      String bridge, List<String> deleted, List<PortSpec> added, Map<String, String> bfd) {
+    View now = view();
+    List<?> gone =
+        deleted.stream()
+            .flatMap(port -> now.uuid(OvsdbTable.PORT, port).stream())
+            .map(Atoms::uuid)
+            .toList();
+    Operations operations =
+        new Operations()
+            .demandBridge(bridge)
+            .mutate("Bridge", Operations.named(bridge), "ports", "delete", Atoms.set(gone));
+    added.forEach(port -> insertPort(operations, bridge, port, bfd));
+    carryOut(operations, "changing the ports of bridge " + bridge);
+  }
+
+  private static void insertPort(
+      Operations operations, String bridge, PortSpec port, Map<String, String> bfd) {
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("name", port.name());
     row.put("type", port.type());
@@ -169,20 +200,22 @@ public final class Ovsdb implements AutoCloseable {
     }
     row.put("external_ids", Atoms.map(port.externalIds()));
     row.put("options", Atoms.map(port.options()));
-    Operations operations =
-        new Operations()
-            .demandBridge(bridge)
-            .insert("Interface", "interface", row)
-            .insert("Port", "port", Map.of("name", port.name(), "interfaces", oneInterface()))
-            .mutate(
-                "Bridge",
-                Operations.named(bridge),
-                "ports",
-                "insert",
-                Atoms.set(List.of(named("port"))));
-    String what = "port " + port.name() + " of bridge " + bridge;
-    carryOut(operations, "adding " + what);
-    return demandWorks(port.name(), what, () -> deletePort(bridge, port.name()));
+    if (!bfd.isEmpty()) {
+      row.put("bfd", Atoms.map(bfd));
+    }
+    String suffix = operations.size() == 1 ? "" : Integer.toString(operations.size());
+    operations
+        .insert("Interface", "interface" + suffix, row)
+        .insert(
+            "Port",
+            "port" + suffix,
+            Map.of("name", port.name(), "interfaces", named("interface" + suffix)))
+        .mutate(
+            "Bridge",
+            Operations.named(bridge),
+            "ports",
+            "insert",
+            Atoms.set(List.of(named("port" + suffix))));
   }
 
   /** Waits until an interface has a number or an error. */

@@ -11,11 +11,13 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Vxlan;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.sim.HostNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The tables and interfaces of one Open vSwitch bridge. Its VXLAN port uses the host's address. */
 final class BridgeDatapath implements Datapath {
@@ -28,12 +30,18 @@ final class BridgeDatapath implements Datapath {
   final Pipeline pipeline = new Pipeline(this);
   private final RunScope scope;
   private final HostNode host;
+  private final BridgeBfd bfd;
   private final BiConsumer<byte[], PacketIn> packetIns;
   private final Map<String, Attached> byName = new TreeMap<>();
   private final Map<Integer, Attached> byNumber = new TreeMap<>();
   private boolean isForwarding = true;
 
-  BridgeDatapath(RunScope scope, HostNode host, BiConsumer<byte[], PacketIn> packetIns) {
+  /** During {@link #answersTo}, what leaves by the uplink. */
+  private @Nullable List<byte[]> answers;
+
+  BridgeDatapath(
+      RunScope scope, HostNode host, BridgeBfd bfd, BiConsumer<byte[], PacketIn> packetIns) {
+    this.bfd = bfd;
     this.scope = scope;
     this.host = host;
     this.packetIns = packetIns;
@@ -78,6 +86,15 @@ final class BridgeDatapath implements Datapath {
     }
   }
 
+  /** What the bridge would send back if a frame came by its uplink. Nothing leaves. */
+  List<byte[]> answersTo(byte[] frame) {
+    List<byte[]> kept = new ArrayList<>();
+    answers = kept;
+    receive(UPLINK, frame);
+    answers = null;
+    return kept;
+  }
+
   void process(byte[] frame, int inPort, TunnelKey tunnel, int table) {
     if (isForwarding) {
       if (pipeline.nextExpiryNs() <= scope.nowNs()) {
@@ -89,7 +106,11 @@ final class BridgeDatapath implements Datapath {
 
   private boolean decapsulate(byte[] outer, int ip) {
     int at = Vxlan.at(outer);
-    if (at >= 0) {
+    if (at >= 0 && Vxlan.vni(outer, at) == 0) {
+      if (isForwarding) {
+        bfd.receive(Ipv4.source(outer, ip), Vxlan.inner(outer, at));
+      }
+    } else if (at >= 0) {
       scope.count(Figure.TUNNELLED);
       TunnelKey key =
           new TunnelKey(Vxlan.vni(outer, at), Ipv4.source(outer, ip), Ipv4.destination(outer, ip));
@@ -101,8 +122,13 @@ final class BridgeDatapath implements Datapath {
   @Override
   public void output(int port, byte[] frame) {
     Attached to = byNumber.get(port);
-    if (to != null && to.described.up()) {
+    if (to == null || !to.described.up()) {
+      return;
+    }
+    if (answers == null) {
       to.wire.accept(frame);
+    } else if (to.described.name().equals(UPLINK)) {
+      answers.add(frame);
     }
   }
 
@@ -111,7 +137,7 @@ final class BridgeDatapath implements Datapath {
     int to = tunnel.destination();
     if (port != TUNNEL_PORT) {
       output(port, frame);
-    } else if (to != 0 && to != host.ipv4()) {
+    } else if (to != 0 && to != host.ipv4() && answers == null) {
       int vni = (int) tunnel.id() & Vxlan.VNI_MAX;
       host.sendIp(Vxlan.frame(host.mac(), host.ipv4(), to, vni, frame), to);
     }
@@ -120,7 +146,7 @@ final class BridgeDatapath implements Datapath {
   @Override
   public void toController(byte[] frame, PacketIn about) {
     // By default OpenFlow 1.3 does not report packets that dec_ttl drops.
-    if (about.reason() != PacketIn.INVALID_TTL) {
+    if (about.reason() != PacketIn.INVALID_TTL && answers == null) {
       packetIns.accept(frame, about);
     }
   }

@@ -18,6 +18,7 @@ final class BridgeMachine implements DaemonFaults {
   final String name;
   final BridgeDatapath datapath;
   final OwnerCheck owners;
+  final BridgeBfd bfd;
   private final RunScope scope;
   private final HostNode host;
   private final Streams streams;
@@ -48,14 +49,17 @@ final class BridgeMachine implements DaemonFaults {
     this.random = scope.random("bridge/" + name);
     this.owners = new OwnerCheck(scope, log, name);
     this.loop = new SimulatedLoop(scope.simulator);
+    this.bfd = new BridgeBfd(scope, this, host);
     this.datapath =
         new BridgeDatapath(
             scope,
             host,
+            bfd,
             (frame, about) -> sessions.values().forEach(each -> each.packetIn(frame, about)));
   }
 
   void start() {
+    bfd.start(loop, random);
     controllers.forEach(this::dialLater);
   }
 
@@ -163,6 +167,7 @@ final class BridgeMachine implements DaemonFaults {
 
   @Override
   public void resume() {
+    bfd.expire();
     loop.setPaused(false);
     datapath.setForwarding(true);
   }

@@ -126,11 +126,7 @@ final class BridgeSession implements SwitchConnection {
     return Optional.of(entries).filter(_ -> role == OpenFlowRole.MASTER);
   }
 
-  private boolean install(Update update) {
-    if (role == OpenFlowRole.SLAVE) {
-      scope.count(Figure.FENCED);
-      return false;
-    }
+  private void install(Update update) {
     scope.note(
         bridge.name,
         () ->
@@ -143,7 +139,7 @@ final class BridgeSession implements SwitchConnection {
     }
     interfaceChangesAtRead = NO_READ;
     update.applyTo(bridge.datapath.pipeline, scope.nowNs());
-    return true;
+    scope.digest(bridge.name + " " + update);
   }
 
   private void carryOut(Command command) {
@@ -176,10 +172,26 @@ final class BridgeSession implements SwitchConnection {
 
   @Override
   public CompletableFuture<Void> apply(Update update) {
-    return call(() -> install(update))
+    return asMaster(() -> install(update));
+  }
+
+  @Override
+  public CompletableFuture<Void> watch(List<String> addresses) {
+    return asMaster(() -> bridge.bfd.keep(addresses));
+  }
+
+  private CompletableFuture<Void> asMaster(Runnable change) {
+    return call(() -> {
+          if (role == OpenFlowRole.SLAVE) {
+            scope.count(Figure.FENCED);
+          } else {
+            change.run();
+          }
+          return role != OpenFlowRole.SLAVE;
+        })
         .thenAccept(
-            isInstalled -> {
-              if (!isInstalled) {
+            isDone -> {
+              if (!isDone) {
                 throw new IllegalStateException("the switch refuses a slave");
               }
             });

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.check.history.Call;
 import io.quorate.check.model.Model;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.nodes.ClusterContext;
 import io.quorate.fabric.nodes.NodeProgram;
 import io.quorate.fabric.nodes.SimulatedLoop;
@@ -21,17 +22,23 @@ import org.jspecify.annotations.Nullable;
 /** One run: everything around the nodes of the store, whose cluster the simulator has already. */
 final class ControlDeployment implements NodeProgram {
   private final MachineRoles roles;
+  private final FaultSchedule faults;
   private final long durationNs;
   private @Nullable Site site;
   private @Nullable HealingCheck recovery;
 
-  ControlDeployment(MachineRoles roles, long durationNs) {
+  ControlDeployment(MachineRoles roles, FaultSchedule faults, long durationNs) {
+    this.faults = faults;
     this.roles = roles;
     this.durationNs = durationNs;
   }
 
   private Site site() {
     return requireNonNull(site);
+  }
+
+  long digest() {
+    return site().scope().digest();
   }
 
   Map<Figure, Long> figures() {
@@ -48,11 +55,14 @@ final class ControlDeployment implements NodeProgram {
 
   @Override
   public void begin(ClusterContext context) {
-    site = Site.of(context, roles);
+    site =
+        Site.of(
+            context, roles, new GatewayFaults(context.description(), roles, faults, durationNs));
     site().controllers().forEach(ControllerMachine::restart);
     site().bridges().forEach(BridgeMachine::start);
     new Administrator(site().scope(), site().log(), site().api(), durationNs).administer();
     site().guests().start(durationNs);
+    site().gateways().start();
   }
 
   @Override

@@ -33,12 +33,21 @@ final class ControlFaults {
 
   FaultSchedule draw(long endNs) {
     List<TimedFault> drawn = new ArrayList<>();
+    // A third of the runs begin calmly, so that a gateway's move can be timed.
+    long calmNs = 0;
+    if (random.nextInt(3) == 0) {
+      long atNs = (endNs / 4 + random.nextLong(endNs / 8 + 1)) / MS * MS;
+      drawn.add(
+          new TimedFault(
+              atNs, GatewayFaults.MOVE_NS_MAX + lengthNs(), ofGateway(any(roles.bridges()))));
+      calmNs = Math.min(atNs + GatewayFaults.MOVE_NS_MAX + 2 * MS, endNs - 1);
+    }
     for (Supplier<Fault> kind : kinds()) {
       for (int left = random.nextBoolean() ? 1 + random.nextInt(PER_KIND_MAX) : 0;
           left > 0;
           left--) {
         Fault fault = kind.get();
-        long atNs = random.nextLong(endNs) / MS * MS;
+        long atNs = (calmNs + random.nextLong(endNs - calmNs)) / MS * MS;
         drawn.add(new TimedFault(atNs, fault.isInstant() ? 0 : lengthNs(), fault));
       }
     }
@@ -57,10 +66,30 @@ final class ControlFaults {
         () -> pick(random, stops(any(roles.store()))),
         () -> cutOff(any(roles.store())),
         () -> pick(random, stops(any(roles.bridges()))),
+        () -> cutTunnels(any(roles.bridges()), random.nextBoolean(), random.nextBoolean()),
         () -> new Fault.FlowWipe(any(roles.bridges())),
         () -> new Fault.ControllerCut(any(roles.bridges())),
         () -> new Fault.ControllerDelay(any(roles.bridges()), delayNs()),
         () -> pick(random, impairments(pick(random, fabric.switchLinks()).name())));
+  }
+
+  private Fault ofGateway(String bridge) {
+    return pick(
+        random,
+        List.of(
+            new Fault.Crash(bridge),
+            new Fault.ControllerCut(bridge),
+            cutTunnels(bridge, true, false),
+            cutTunnels(bridge, false, false)));
+  }
+
+  /** Cuts the links to the other machines with Open vSwitch, if it has such, or else all links. */
+  private Fault cutTunnels(String bridge, boolean controllersToo, boolean oneWay) {
+    List<String> linked = GatewayFaults.linkedTo(fabric, bridge);
+    List<String> peers =
+        MachineRoles.names(roles.bridges()).stream().filter(linked::contains).toList();
+    return new Fault.Partition(
+        List.of(bridge), controllersToo || peers.isEmpty() ? linked : peers, oneWay);
   }
 
   private static List<Fault> stops(String machine) {

@@ -44,7 +44,8 @@ public final class ControllerSimulation implements ProvidedController {
       Scenario scenario, Outputs outputs, Progress progress, Budget budget, long endNs) {
     MachineRoles roles = MachineRoles.of(scenario.fabric());
     ControlFaults.requireSupported(scenario.faults(), roles);
-    ControlDeployment deployment = new ControlDeployment(roles, scenario.durationNs());
+    ControlDeployment deployment =
+        new ControlDeployment(roles, scenario.faults(), scenario.durationNs());
     RunResult nodes =
         NodeRun.execute(
             scenario.with(OPERATOR).with(STORE), deployment, outputs, progress, budget, endNs);
@@ -52,7 +53,7 @@ public final class ControllerSimulation implements ProvidedController {
     Stream.of(Figure.COMMITS, Figure.ELECTIONS, Figure.FAULTS, Figure.EVENTS, Figure.END_NS)
         .forEach(figure -> figures.merge(figure, nodes.count(figure), Long::sum));
     return new RunResult(
-        nodes.digest(),
+        nodes.digest() ^ deployment.digest(),
         nodes.violations(),
         List.of(),
         figures,

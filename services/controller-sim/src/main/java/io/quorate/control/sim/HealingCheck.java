@@ -25,7 +25,7 @@ final class HealingCheck {
   /** A first packet may be lost while a router asks for its next hop. */
   private static final int ATTEMPTS = 5;
 
-  private record Difference(ControlInvariant invariant, String what) {}
+  record Difference(ControlInvariant invariant, String what) {}
 
   private final RunScope scope;
   private final Site site;
@@ -62,7 +62,11 @@ final class HealingCheck {
 
   /** The cheap comparisons come first. */
   private Optional<Difference> difference() {
-    return unsettled().or(this::wrongInterfaces).or(this::wrongFlows).or(this::waitingGuest);
+    return unsettled()
+        .or(this::wrongInterfaces)
+        .or(site.gateways()::difference)
+        .or(this::wrongFlows)
+        .or(this::waitingGuest);
   }
 
   private Optional<Difference> unsettled() {
@@ -161,7 +165,7 @@ final class HealingCheck {
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // The annotation would be a dependency.
-  private static Optional<Difference> differs(
+  static Optional<Difference> differs(
       ControlInvariant invariant, String format, Object... arguments) {
     return Optional.of(new Difference(invariant, format.formatted(arguments)));
   }

@@ -31,6 +31,8 @@ final class OwnerCheck {
   /** The latest owner that has changed the tables since the switch started. */
   private @Nullable Term writer;
 
+  private boolean isWrittenByFormerOwner;
+
   OwnerCheck(RunScope scope, CommitLog log, String switchName) {
     this.scope = scope;
     this.log = log;
@@ -58,8 +60,14 @@ final class OwnerCheck {
     writer = null;
   }
 
+  /** True if the switch has restarted, and has since had its tables only from former owners. */
+  boolean isWrittenByFormerOwner() {
+    return isWrittenByFormerOwner;
+  }
+
   /** The switch has accepted an update. */
   void changedBy(String controller) {
+    boolean isFirst = writer == null;
     Term term = latest(each -> each.controller.equals(controller));
     if (term == null) {
       scope.violated(
@@ -76,6 +84,7 @@ final class OwnerCheck {
           writer.controller);
     } else {
       writer = term;
+      isWrittenByFormerOwner = !term.equals(terms.getLast()) && (isFirst || isWrittenByFormerOwner);
     }
   }
 

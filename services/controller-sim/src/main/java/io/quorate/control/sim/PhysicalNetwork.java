@@ -7,6 +7,7 @@ import io.quorate.fabric.packet.Ipv4Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -16,17 +17,19 @@ final class PhysicalNetwork {
   static final String CIDR = "203.0.113.0/24";
   static final String OUTSIDE_IP = "203.0.113.1";
   private static final int PREFIX_LENGTH = 24;
-  private static final long OUTSIDE_MAC = 0x0200_cb00_7101L;
+  static final long OUTSIDE_MAC = 0x0200_cb00_7101L;
   private static final int UPLINK_PORT = 2;
   private static final long LATENCY_NS = 50_000;
 
   final TenantEndpoint outside;
   private final RunScope scope;
+  private final List<BridgeMachine> bridges;
   private final List<Consumer<byte[]>> ports = new ArrayList<>();
   private final Map<Long, Integer> learned = new TreeMap<>();
 
   PhysicalNetwork(RunScope scope, TrafficCheck traffic, List<BridgeMachine> bridges) {
     this.scope = scope;
+    this.bridges = bridges;
     int address = Ipv4Address.parse(OUTSIDE_IP);
     Host host =
         new Host(
@@ -63,6 +66,13 @@ final class PhysicalNetwork {
         scope.simulator.after(LATENCY_NS, () -> port.accept(frame));
       }
     }
+  }
+
+  /** The bridge to which it sends the frames for an address; empty if it floods them. */
+  Optional<BridgeMachine> placeOf(long mac) {
+    return Optional.ofNullable(learned.get(mac))
+        .filter(port -> port > 0)
+        .map(port -> bridges.get(port - 1));
   }
 
   /** Forgets all addresses, as time would. */

@@ -2,6 +2,7 @@ package io.quorate.control.sim;
 
 import io.quorate.fabric.nodes.ClusterContext;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.random.TextDigest;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.trace.TraceEvent;
@@ -20,6 +21,8 @@ final class RunScope {
   final Simulator simulator;
   private final ClusterContext context;
   private final Map<Figure, Long> figures = new TreeMap<>();
+
+  private long digest;
 
   RunScope(ClusterContext context) {
     this.context = context;
@@ -44,6 +47,15 @@ final class RunScope {
 
   Map<Figure, Long> figures() {
     return figures;
+  }
+
+  /** Adds to the run's digest what no frame of the underlay shows. */
+  void digest(String event) {
+    digest = TextDigest.of(digest + " " + event);
+  }
+
+  long digest() {
+    return digest;
   }
 
   /** Adds a line to the timeline. */

@@ -19,9 +19,10 @@ record Site(
     ApiCalls api,
     TrafficCheck traffic,
     PhysicalNetwork physical,
-    Guests guests) {
+    Guests guests,
+    GatewayCheck gateways) {
 
-  static Site of(ClusterContext context, MachineRoles roles) {
+  static Site of(ClusterContext context, MachineRoles roles, GatewayFaults faults) {
     RunScope scope = new RunScope(context);
     Map<String, HostNode> hosts = context.network().fabric().hosts();
     Function<Host, HostNode> node = host -> requireNonNull(hosts.get(host.name()));
@@ -42,6 +43,8 @@ record Site(
     PhysicalNetwork physical = new PhysicalNetwork(scope, traffic, bridges);
     Guests guests = new Guests(scope, log, traffic, bridges, physical.outside);
     ApiCalls api = new ApiCalls(scope, log, controllers);
-    return new Site(scope, log, store, controllers, bridges, api, traffic, physical, guests);
+    GatewayCheck gateways = new GatewayCheck(scope, log, bridges, physical, faults);
+    return new Site(
+        scope, log, store, controllers, bridges, api, traffic, physical, guests, gateways);
   }
 }

@@ -100,7 +100,61 @@ final class ControllerBugs {
                       "INBOUND.is(direction.equals(\"ingress\") ? 1 : 0)",
                       "direction.equals(\"ingress\") ? INBOUND.is(1) : ANY"),
               ControlInvariant.REACHABILITY,
-              1));
+              1),
+          new Case(
+              named("no-guard", "A gateway that hears no witness goes on sending.")
+                  .in(
+                      "control/apps/UplinkStage",
+                      "own.piece(() -> addGuard(own, now, network));",
+                      ""),
+              ControlInvariant.ONE_GATEWAY,
+              0),
+          new Case(
+              named(
+                      "witnesses-return",
+                      "Witnesses keep their sessions with a switch that they shun.")
+                  .in(
+                      "control/apps/Witnesses",
+                      ".filter(peer -> requireNonNull(next.get(peer)).isMember())",
+                      ""),
+              ControlInvariant.ONE_GATEWAY,
+              0),
+          new Case(
+              named("moved-when-lost", "Routers leave a switch that has lost only its controllers.")
+                  .in(
+                      "control/apps/SwitchState",
+                      "address().isEmpty() ? known.lost() :",
+                      "known.lost() ||"),
+              ControlInvariant.ONE_GATEWAY,
+              0),
+          new Case(
+              named(
+                      "sessions-need-owner",
+                      "Sessions end with a switch that has lost only its controllers.")
+                  .in(
+                      "control/apps/Witnesses",
+                      ".map(peer -> named(peer).address())",
+                      ".filter(peer -> named(peer).owner() != null).map(peer -> named(peer).address())"),
+              ControlInvariant.GATEWAY_STAYS,
+              0),
+          new Case(
+              named(
+                      "isolation-ignored",
+                      "A gateway without tunnels stays while it has a controller.")
+                  .in(
+                      "control/apps/GatewayMoves",
+                      "return state.watch().isolated();",
+                      "return false;"),
+              ControlInvariant.GATEWAY_MOVES,
+              0),
+          new Case(
+              named("silent-move", "A new gateway sends no gratuitous ARP.")
+                  .in(
+                      "control/apps/ArpStage",
+                      "if (uplink > 0) {",
+                      "if (uplink > 0 && !address.ofRouter()) {"),
+              ControlInvariant.MOVE_ANNOUNCED,
+              0));
 
   private ControllerBugs() {}
 }

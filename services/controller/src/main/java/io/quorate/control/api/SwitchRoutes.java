@@ -11,8 +11,10 @@ import io.quorate.control.core.ControlCore;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.ControllerRecord;
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Overload;
 import io.quorate.control.inventory.Ownership;
 import io.quorate.control.inventory.SwitchRecord;
+import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
@@ -45,8 +47,9 @@ final class SwitchRoutes {
           required("tunnel_ip", STRING, "Empty if it has none."),
           required(
               "status",
-              ValueType.oneOf("UP", "DOWN", "LOST"),
-              "DOWN without a controller; LOST once other switches have taken over its work."),
+              ValueType.oneOf("UP", "BEHIND", "ISOLATED", "DOWN", "LOST"),
+              "BEHIND while it lacks flows; ISOLATED if its tunnels reach no switch; DOWN without a controller, or if nobody hears it; LOST after 15 s without a controller."),
+          required("closed_projects", listOf(STRING), "Those for whose flows it has no room."),
           required("controller", STRING.orNull(), "The one that owns it."),
           required("interfaces", listOf(INTERFACE), ""));
 
@@ -72,7 +75,7 @@ final class SwitchRoutes {
                 (e, c) -> AttributeMap.of("switch", show(e, known(e, c))))
             .giving(200, wrapped("switch", SWITCH))
             .failing(404),
-        route("DELETE", one, "Forgets a switch that is not UP.", SwitchRoutes::forget)
+        route("DELETE", one, "Forgets a switch that no controller has.", SwitchRoutes::forget)
             .failing(404, 409),
         route("GET", "/v2.0/controllers", "Lists the controllers.", (edit, _) -> controllers(edit))
             .giving(200, wrapped("controllers", listOf(CONTROLLER))));
@@ -111,17 +114,33 @@ final class SwitchRoutes {
 
   private static AttributeMap show(RecordSet records, SwitchRecord known) {
     Optional<String> owner = owner(records, known.name());
-    String unowned = known.lost() ? "LOST" : "DOWN";
+
     return AttributeMap.of("name", known.name())
         .with("datapath_id", known.datapathId())
         .with("tunnel_ip", known.tunnelIp())
-        .with("status", owner.isPresent() ? "UP" : unowned)
+        .with("status", status(records, known))
+        .with("closed_projects", Overload.closedProjects(records, known.name()))
         .with("controller", owner.orElse(null))
         .with(
             "interfaces",
             all(records, InterfaceRecord.class, InterfaceRecord.prefix(known.name()))
                 .map(each -> show(records, each))
                 .toList());
+  }
+
+  private static String status(RecordSet records, SwitchRecord known) {
+    Ownership owner = records.find(Ownership.class, Ownership.key(known.name())).orElse(null);
+    TunnelWatch watch = TunnelWatch.of(records, known.name());
+    if (owner == null) {
+      return known.lost() ? "LOST" : "DOWN";
+    }
+    if (!owner.synced()) {
+      return "BEHIND";
+    }
+    if (watch.isolated()) {
+      return "ISOLATED";
+    }
+    return watch.isMember() ? "UP" : "DOWN";
   }
 
   private static AttributeMap show(RecordSet records, InterfaceRecord plugged) {
@@ -143,6 +162,7 @@ final class SwitchRoutes {
           "SwitchInUse", "switch " + name + " is connected; disconnect it first");
     }
     List.copyOf(edit.under(InterfaceRecord.prefix(name)).keySet()).forEach(edit::remove);
+    edit.remove(Overload.key(name));
     edit.remove(SwitchRecord.key(name));
     return name;
   }

@@ -9,6 +9,7 @@ import static io.quorate.control.apps.Matches.ANY;
 import static io.quorate.control.apps.Matches.all;
 
 import io.quorate.base.json.JsonKey;
+import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.switchapp.FabricView;
@@ -31,12 +32,13 @@ record FilterRule(
 
   /** Empty for a rule of IPv6. */
   static Optional<FilterRule> of(FabricView now, String ruleId) {
-    return now.shared(
-        (view, id) ->
-            Stored.in(view)
-                .find(FilterRule.class, Stored.RULES + id)
-                .filter(rule -> rule.ethertype.equalsIgnoreCase("IPv4")),
-        ruleId);
+    return now.shared((view, id) -> read(Stored.in(view), id), ruleId);
+  }
+
+  static Optional<FilterRule> read(RecordSet records, String ruleId) {
+    return records
+        .find(FilterRule.class, Stored.RULES + ruleId)
+        .filter(rule -> rule.ethertype.equalsIgnoreCase("IPv4"));
   }
 
   /** A connection that fits any of these is allowed, if it fits the remote group. */

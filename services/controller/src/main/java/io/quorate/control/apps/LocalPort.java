@@ -13,7 +13,10 @@ import io.quorate.fabric.switchapp.TypedTable;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A logical port on its own switch, where its interface has a number and its network is up. */
+/**
+ * A logical port on its own switch, where its interface has a number and its network is up, and
+ * which has room for its project.
+ */
 record LocalPort(LogicalPort logical, TenantNetwork network, int ofport) {
 
   /** Empty on every other switch. */
@@ -28,7 +31,9 @@ record LocalPort(LogicalPort logical, TenantNetwork network, int ofport) {
     LogicalPort port = LogicalPort.of(now, id).orElse(null);
     int ofport =
         records.find(Binding.class, Binding.key(id)).map(it -> it.ofport(records::get)).orElse(0);
-    return port == null || !Uplinks.isUnique(records, port.switchName(), ofport)
+    return port == null
+            || !Uplinks.isUnique(records, port.switchName(), ofport)
+            || Stored.isClosed(now, port.switchName(), port.project())
         ? Optional.empty()
         : TenantNetwork.of(now, port.networkId())
             .map(network -> new LocalPort(port, network, ofport));

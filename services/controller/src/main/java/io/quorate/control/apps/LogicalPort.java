@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 record LogicalPort(
     String id,
+    String project,
     String networkId,
     String switchName,
     Mac mac,
@@ -58,6 +59,7 @@ record LogicalPort(
     }
     return new LogicalPort(
         id,
+        fields.project(),
         fields.networkId(),
         switchName,
         Mac.parse(fields.mac()),

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LogicalRouter(
     String id,
+    String project,
     int number,
     List<Leg> legs,
     List<RouteEntry> routes,
@@ -35,7 +37,10 @@ record LogicalRouter(
     String gatewaySwitch) {
 
   /** Routers have the zones above this one, and ports those of their numbers. */
-  private static final int ZONES = 0xc000;
+  static final int ZONES = 0xc000;
+
+  /** More than there are routers. */
+  private static final int ZONE_STEP = 0x4000;
 
   /** One address of an interface, or of the gateway port if it is external. */
   record Leg(TenantNetwork network, Mac mac, Ip ip, Prefix subnet, boolean external) {
@@ -73,8 +78,7 @@ record LogicalRouter(
 
   private static Optional<LogicalRouter> read(FabricView now, String id) {
     RecordSet records = Stored.in(now);
-    Stored.RouterFields fields =
-        records.find(Stored.RouterFields.class, Stored.ROUTERS + id).orElse(null);
+    Stored.RouterFields fields = Stored.router(records, id).orElse(null);
     if (fields == null || !fields.up()) {
       return Optional.empty();
     }
@@ -86,6 +90,7 @@ record LogicalRouter(
     return Optional.of(
         new LogicalRouter(
             id,
+            fields.project(),
             fields.number(),
             legs,
             routes(records, legs, fields.routes()),
@@ -170,8 +175,14 @@ record LogicalRouter(
     return legs.stream().filter(leg -> leg.network().number() == networkNumber).toList();
   }
 
-  int zone() {
-    return ZONES + number;
+  /** Gives way to a port that was asked to have so high a number. */
+  int zone(SwitchView now) {
+    return IntStream.iterate(ZONES + number, zone -> zone > 0, zone -> zone - ZONE_STEP)
+        .filter(
+            zone ->
+                Stored.in(now).ids(Stored.INTERFACES_BY_OFPORT, now.name() + "/" + zone).isEmpty())
+        .findFirst()
+        .orElse(ZONES + number);
   }
 
   /** The {@code ct_mark} of the connections that it translates to the address of this leg. */

@@ -50,12 +50,14 @@ final class Needs {
     LocalPort.forEach(own, now, port -> addWithJoined(port.network().id()));
     own.forEachStored(
         GatewayChoice.BY_SWITCH.prefix(now.name()),
-        (_, id) -> {
-          addRouter(id);
-          LogicalRouter.of(now, id).stream()
-              .flatMap(router -> router.legs().stream())
-              .forEach(leg -> addWithJoined(leg.network().id()));
-        });
+        (_, id) ->
+            LogicalRouter.of(now, id)
+                .filter(router -> !Stored.isClosed(now, now.name(), router.project()))
+                .ifPresent(
+                    router -> {
+                      addRouter(id);
+                      router.legs().forEach(leg -> addWithJoined(leg.network().id()));
+                    }));
   }
 
   private void addWithJoined(String networkId) {

@@ -28,6 +28,7 @@ enum Pass {
   CHECK_RULES,
 
   // Routers.
+  ANSWERED,
   FLOATING,
   RETURNING,
 

@@ -24,6 +24,7 @@ import static io.quorate.fabric.flow.Field.IP_DST;
 import static io.quorate.fabric.flow.Field.IP_SRC;
 import static io.quorate.fabric.flow.Field.IP_TTL;
 
+import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
@@ -32,6 +33,7 @@ import io.quorate.fabric.switchapp.Prefix;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.TypedTable;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -58,6 +60,17 @@ final class RouterInputStage extends LogicalStage {
         swap(IP_SRC, IP_DST),
         write(ICMP_TYPE, Icmp.ECHO_REPLY),
         write(IP_TTL, Ipv4.TTL_DEFAULT),
+        // Open vSwitch changes an ICMP type outside the kernel, and loses the result of any
+        // conntrack
+        // action in the same pass. So this one only begins a new pass, before a firewall's counts.
+        Pass.ANSWERED.set(),
+        Actions.of(
+            new Action.Track(
+                false, false, LogicalRouter.ZONES, null, own.number(), null, List.of())));
+    own.add(
+        100,
+        Pass.ANSWERED.is(),
+        Actions.of(new Action.ClearTracking()),
         FLAGS.set(0),
         ROUTED.set(1),
         Pass.FIRST.set(),
@@ -112,7 +125,8 @@ final class RouterInputStage extends LogicalStage {
         all(inbound, is(IP_DST, gateway.ip())),
         checkSize(router, gateway, _ -> true),
         Pass.RETURNING.in(own));
-    own.add(100, all(Pass.RETURNING.is(), router.is(), IP), SourceNatStage.translate(own, router));
+    own.add(
+        100, all(Pass.RETURNING.is(), router.is(), IP), SourceNatStage.translate(own, now, router));
     SourceNatStage.addTranslated(own, Pass.TRACKED, router, gateway);
   }
 

@@ -165,7 +165,7 @@ final class SlowPath {
   private void flush() {
     String key = "flush " + now.name() + " " + router.id();
     if (!now.timers().containsKey(key)) {
-      reaction.startTimer(key, "", PATIENCE).flushZone(router.zone());
+      reaction.startTimer(key, "", PATIENCE).flushZone(router.zone(now));
     }
   }
 }

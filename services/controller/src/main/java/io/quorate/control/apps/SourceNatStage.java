@@ -83,24 +83,24 @@ final class SourceNatStage extends LogicalStage {
     Bits128 address = Bits128.of(Integer.toUnsignedLong(gateway.ip().bits()));
     Translation nat = new Translation(Translation.Kind.SOURCE, address, address, 0, 0, 0);
     List<Action> mark = write(CT_MARK, router.mark(gateway)).list();
-    own.add(100, outbound, translate(own, router));
+    own.add(100, outbound, translate(own, now, router));
     own.add(
         100,
         all(Pass.TRACKED.is(), router.is(), IP, tracked(NEW, 0), hasMark(0)),
         Pass.COMMITTED.set(),
-        Actions.of(new Action.Track(true, false, router.zone(), null, own.number(), nat, mark)));
+        Actions.of(new Action.Track(true, false, router.zone(now), null, own.number(), nat, mark)));
     addTranslated(own, Pass.TRACKED, router, gateway);
     addTranslated(own, Pass.COMMITTED, router, gateway);
   }
 
   /** A copy goes through conntrack, is translated as its connection is, and comes back. */
-  static Actions translate(TypedTable own, LogicalRouter router) {
+  static Actions translate(TypedTable own, SwitchView now, LogicalRouter router) {
     Translation nat =
         new Translation(Translation.Kind.AS_COMMITTED, Bits128.ZERO, Bits128.ZERO, 0, 0, 0);
     return Actions.all(
         Pass.TRACKED.set(),
         Actions.of(
-            new Action.Track(false, false, router.zone(), null, own.number(), nat, List.of())));
+            new Action.Track(false, false, router.zone(now), null, own.number(), nat, List.of())));
   }
 
   /** Passes on what conntrack has translated for this router and this address. */

@@ -1,12 +1,15 @@
 package io.quorate.control.apps;
 
 import io.quorate.base.json.JsonKey;
+import io.quorate.control.inventory.Overload;
+import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Prefix;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -56,7 +59,9 @@ final class Stored {
           RULES_BY_GROUP,
           PHYSICAL_PORTS_BY_INTERFACE,
           INTERFACES_BY_OFPORT,
-          GatewayChoice.BY_SWITCH);
+          GatewayChoice.BY_SWITCH,
+          GatewayChoice.LEAVING,
+          TunnelWatch.BY_ISOLATED);
 
   record NetworkFields(
       @JsonKey("quorate:number") int number,
@@ -90,6 +95,7 @@ final class Stored {
       @JsonKey("ip_address") String ip, @JsonKey("mac_address") @Nullable String mac) {}
 
   record PortFields(
+      @JsonKey("project_id") @Nullable String projectId,
       @JsonKey("network_id") String networkId,
       @JsonKey("mac_address") String mac,
       @JsonKey("fixed_ips") List<FixedIp> fixedIps,
@@ -104,6 +110,10 @@ final class Stored {
     Stream<Prefix> addresses() {
       return Stream.concat(fixedIps.stream().map(FixedIp::ip), pairs.stream().map(PairFields::ip))
           .map(Stored::prefixOf);
+    }
+
+    String project() {
+      return Objects.requireNonNullElse(projectId, "");
     }
 
     boolean isGateway() {
@@ -124,10 +134,15 @@ final class Stored {
   record GatewayFields(@JsonKey("enable_snat") boolean snat) {}
 
   record RouterFields(
+      @JsonKey("project_id") @Nullable String projectId,
       @JsonKey("quorate:number") int number,
       @JsonKey("admin_state_up") boolean up,
       @JsonKey("external_gateway_info") @Nullable GatewayFields gateway,
-      List<RouteFields> routes) {}
+      List<RouteFields> routes) {
+    String project() {
+      return Objects.requireNonNullElse(projectId, "");
+    }
+  }
 
   record FloatingFields(
       @JsonKey("quorate:number") int number,
@@ -182,6 +197,16 @@ final class Stored {
 
   static Optional<PortFields> port(RecordSet records, String id) {
     return records.find(PortFields.class, PORTS + id);
+  }
+
+  static Optional<RouterFields> router(RecordSet records, String id) {
+    return records.find(RouterFields.class, ROUTERS + id);
+  }
+
+  /** True if the switch has no room for the project's flows. */
+  static boolean isClosed(FabricView now, String switchName, String project) {
+    return now.shared((view, name) -> Overload.closedProjects(in(view), name), switchName)
+        .contains(project);
   }
 
   static Stream<PortFields> ports(RecordSet records, Index index, String value) {

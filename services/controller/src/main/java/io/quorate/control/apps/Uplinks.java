@@ -52,7 +52,7 @@ record Uplinks(int tunnel, Map<String, InterfaceRecord> physical) {
     return new Uplinks(tunnel, physical);
   }
 
-  private static Optional<InterfaceRecord> usable(RecordSet records, String key) {
+  static Optional<InterfaceRecord> usable(RecordSet records, String key) {
     return records
         .find(InterfaceRecord.class, key)
         .filter(found -> found.ifaceId().isEmpty())

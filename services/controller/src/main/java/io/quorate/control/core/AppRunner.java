@@ -1,6 +1,10 @@
 package io.quorate.control.core;
 
+import io.quorate.base.json.JsonText;
+import io.quorate.base.text.Printable;
 import io.quorate.control.ControlModule;
+import io.quorate.control.inventory.ControllerRecord;
+import io.quorate.control.inventory.Overload;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordMap;
 import io.quorate.fabric.controller.Command;
@@ -17,9 +21,11 @@ import io.quorate.fabric.switchapp.Packet;
 import io.quorate.fabric.switchapp.Port;
 import io.quorate.fabric.switchapp.Reaction;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +42,16 @@ final class AppRunner {
     void run(Command command);
 
     void write(List<Reaction.Write> writes);
+
+    /** The view has changed by itself. */
+    void refreshSoon();
   }
 
+  /** Counting a switch's flows by project reads all its records, so it is not done more often. */
+  private static final Duration RECOUNT = Duration.ofSeconds(1);
+
   private final AppPipeline pipeline;
+  private final List<FlowBudget> budgets;
   private final RecordMap view;
   private final ControlLoop loop;
   private final Effects effects;
@@ -48,9 +61,15 @@ final class AppRunner {
   private @Nullable SharedPlan plan;
 
   private long alarmNs = Long.MAX_VALUE;
+  private boolean isRecountPlanned;
+
+  /** Since the last refresh, in more than a heartbeat. */
+  private boolean hasChanged;
 
   AppRunner(List<ControlModule> modules, List<Index> indexes, ControlLoop loop, Effects effects) {
     this.pipeline = Stages.pipeline(modules);
+    this.budgets =
+        modules.stream().filter(FlowBudget.class::isInstance).map(FlowBudget.class::cast).toList();
     this.loop = loop;
     this.effects = effects;
     this.view =
@@ -60,6 +79,7 @@ final class AppRunner {
               if (plan != null) {
                 plan.changed(key);
               }
+              hasChanged |= !key.startsWith(ControllerRecord.PREFIX);
             });
   }
 
@@ -80,8 +100,58 @@ final class AppRunner {
 
   /** Throws {@link BadFile} if an app fails. */
   void add(String switchName) {
-    plan().add(switchName);
+    if (isOverloaded(switchName)) {
+      recount(switchName);
+    }
+    try {
+      plan().add(switchName);
+    } catch (BadFile e) {
+      if (!recount(switchName)) {
+        throw e;
+      }
+      plan().add(switchName);
+    }
     switches.add(switchName);
+  }
+
+  private boolean isOverloaded(String switchName) {
+    return view.get(Overload.key(switchName)) != null;
+  }
+
+  /** Closes the projects for which a switch has no room, and no others. True if that is news. */
+  private boolean recount(String switchName) {
+    List<String> before = Overload.closedProjects(view, switchName);
+    List<String> closed =
+        budgets.stream().flatMap(each -> each.projectsToClose(view, switchName).stream()).toList();
+    if (closed.equals(before)) {
+      return false;
+    }
+    view.set(
+        Overload.key(switchName), closed.isEmpty() ? null : JsonText.write(new Overload(closed)));
+    loop.report(
+        closed.isEmpty()
+            ? "switch " + switchName + " has room for all projects again"
+            : "switch %s has no room for the flows of %s, whose ports there are closed"
+                .formatted(
+                    switchName,
+                    closed.stream()
+                        .map(each -> "project " + Printable.quoted(each))
+                        .collect(Collectors.joining(", "))));
+    return true;
+  }
+
+  private void recountLater() {
+    isRecountPlanned = true;
+    loop.after(
+        RECOUNT,
+        () -> {
+          isRecountPlanned = false;
+          for (String name : switches) {
+            if (isOverloaded(name) && recount(name)) {
+              effects.refreshSoon();
+            }
+          }
+        });
   }
 
   void remove(String switchName) {
@@ -98,8 +168,28 @@ final class AppRunner {
     return plan().since(switchName, installed);
   }
 
+  /** A switch may get two updates, if the changes do not fit until a project is closed. */
   List<Update> refresh() {
-    return plan == null ? List.of() : plan.refresh();
+    if (plan == null) {
+      return List.of();
+    }
+    List<Update> updates = new ArrayList<>(plan.refresh());
+    if (hasChanged) {
+      for (String name : switches) {
+        if (plan.isFailing(name) && recount(name)) {
+          updates.addAll(plan.refresh());
+        }
+      }
+      if (!isRecountPlanned && switches.stream().anyMatch(this::isOverloaded)) {
+        recountLater();
+      }
+    }
+    hasChanged = false;
+    return updates;
+  }
+
+  boolean hasAnnouncements(String switchName) {
+    return plan().hasAnnouncements(switchName);
   }
 
   List<PacketOut> takeAnnouncements(String switchName) {

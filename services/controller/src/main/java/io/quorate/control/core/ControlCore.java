@@ -15,6 +15,7 @@ import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +40,7 @@ public final class ControlCore {
   private final ControllerLeases leases;
   private final Committer committer;
   private final Switches switches;
+  private final List<UpkeepRunner> reviews = new ArrayList<>();
   private final Set<Runnable> waiters = new LinkedHashSet<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
@@ -71,6 +73,13 @@ public final class ControlCore {
                   storeFailures++;
                   loop.report(line);
                 }));
+    for (ControlModule module : all) {
+      if (module instanceof Upkeep work) {
+        reviews.add(
+            new UpkeepRunner(
+                work, review -> committer.submit(PendingTransaction.upkeep(review)), loop));
+      }
+    }
   }
 
   private final class Follower implements Mirror.Listener {
@@ -78,6 +87,7 @@ public final class ControlCore {
     public void changed(String key) {
       leases.changed(key, records());
       switches.changed(key);
+      reviews.forEach(each -> each.changed(key, records()));
     }
 
     @Override
@@ -95,6 +105,9 @@ public final class ControlCore {
           ready.complete(null);
         }
         switches.reached();
+        if (leases.isRegistered()) {
+          reviews.forEach(UpkeepRunner::runIfDue);
+        }
         List.copyOf(waiters).forEach(Runnable::run);
       }
     }

@@ -1,6 +1,7 @@
 package io.quorate.control.core;
 
 import io.quorate.fabric.controller.TableConnection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** One switch, for as long as both its OVSDB and its OpenFlow connection last. */
@@ -14,6 +15,13 @@ public interface SwitchConnection extends TableConnection {
    * the switch has seen a later generation.
    */
   CompletableFuture<Boolean> becomeMaster(long generation);
+
+  /**
+   * Gives the switch a BFD session with each of these tunnel addresses, and with no other. Each is
+   * an interface with the name {@link TunnelWatch#portName}, which is up while its session is.
+   * Completes when the switch has carried that out.
+   */
+  CompletableFuture<Void> watch(List<String> addresses);
 
   /** Ends both connections; the switch or the driver then makes new ones. */
   void close();

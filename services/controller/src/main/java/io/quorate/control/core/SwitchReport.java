@@ -3,6 +3,7 @@ package io.quorate.control.core;
 import io.quorate.base.json.JsonText;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Overload;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
@@ -30,6 +31,9 @@ final class SwitchReport {
 
   /** By port id. */
   private final Map<String, Binding> confirmed = new LinkedHashMap<>();
+
+  /** Null until the switch has confirmed this owner's tables. */
+  private @Nullable List<String> closedProjects;
 
   SwitchReport(SwitchRecord described, List<InterfaceRecord> interfaces) {
     this.described = described;
@@ -62,6 +66,7 @@ final class SwitchReport {
   void doubt(RecordSet records) {
     unwritten.addAll(keysWith(records));
     confirmed.clear();
+    closedProjects = null;
     forgetWritten(records);
   }
 
@@ -70,7 +75,8 @@ final class SwitchReport {
     return !Objects.equals(records.get(key), json(key)) && unwritten.add(key);
   }
 
-  void confirm(Map<String, Binding> bindings) {
+  void confirm(Map<String, Binding> bindings, List<String> closed) {
+    closedProjects = closed;
     confirmed.putAll(bindings);
   }
 
@@ -81,6 +87,11 @@ final class SwitchReport {
   /** Returns false if more is left for another transaction. */
   boolean write(Edit edit) {
     edit.put(SwitchRecord.key(described.name()), described);
+    if (closedProjects != null && closedProjects.isEmpty()) {
+      edit.remove(Overload.key(described.name()));
+    } else if (closedProjects != null) {
+      edit.put(Overload.key(described.name()), new Overload(closedProjects));
+    }
     unwritten.stream()
         .limit(RECORDS_MAX)
         .forEach(

@@ -2,6 +2,7 @@ package io.quorate.control.core;
 
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Overload;
 import io.quorate.control.inventory.Ownership;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.Edit;
@@ -61,6 +62,7 @@ final class SwitchSession implements TableSession.Owner {
   /** Ports whose binding or interface has changed since the last update. */
   private final Set<String> touchedPorts = new LinkedHashSet<>();
 
+  private BfdSessions bfd;
   private Phase phase = Phase.RESTING;
 
   /** Answers to the calls of an earlier attempt are ignored. */
@@ -75,6 +77,7 @@ final class SwitchSession implements TableSession.Owner {
   private boolean isSynced;
   private long waitSent;
   private long waitConfirmed;
+  private List<String> closedSent = List.of();
   private boolean isWriting;
   private boolean mustWriteAgain;
 
@@ -88,6 +91,7 @@ final class SwitchSession implements TableSession.Owner {
     this.connection = connection;
     this.tables = new TableSession(connection, parts.loop(), AUDIT_INTERVAL, this);
     this.report = new SwitchReport(described, interfaces);
+    this.bfd = new BfdSessions(parts, name, connection);
   }
 
   String name() {
@@ -106,7 +110,7 @@ final class SwitchSession implements TableSession.Owner {
     return phase == Phase.DRIVING;
   }
 
-  /** True while the apps see this switch's own account of its interfaces. */
+  /** True while the apps see this switch's own interfaces, and this owner's {@link Overload}. */
   boolean overridesInterfaces() {
     return phase == Phase.READING || phase == Phase.DRIVING;
   }
@@ -159,6 +163,7 @@ final class SwitchSession implements TableSession.Owner {
 
   private void read() {
     phase = Phase.READING;
+    bfd = new BfdSessions(parts, name, connection);
     RecordMap view = parts.tables().view();
     report.keysWith(view).forEach(key -> view.set(key, report.json(key)));
     // The switch dumps its tables while the apps run.
@@ -201,17 +206,22 @@ final class SwitchSession implements TableSession.Owner {
     if (!isDriving()) {
       return;
     }
-    parts.tables().takeAnnouncements(name).forEach(connection::send);
+    boolean hasSessions = bfd.bringInStep();
+    if (parts.tables().hasAnnouncements(name)) {
+      // One that waited in a broken connection could arrive after its address has moved on.
+      tables.whenConfirmed(() -> parts.tables().takeAnnouncements(name).forEach(connection::send));
+    }
     if (parts.tables().isFailing(name)) {
       tables.whenConfirmed(() -> setSynced(false));
       return;
     }
-    long waited = Counter.read(parts.stored(), Counter.WAIT);
-    if (isSynced && touchedPorts.isEmpty() && waited == waitSent) {
+    long waited = hasSessions ? Counter.read(parts.stored(), Counter.WAIT) : waitSent;
+    RecordMap view = parts.tables().view();
+    List<String> closed = Overload.closedProjects(view, name);
+    if (isSynced && touchedPorts.isEmpty() && waited == waitSent && closed.equals(closedSent)) {
       return;
     }
     Map<String, Binding> bindings = new LinkedHashMap<>();
-    RecordMap view = parts.tables().view();
     for (String portId : touchedPorts) {
       view.find(Binding.class, Binding.key(portId))
           .filter(binding -> binding.switchName().equals(name))
@@ -219,9 +229,10 @@ final class SwitchSession implements TableSession.Owner {
     }
     touchedPorts.clear();
     waitSent = waited;
+    closedSent = closed;
     tables.whenConfirmed(
         () -> {
-          report.confirm(bindings);
+          report.confirm(bindings, closed);
           waitConfirmed = waited;
           setSynced(true);
         });
@@ -235,6 +246,7 @@ final class SwitchSession implements TableSession.Owner {
   void interfaceChanged(String interfaceName, @Nullable InterfaceRecord changed) {
     String key = InterfaceRecord.key(name, interfaceName);
     report.set(key, changed);
+    bfd.interfaceChanged(interfaceName, changed != null);
     if (overridesInterfaces()) {
       parts.tables().view().set(key, report.json(key));
       parts.stored().ids(Binding.BY_INTERFACE, name + "/" + interfaceName).forEach(this::touch);
@@ -329,6 +341,7 @@ final class SwitchSession implements TableSession.Owner {
       parts.tables().remove(name);
       RecordMap view = parts.tables().view();
       report.keysWith(parts.stored()).forEach(key -> view.set(key, parts.stored().get(key)));
+      view.set(Overload.key(name), parts.stored().get(Overload.key(name)));
     }
     attempt++;
     phase = Phase.STANDING_BY;

@@ -4,6 +4,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.control.ControlModule;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Overload;
 import io.quorate.control.inventory.Ownership;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.Edit;
@@ -99,7 +100,7 @@ final class Switches implements AppRunner.Effects {
       toReview.add(session.name());
     }
     if (session != null
-        && key.startsWith(InterfaceRecord.PREFIX)
+        && (key.startsWith(InterfaceRecord.PREFIX) || key.startsWith(Overload.PREFIX))
         && session.overridesInterfaces()) {
       return;
     }
@@ -128,7 +129,8 @@ final class Switches implements AppRunner.Effects {
   }
 
   /** Changes that come together become one update. */
-  void refreshSoon() {
+  @Override
+  public void refreshSoon() {
     if (!isRefreshScheduled) {
       isRefreshScheduled = true;
       parts.loop().execute(this::refreshIfDue);

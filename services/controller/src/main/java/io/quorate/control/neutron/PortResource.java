@@ -18,7 +18,9 @@ import static io.quorate.control.resource.ValueType.listOf;
 
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.Bindings;
+import io.quorate.control.inventory.Overload;
 import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
@@ -142,26 +144,36 @@ final class PortResource {
     if (!port.flag("admin_state_up") || !network.flag("admin_state_up")) {
       return "DOWN";
     }
+    String host = switchOf(records, port);
+    if (host != null && Overload.closedProjects(records, host).contains(port.text("project_id"))) {
+      return "DOWN";
+    }
     if (!isServicePort(port)) {
       return Bindings.status(records, port.id());
     }
     AttributeMap router = RouterResource.TYPE.get(records, port.text(DEVICE));
     return NeutronValues.activeIf(
-        router.flag("admin_state_up")
-            && (!isExternal(port) || reaches(records, switchOf(records, port), network)));
+        router.flag("admin_state_up") && (!isExternal(port) || reaches(records, host, network)));
   }
 
   /** True if a gateway switch has confirmed its flows, and can send into the external network. */
   private static boolean reaches(
       RecordSet records, @Nullable String switchName, AttributeMap network) {
     return switchName != null
-        && records
-            .find(Ownership.class, Ownership.key(switchName))
-            .filter(Ownership::synced)
-            .isPresent()
+        && forwards(records, switchName)
         && (!network.has(NetworkSegments.PHYSICAL)
             || PhysicalResources.isLinked(
                 records, switchName, network.text(NetworkSegments.PHYSICAL)));
+  }
+
+  /** Without a controller, a switch is known to forward for as long as its witnesses hear it. */
+  private static boolean forwards(RecordSet records, String switchName) {
+    TunnelWatch watch = TunnelWatch.of(records, switchName);
+    return watch.isMember()
+        && records
+            .find(Ownership.class, Ownership.key(switchName))
+            .map(Ownership::synced)
+            .orElse(watch.guarded());
   }
 
   private static @Nullable String switchOf(RecordSet records, AttributeMap port) {

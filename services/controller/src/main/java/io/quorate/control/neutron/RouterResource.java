@@ -21,6 +21,7 @@ import io.quorate.control.resource.ResourceType;
 import io.quorate.control.resource.ValueType;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,12 @@ final class RouterResource {
 
   static @Nullable String gatewaySwitch(RecordSet records, String routerId) {
     String json = records.get("gateways/" + routerId);
-    return json == null ? null : JsonText.object(json).text("switch");
+    if (json == null) {
+      return null;
+    }
+    AttributeMap choice =
+        AttributeMap.from((Map<?, ?>) Objects.requireNonNull(JsonText.parse(json)));
+    return choice.has("leaving") || choice.text("switch").isEmpty() ? null : choice.text("switch");
   }
 
   static Optional<String> externalNetwork(AttributeMap router) {

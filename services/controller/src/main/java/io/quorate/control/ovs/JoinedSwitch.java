@@ -41,6 +41,7 @@ final class JoinedSwitch implements SwitchConnection {
   private final Map<String, Long> greeted = new HashMap<>();
 
   private long ticks;
+  private long masterGeneration;
   private boolean isOpen = true;
 
   JoinedSwitch(String controller, ControlCore core, DatabaseSide database, BridgeSide bridge) {
@@ -139,7 +140,20 @@ final class JoinedSwitch implements SwitchConnection {
 
   @Override
   public CompletableFuture<Boolean> becomeMaster(long generation) {
+    masterGeneration = generation;
     return bridge.tables.becomeMaster(generation);
+  }
+
+  @Override
+  public CompletableFuture<Void> watch(List<String> addresses) {
+    long granted = masterGeneration;
+    return bridge.tables.inTurn(
+        () ->
+            BfdPorts.keep(
+                database.database,
+                identity,
+                addresses,
+                () -> bridge.bridge.generation().orElse(0) == granted));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.quorate.control.ovs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.ovs.openflow.SwitchPort;
 import io.quorate.ovs.ovsdb.OvsdbInterface;
 import java.util.HashMap;
@@ -89,7 +90,7 @@ final class PortJoin {
             port.map(SwitchPort::number).orElse(0),
             listed.ifaceId().orElse(""),
             isTunnel(listed),
-            port.filter(SwitchPort::isLive).isPresent(),
+            port.filter(each -> each.isLive(TunnelWatch.isPortName(listed.name()))).isPresent(),
             error);
     if (now.tunnel()) {
       tunnelName = now.name();

@@ -15,8 +15,11 @@ import java.util.function.Consumer;
  */
 final class SwitchPairs {
 
-  /** A switch redials every second, so one that is alive has an owner again after this time. */
-  private static final int SUCCESSOR_TICKS = 3;
+  /** A switch redials within 8 s, so one that is alive has an owner again after this time. */
+  private static final int SUCCESSOR_TICKS = 10;
+
+  /** An obstacle that passes sooner is not worth a line. */
+  private static final int OBSTACLE_TICKS = 3;
 
   /** Longer than it takes to find that an earlier connection of the same switch is dead. */
   private static final int COMPLAINT_TICKS = 12;
@@ -159,7 +162,7 @@ final class SwitchPairs {
     boolean mayBeItself =
         databases.stream()
             .anyMatch(each -> each.joined != null && each.identity().equals(database.identity()));
-    if (database.waitedTicks > (mayBeItself ? COMPLAINT_TICKS : SUCCESSOR_TICKS)) {
+    if (database.waitedTicks > (mayBeItself ? COMPLAINT_TICKS : OBSTACLE_TICKS)) {
       obstacle(database).ifPresent(complaints);
     }
     if (database.waitedTicks > COMPLAINT_TICKS && obstacle(database).isEmpty()) {

@@ -12,6 +12,8 @@ const STATES = {
   UP: ['●', 'good'],
   BUILD: ['◐', 'waiting'],
   DOWN: ['○', 'faint'],
+  BEHIND: ['◐', 'waiting'],
+  ISOLATED: ['✕', 'bad'],
   LOST: ['✕', 'bad'],
 };
 

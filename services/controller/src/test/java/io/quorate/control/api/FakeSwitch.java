@@ -54,5 +54,10 @@ final class FakeSwitch implements SwitchConnection {
   public void run(Command command) {}
 
   @Override
+  public CompletableFuture<Void> watch(List<String> addresses) {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
   public void close() {}
 }

@@ -5,7 +5,9 @@ import io.quorate.control.ControlModule;
 import io.quorate.control.core.AppBench;
 import io.quorate.control.inventory.Bindings;
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Ownership;
 import io.quorate.control.inventory.SwitchRecord;
+import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
 import io.quorate.fabric.controller.Command;
 import io.quorate.fabric.controller.PacketOut;
@@ -62,6 +64,7 @@ final class Cloud implements Wires.Ends {
       store(SwitchRecord.key(name), new SwitchRecord(name, "0", address, false));
       store(new InterfaceRecord(name, "vx", Wires.TUNNEL, "", true, true, ""));
       store(new InterfaceRecord(name, "eth1", Wires.PHYSICAL, "", false, true, ""));
+      store(Ownership.key(name), new Ownership("c1", 1, 1, true, 0));
       controller.connect(name, Entries.NONE);
     }
   }
@@ -274,6 +277,26 @@ final class Cloud implements Wires.Ends {
   }
 
   // The controller.
+
+  void review() {
+    controller.review();
+    commit(_ -> {});
+  }
+
+  /** The switch has applied all that the reviews have asked. */
+  void confirm(String switchName) {
+    put(Ownership.key(switchName), "waited", 1);
+  }
+
+  /** What one end of a BFD session reports. */
+  void hear(String listener, String speaker, boolean up) {
+    Ip address = wires.box(speaker).address;
+    int ofport = Wires.PHYSICAL + (address.bits() & 0xff);
+    var _ = up ? wires.box(listener).silent.remove(ofport) : wires.box(listener).silent.add(ofport);
+    store(
+        new InterfaceRecord(
+            listener, TunnelWatch.portName(address.toString()), ofport, "", false, up, ""));
+  }
 
   void stopController() {
     running = false;

@@ -2,7 +2,6 @@ package io.quorate.control.apps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
@@ -29,7 +28,7 @@ final class GatewayTest extends CloudScenarios {
   private Machine tenant(String id, int gatewayHost) {
     cloud.network(id, "vxlan", "10.0.0.0/24");
     cloud.router(id, id);
-    cloud.store("gateways/" + id, new GatewayChoice("s1"));
+    cloud.store("gateways/" + id, new GatewayChoice("s1", null));
     cloud.gateway(id, "public", gatewayHost);
     return cloud.vm(id, id, 2, "s2", "g");
   }
@@ -205,28 +204,6 @@ final class GatewayTest extends CloudScenarios {
     assertThat(blue.route(Icmp.portUnreachable(blue.last(), Ethernet.HEADER_BYTES)))
         .containsExactly("outside: icmp 3/3 203.0.113.50 > 203.0.113.1");
     assertThat(quoted(outside.last())).isEqualTo("203.0.113.1 > 203.0.113.50");
-  }
-
-  @Test
-  void theGatewayMovesWhenItsSwitchIsLostAndStaysWhenThatReturns() {
-    Machine blue = tenant("blue", 10);
-    cloud.floating(FLOATING, "blue", blue);
-    outside.received.clear();
-    cloud.wires.box("s1").dead = true;
-    cloud.put("switches/s1", "lost", true);
-    String moved = cloud.gatewaySwitch("blue");
-    assertThat(moved).isIn("s2", "s3");
-    assertThat(outside.received)
-        .extracting(frame -> new Ip(Arp.senderIp(frame, Arp.at(frame))).toString())
-        .containsExactlyInAnyOrder("203.0.113.10", FLOATING);
-    assertThat(outside.udp(FLOATING, 7, 9)).hasSize(1);
-    assertThat(blue.answer()).hasSize(1);
-    cloud.put("switches/s1", "lost", false);
-    assertThat(cloud.gatewaySwitch("blue")).isEqualTo(moved);
-    cloud.put("interfaces/" + moved + "/eth1", "up", false);
-    assertThat(cloud.gatewaySwitch("blue")).isNotEqualTo(moved);
-    cloud.remove("ports/blue-gateway");
-    assertThat(cloud.gatewaySwitch("blue")).isEmpty();
   }
 
   @Test

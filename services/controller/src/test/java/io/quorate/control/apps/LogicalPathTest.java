@@ -37,7 +37,7 @@ final class LogicalPathTest {
     cloud.network("red", "vxlan", "10.0.1.0/24");
     cloud.network("public", "flat", "203.0.113.0/24");
     cloud.router("r", "blue", "red");
-    cloud.store("gateways/r", new GatewayChoice("s2"));
+    cloud.store("gateways/r", new GatewayChoice("s2", null));
     cloud.gateway("r", "public", 10);
     cloud.group("g");
     cloud.rule("tcp", "g", "ingress", "protocol", "tcp");

@@ -68,7 +68,7 @@ final class LogicalScaleTest {
     cloud.network("red", "vlan", "10.0.1.0/24");
     cloud.group("g");
     cloud.router("r", "blue");
-    cloud.store("gateways/r", new GatewayChoice("s1"));
+    cloud.store("gateways/r", new GatewayChoice("s1", null));
     cloud.attach("r", "red", 1);
     cloud.vm("a", "red", 2, "s1", "g");
     Machine b = cloud.vm("b", "blue", 2, "s2", "g");

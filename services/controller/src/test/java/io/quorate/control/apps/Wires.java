@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,9 @@ final class Wires {
 
     /** While it is cut off from the controller, the updates that it has missed. */
     @Nullable List<Update> missed;
+
+    /** The ports that carry nothing: those of BFD sessions that are down, or the tunnel. */
+    final Set<Integer> silent = new TreeSet<>();
 
     boolean dead;
     @Nullable Tap tap;
@@ -131,7 +136,7 @@ final class Wires {
 
     @Override
     public boolean isLive(int port) {
-      return true;
+      return !silent.contains(port);
     }
 
     @Override
@@ -173,7 +178,7 @@ final class Wires {
       TunnelKey key =
           new TunnelKey(out.tunnel().id(), from.address.bits(), out.tunnel().destination());
       others
-          .filter(box -> box.address.bits() == key.destination())
+          .filter(box -> box.address.bits() == key.destination() && from.isLive(TUNNEL))
           .forEach(box -> box.receive(out.frame(), TUNNEL, key, 0));
     } else if (out.port() == PHYSICAL) {
       others.forEach(box -> box.receive(out.frame(), PHYSICAL, TunnelKey.NONE, 0));

@@ -33,6 +33,10 @@ public final class AppBench {
   private final Set<String> switches = new TreeSet<>();
   private final Consumer<Object> switchInput;
   private final List<Runnable> alarms = new ArrayList<>();
+  private Consumer<String> log =
+      line -> {
+        throw new AssertionError(line);
+      };
   private long nowNs;
   private AppRunner apps;
 
@@ -64,7 +68,7 @@ public final class AppBench {
 
     @Override
     public void report(String line) {
-      throw new AssertionError(line);
+      log.accept(line);
     }
   }
 
@@ -97,7 +101,45 @@ public final class AppBench {
           public void write(List<Reaction.Write> writes) {
             throw new AssertionError("an app writes " + writes);
           }
+
+          @Override
+          public void refreshSoon() {
+            refresh();
+          }
         });
+  }
+
+  /** From now on reports are no failures, and are added to the result. */
+  public List<String> keepReports() {
+    List<String> lines = new ArrayList<>();
+    log = lines::add;
+    return lines;
+  }
+
+  /** Runs the modules' reviews once, as if every condition had lasted and every ticket were 1. */
+  public void review() {
+    Upkeep.Means means =
+        new Upkeep.Means() {
+          @Override
+          public boolean hasLasted(String condition, Duration time) {
+            return true;
+          }
+
+          @Override
+          public long ticket() {
+            return 1;
+          }
+
+          @Override
+          public void report(String line) {
+            log.accept(line);
+          }
+        };
+    for (ControlModule module : modules) {
+      if (module instanceof Upkeep upkeep) {
+        commit(edit -> upkeep.review(edit, means));
+      }
+    }
   }
 
   /** How many inputs the apps have read. */

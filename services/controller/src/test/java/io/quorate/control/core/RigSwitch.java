@@ -115,6 +115,11 @@ final class RigSwitch {
     public void run(Command command) {}
 
     @Override
+    public CompletableFuture<Void> watch(List<String> addresses) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public void close() {
       connections.remove(this);
     }
