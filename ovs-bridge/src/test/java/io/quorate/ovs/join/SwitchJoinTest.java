@@ -76,6 +76,18 @@ class SwitchJoinTest {
   }
 
   @Test
+  void aHandshakeGetsEightSecondsAlsoWhereAnEarlierReleaseGaveOne() throws IOException {
+    join("s1", "dummy", "", peers());
+    ovs.tool("ovs-vsctl", "set", "controller", "br-int", "max_backoff=1000");
+
+    assertThat(join("", "", "", List.of()).changed()).isTrue();
+    for (String table : List.of("controller", "manager")) {
+      assertThat(ovs.tool("ovs-vsctl", "--bare", "--columns=max_backoff", "list", table).strip())
+          .isEqualTo("8000");
+    }
+  }
+
+  @Test
   void whatCannotWorkIsRefusedBeforeAnythingIsWritten() throws IOException {
     ovs.stopVswitchd(); // It must not dial, whatever is written.
     assertThatThrownBy(() -> join("s1", "netdev", "127.0.0.1", peers()))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
@@ -60,6 +61,7 @@ final class SimulatedControllerTest {
   @Test
   void aCampaignPassesAndReachesEverythingThatItCounts() {
     Set<Figure> missing = EnumSet.range(Figure.API_REQUESTS, Figure.PATHS_CLOSED);
+    missing.remove(Figure.GATEWAY_MOVES); // It needs a calm run, as in aGatewayMovesInTime.
     missing.removeAll(reached(new SeedRange(0, SEEDS - 1)));
     for (int seed = SEEDS; seed < SEEDS + FURTHER_SEEDS_MAX && !missing.isEmpty(); seed++) {
       missing.removeAll(reached(new SeedRange(seed, seed)));
@@ -89,12 +91,29 @@ final class SimulatedControllerTest {
     assertThat(ControllerTrial.run(ControllerTrial.drawn(261_600_740)).violations()).isEmpty();
   }
 
+  /** Tries seeds until the switch that crashes is a gateway. */
+  @Test
+  void aGatewayMovesInTime() {
+    FaultSchedule crash =
+        TestFabrics.faults("faults: [{at: 8s, crash: S1, for: 6s}]", ControllerTrial.FABRIC);
+    long moves = 0;
+    for (long seed = 0; moves == 0; seed++) {
+      assertThat(seed).isLessThan(FURTHER_SEEDS_MAX);
+      RunResult result =
+          ControllerTrial.run(
+              Scenario.drawn(ControllerTrial.FABRIC, Workload.DEFAULT, seed, 14 * RunScope.SECOND)
+                  .with(crash));
+      assertThat(result.violations()).isEmpty();
+      moves = result.count(Figure.GATEWAY_MOVES);
+    }
+  }
+
   /** A change to the controller, the nodes or this module may change it; nothing else may. */
   @Test
   void aSeedHasItsDigest() {
     RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(result.digestText()).isEqualTo("f7a299c2091674c7");
+    assertThat(result.digestText()).isEqualTo("b358879023afb292");
   }
 
   @Test
