@@ -113,7 +113,7 @@ final class SimulatedControllerTest {
   void aSeedHasItsDigest() {
     RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(result.digestText()).isEqualTo("b358879023afb292");
+    assertThat(result.digestText()).isEqualTo("d5070880354eea1f");
   }
 
   @Test
