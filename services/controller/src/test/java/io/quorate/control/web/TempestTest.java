@@ -31,34 +31,6 @@ final class TempestTest {
 
   private static final String NEED_AGENTS_OR_SUBNET_POOLS = ".*(AgentManagement|TagsExtTest).*";
 
-  private static final String SETTINGS =
-      """
-      [DEFAULT]
-      log_file = tempest.log
-      [oslo_concurrency]
-      lock_path = locks
-      [auth]
-      use_dynamic_credentials = false
-      test_accounts_file = accounts.json
-      admin_username = admin
-      admin_project_name = admin
-      admin_password = unchecked
-      admin_domain_name = Default
-      [identity]
-      uri_v3 = %s
-      region = here
-      v3_endpoint_type = public
-      [service_available]
-      neutron = true
-      nova = false
-      [network]
-      public_network_id = %s
-      [network-feature-enabled]
-      ipv6 = false
-      port_security = true
-      api_extensions = %s
-      """;
-
   /** Debian's Tempest pauses for ten seconds before it deletes a subnet; that is left out. */
   private static final String RUNNER =
       """
@@ -135,7 +107,7 @@ final class TempestTest {
             .map(each -> each.text("alias"))
             .collect(Collectors.joining(","));
     Files.writeString(
-        folder.resolve("tempest.conf"), SETTINGS.formatted(keystone.url(), outside, extensions));
+        folder.resolve("tempest.conf"), settings(keystone.url(), outside, extensions));
     JsonText.write(
         folder.resolve("accounts.json"),
         Stream.of("red", "blue", "green", "admin-a", "admin-b")
@@ -162,5 +134,35 @@ final class TempestTest {
                 HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
             .build();
     return JsonText.object(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+  }
+
+  private static String settings(String identity, String outside, String extensions) {
+    return """
+      [DEFAULT]
+      log_file = tempest.log
+      [oslo_concurrency]
+      lock_path = locks
+      [auth]
+      use_dynamic_credentials = false
+      test_accounts_file = accounts.json
+      admin_username = admin
+      admin_project_name = admin
+      admin_password = unchecked
+      admin_domain_name = Default
+      [identity]
+      uri_v3 = %s
+      region = here
+      v3_endpoint_type = public
+      [service_available]
+      neutron = true
+      nova = false
+      [network]
+      public_network_id = %s
+      [network-feature-enabled]
+      ipv6 = false
+      port_security = true
+      api_extensions = %s
+      """
+        .formatted(identity, outside, extensions);
   }
 }
