@@ -66,8 +66,8 @@ final class MonitoringRoutes {
     RecordSet records = core.records();
     Map<String, Integer> resources = new LinkedHashMap<>();
     types.forEach(type -> resources.put(type.name(), records.under(type.key("")).size()));
-    Map<String, Integer> switches =
-        new TreeMap<>(Map.of("UP", 0, "BEHIND", 0, "ISOLATED", 0, "DOWN", 0, "LOST", 0));
+    Map<String, Integer> switches = new TreeMap<>();
+    List.of("UP", "BEHIND", "ISOLATED", "DOWN", "LOST").forEach(status -> switches.put(status, 0));
     SwitchRoutes.statuses(records).forEach(status -> switches.merge(status, 1, Integer::sum));
     return meter("healthy", "1 if it serves requests.", store.problem() == null ? 1 : 0)
         + meters("answers_total", "Answers of the API to known callers.", "code", answersByStatus)

@@ -124,10 +124,15 @@ final class GrpcClient implements AutoCloseable {
               if (opened.getNow() instanceof Channel stream) {
                 ByteBuf message = Unpooled.buffer(PREFIX_BYTES + bytes.length);
                 message.writeByte(0).writeInt(bytes.length).writeBytes(bytes);
-                stream.write(new DefaultHttp2HeadersFrame(headers), stream.voidPromise());
-                stream.writeAndFlush(
-                    new DefaultHttp2DataFrame(message, isLast), stream.voidPromise());
-                var _ = call.closed.thenRun(stream::close);
+                var _ = stream.write(new DefaultHttp2HeadersFrame(headers), stream.voidPromise());
+                var _ =
+                    stream.writeAndFlush(
+                        new DefaultHttp2DataFrame(message, isLast), stream.voidPromise());
+                var _ =
+                    call.closed.thenRun(
+                        () -> {
+                          var _ = stream.close();
+                        });
               } else {
                 call.fail(failure(opened.cause()));
               }
@@ -151,7 +156,8 @@ final class GrpcClient implements AutoCloseable {
       case DecoderException wrapper when wrapper.getCause() != null -> failure(wrapper.getCause());
       case ConnectException _ ->
           new IOException("no connection; check the address, and that etcd runs", failure);
-      case SSLException _ -> new IOException("TLS has failed: " + failure.getMessage(), failure);
+      case SSLException refusal ->
+          new IOException("TLS has failed: " + refusal.getMessage(), refusal);
       case null ->
           new IOException(
               "the connection has ended; if it never works, check whether etcd requires TLS or a client certificate");

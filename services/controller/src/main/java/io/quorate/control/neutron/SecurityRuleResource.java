@@ -43,23 +43,6 @@ final class SecurityRuleResource {
   private static final int BYTE_MAX = 255;
   private static final int PORT_MAX = 65_535;
 
-  private static final Map<String, Integer> IPV6_PROTOCOLS =
-      Map.of(
-          "ipv6-encap",
-          41,
-          "ipv6-route",
-          43,
-          "ipv6-frag",
-          44,
-          "ipv6-icmp",
-          ICMPV6,
-          "icmpv6",
-          ICMPV6,
-          "ipv6-nonxt",
-          59,
-          "ipv6-opts",
-          60);
-
   /** One flow names all remote groups of a group, and must fit in an OpenFlow message. */
   private static final int WITH_REMOTE_MAX = 500;
 
@@ -158,9 +141,22 @@ final class SecurityRuleResource {
     return name.matches("[0-9]+") ? Integer.toString(number) : name;
   }
 
+  /** The number of a protocol that only IPv6 has; 0 for any other name. */
+  private static int ipv6Protocol(String name) {
+    return switch (name) {
+      case "ipv6-encap" -> 41;
+      case "ipv6-route" -> 43;
+      case "ipv6-frag" -> 44;
+      case "ipv6-icmp", "icmpv6" -> ICMPV6;
+      case "ipv6-nonxt" -> 59;
+      case "ipv6-opts" -> 60;
+      default -> 0;
+    };
+  }
+
   private static int protocolNumber(String name) {
-    Integer ofIpv6 = IPV6_PROTOCOLS.get(name);
-    if (ofIpv6 != null) {
+    int ofIpv6 = ipv6Protocol(name);
+    if (ofIpv6 > 0) {
       return ofIpv6;
     }
     return Ipv4.protocolNumber(name)
@@ -223,7 +219,7 @@ final class SecurityRuleResource {
           "Conflicting value ethertype %s for CIDR %s".formatted(ethertype, rule.get(PREFIX)));
     }
     String protocol = rule.has(PROTOCOL) ? rule.text(PROTOCOL) : "";
-    if (!isIpv6 && IPV6_PROTOCOLS.containsKey(protocol)) {
+    if (!isIpv6 && ipv6Protocol(protocol) > 0) {
       throw refusal(
           "EthertypeConflictWithProtocol", "Invalid ethertype IPv4 for protocol " + protocol);
     }
