@@ -46,7 +46,7 @@ public final class ProcessCommands {
    */
   static List<String> servers(Path runDirectory, int hosts, LaunchOptions options) {
     int heapMiB = 128 * hosts;
-    if (options.server() != null || options.hosts().ownServers()) {
+    if (!options.hasBuiltInServers()) {
       return daemon(heapMiB, LiveMain.SERVERS, runDirectory, JsonText.write(options));
     }
     List<String> command = new ArrayList<>(Shell.URGENT);

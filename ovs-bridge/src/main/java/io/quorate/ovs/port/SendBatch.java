@@ -21,21 +21,29 @@ final class SendBatch implements AutoCloseable {
 
   // struct mmsghdr and struct iovec
   private static final int MESSAGE_BYTES = 64;
+  private static final int NAME_LENGTH_AT = 8;
   private static final int VECTOR_AT = 16;
   private static final int VECTOR_COUNT_AT = 24;
   private static final int VECTOR_BYTES = 16;
   private static final int POLL_OUT = 4;
 
+  // struct sockaddr_ll
+  private static final int NAME_BYTES = 20;
+  private static final int INTERFACE_AT = 4;
+  private static final short AF_PACKET = 17;
+
   private final Arena arena = Arena.ofShared();
   private final MemorySegment state = Native.newState(arena);
   private final MemorySegment messages = arena.allocate((long) FRAMES_MAX * MESSAGE_BYTES, 64);
   private final MemorySegment vectors = arena.allocate((long) FRAMES_MAX * VECTOR_BYTES, 64);
+  private final MemorySegment names = arena.allocate((long) FRAMES_MAX * NAME_BYTES, 64);
   private final MemorySegment poll = arena.allocate(8, 8);
   private final MemorySegment patience = arena.allocate(16, 8);
   private final MemorySegment frames;
   private final int frameBytesMax;
   private final int descriptor;
   private final RawPortCounters counters;
+  private boolean isAddressed;
   private int count;
   private long used;
   private long reportedUnsent;
@@ -64,6 +72,19 @@ final class SendBatch implements AutoCloseable {
     if (accepts(length)) {
       MemorySegment.copy(frame, 0, frames, ValueLayout.JAVA_BYTE, used, length);
       append(length);
+    }
+  }
+
+  /** For a socket that is not bound, which must name the interface of every frame. */
+  void putFor(int interfaceIndex, byte[] frame) {
+    isAddressed = true;
+    if (accepts(frame.length)) {
+      long name = (long) count * NAME_BYTES;
+      names.set(Native.SHORT, name, AF_PACKET);
+      names.set(INT, name + INTERFACE_AT, interfaceIndex);
+      messages.set(LONG, (long) count * MESSAGE_BYTES, names.address() + name);
+      messages.set(INT, (long) count * MESSAGE_BYTES + NAME_LENGTH_AT, NAME_BYTES);
+      put(frame, frame.length);
     }
   }
 
@@ -124,7 +145,7 @@ final class SendBatch implements AutoCloseable {
         Libc.ppoll(state, poll, 1, patience);
         continue;
       }
-      next += giveUp(errno, count - next);
+      next += giveUp(errno, isAddressed ? 1 : count - next);
     }
     count = 0;
     used = 0;

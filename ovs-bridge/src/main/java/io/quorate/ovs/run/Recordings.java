@@ -4,6 +4,8 @@ import io.quorate.check.history.History;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
@@ -46,6 +48,14 @@ final class Recordings {
     for (int round = 0; round < ROUNDS_MAX && before != bytes(logs); round++) {
       before = bytes(logs);
       Wait.sleep(QUIET_MS);
+      flushHostLogs();
+    }
+  }
+
+  /** If the servers' process does not answer, it has nothing more to write. */
+  private void flushHostLogs() {
+    for (ServicePort each : ServicePort.of(live.fabric())) {
+      var _ = new ServerRequest.Flush(each.host().name()).send(live.runDirectory());
     }
   }
 

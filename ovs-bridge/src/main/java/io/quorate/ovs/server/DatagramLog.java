@@ -9,8 +9,8 @@ import java.nio.file.Path;
 
 /**
  * Logs the datagrams that a service host receives: source address (4 bytes), port (2), length (2)
- * and payload, big-endian. A full or failing log ends with a note, and never stops the server.
- * Thread-safe.
+ * and payload, big-endian. Entries reach the file in batches, or at a {@link #flush}. A full or
+ * failing log ends with a note, and never stops the server. Thread-safe.
  */
 public final class DatagramLog {
 
@@ -26,10 +26,12 @@ public final class DatagramLog {
   public static final int HEADER_BYTES = 8;
 
   private static final long BYTES_MAX = 1 << 30;
+  private static final int ENTRY_BYTES_MAX = HEADER_BYTES + 0xffff;
 
   private final Path directory;
   private final String host;
   private final FileOutputStream out;
+  private final ByteBuffer batch = ByteBuffer.allocate(2 * ENTRY_BYTES_MAX);
   private long bytes;
   private boolean over;
 
@@ -46,11 +48,19 @@ public final class DatagramLog {
     if (over) {
       return;
     }
-    ByteBuffer entry = ByteBuffer.allocate(HEADER_BYTES + payload.length);
-    entry.putInt(sourceIp).putShort((short) sourcePort).putShort((short) payload.length);
+    batch.putInt(sourceIp).putShort((short) sourcePort).putShort((short) payload.length);
+    batch.put(payload);
+    bytes += HEADER_BYTES + payload.length;
+    if (batch.remaining() < ENTRY_BYTES_MAX) {
+      flush();
+    }
+  }
+
+  synchronized void flush() {
+    int length = batch.position();
+    batch.clear();
     try {
-      out.write(entry.put(payload).array());
-      bytes += entry.capacity();
+      out.write(batch.array(), 0, length);
     } catch (IOException e) {
       end("it cannot be written: " + e.getMessage());
     }
@@ -59,6 +69,7 @@ public final class DatagramLog {
   /** Begins anew, for a server that is empty or has just been {@code loaded}. */
   synchronized void clear(boolean loaded) {
     try {
+      batch.clear();
       out.getChannel().truncate(0);
       bytes = 0;
       over = false;

@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 
 /** An ordinary UDP server on a thread of its own, unaware of replication. */
@@ -28,14 +27,19 @@ final class KeyValueServer implements Server {
   private volatile boolean paused;
   private volatile String failure = "it was stopped";
 
-  /** Serves on all addresses of a network namespace. */
-  KeyValueServer(Path namespace, ServicePort of, DatagramLog log, UdpService service) {
+  /** Serves on all addresses of a network namespace; its thread first runs {@code begin}. */
+  KeyValueServer(
+      Path namespace, ServicePort of, DatagramLog log, UdpService service, Runnable begin) {
     this.socket = NetworkNamespace.callIn(namespace, () -> listen(of.port()));
     this.thread =
         Thread.ofPlatform()
             .name("server " + of.host().name())
             .uncaughtExceptionHandler(this::failed)
-            .unstarted(() -> serve(log, service));
+            .unstarted(
+                () -> {
+                  begin.run();
+                  serve(log, service);
+                });
     thread.start();
   }
 
@@ -55,19 +59,21 @@ final class KeyValueServer implements Server {
   }
 
   private void serve(DatagramLog log, UdpService service) {
-    ByteBuffer buffer = ByteBuffer.allocate(DATAGRAM_BYTES_MAX);
+    ByteBuffer buffer = ByteBuffer.allocateDirect(DATAGRAM_BYTES_MAX);
     try (socket) {
       while (socket.receive(buffer.clear()) instanceof InetSocketAddress from) {
         while (paused) {
           LockSupport.park();
         }
-        byte[] request = Arrays.copyOf(buffer.array(), buffer.position());
-        byte[] answer = service.answer(request);
-        if (answer != null) {
-          answer(from, answer);
-        }
+        byte[] request = new byte[buffer.position()];
+        buffer.get(0, request);
         int sender = ByteBuffer.wrap(from.getAddress().getAddress()).getInt();
         log.received(sender, from.getPort(), request);
+        byte[] answer = service.answer(request);
+        // No datagram holds a longer one.
+        if (answer != null && answer.length <= DATAGRAM_BYTES_MAX) {
+          answer(from, buffer.clear().put(answer).flip());
+        }
       }
     } catch (ClosedChannelException killed) {
       // That is how it is told to end.
@@ -76,9 +82,9 @@ final class KeyValueServer implements Server {
     }
   }
 
-  private void answer(InetSocketAddress to, byte[] answer) {
+  private void answer(InetSocketAddress to, ByteBuffer answer) {
     try {
-      socket.send(ByteBuffer.wrap(answer), to);
+      socket.send(answer, to);
     } catch (IOException unreachable) {
       // Its client asks again.
     }

@@ -21,6 +21,9 @@ public sealed interface ServerRequest {
   /** Runs the user's command on a copy of such a file. */
   record Load(String host, Path file) implements ServerRequest {}
 
+  /** Brings the host's {@link DatagramLog} up to date on disk. */
+  record Flush(String host) implements ServerRequest {}
+
   /** Injects a reboot. */
   record Reboot(String host) implements ServerRequest {}
 

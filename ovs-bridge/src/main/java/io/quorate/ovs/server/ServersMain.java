@@ -2,8 +2,10 @@ package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.Application;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,8 +21,11 @@ import org.jspecify.annotations.Nullable;
 /** The process that looks after the servers of all service hosts of a fabric. */
 public final class ServersMain {
 
+  private static final long FLUSH_MS = 100;
+
   /** {@code server} is null if the user starts it; {@code loaded} begins its log anew. */
-  private record Served(ServicePort port, @Nullable KeptServer server, Runnable loaded) {}
+  private record Served(
+      ServicePort port, @Nullable KeptServer server, DatagramLog log, Runnable loaded) {}
 
   private final Deployment live;
   private final HostOptions options;
@@ -48,8 +53,16 @@ public final class ServersMain {
         .map(Served::server)
         .filter(Objects::nonNull)
         .forEach(KeptServer::awaitListening);
+    Thread.ofPlatform().daemon().name("logs").start(this::flushLogs);
     Path socket = ServerRequest.socket(live.runDirectory());
     var _ = ControlSocket.listen(socket, ServerRequest.class, this::execute);
+  }
+
+  private void flushLogs() {
+    while (true) {
+      Wait.sleep(FLUSH_MS);
+      hosts.values().forEach(each -> each.log().flush());
+    }
   }
 
   private Served serve(ServicePort port, @Nullable String command, Application application)
@@ -61,9 +74,18 @@ public final class ServersMain {
       Supplier<Server> builtIn =
           () -> {
             log.clear(false);
-            return new KeyValueServer(namespace, port, log, application.service());
+            return new KeyValueServer(
+                namespace,
+                port,
+                log,
+                application.service(),
+                () ->
+                    Placement.join(
+                        live.fabric(),
+                        port.host().attachedTo(),
+                        line -> System.err.println(LogLine.of(name + " " + line))));
           };
-      return new Served(port, keep(port, builtIn), () -> log.clear(true));
+      return new Served(port, keep(port, builtIn), log, () -> log.clear(true));
     }
     HostTap tap = new HostTap(namespace, port, log);
     Supplier<Server> external =
@@ -71,7 +93,8 @@ public final class ServersMain {
           tap.clear(false);
           return new HostCommand(live, port, "exec " + command, Map.of());
         };
-    return new Served(port, command == null ? null : keep(port, external), () -> tap.clear(true));
+    return new Served(
+        port, command == null ? null : keep(port, external), log, () -> tap.clear(true));
   }
 
   private KeptServer keep(ServicePort port, Supplier<Server> starter) {
@@ -85,6 +108,7 @@ public final class ServersMain {
     }
     switch (request) {
       case ServerRequest.Restart _ -> inTurn(request, () -> kept(host).restart());
+      case ServerRequest.Flush _ -> host.log().flush();
       case ServerRequest.Reboot _ -> kept(host).reboot();
       case ServerRequest.Faults(String _, boolean crashed, boolean paused) ->
           kept(host).setFaults(crashed, paused);

@@ -39,6 +39,9 @@ interface FlowCache extends AutoCloseable {
   /** Sends and counts a frame that the cache {@link #forwards}, or did a moment ago. */
   default void send(int port, byte[] frame) {}
 
+  /** Sends what {@link #send} has gathered, by one system call. */
+  default void flush() {}
+
   /** Writes the {@link CachedCounts}. */
   default void saveCounts() {}
 

@@ -115,8 +115,11 @@ final class HostDelivery {
   }
 
   void flush() {
-    direct.forEach(packet -> cache.send(packet.port(), packet.frame()));
-    direct.clear();
+    if (!direct.isEmpty()) {
+      direct.forEach(packet -> cache.send(packet.port(), packet.frame()));
+      direct.clear();
+      cache.flush();
+    }
     if (batch.isEmpty()) {
       return;
     }

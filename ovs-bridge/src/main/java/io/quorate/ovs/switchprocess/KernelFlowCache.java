@@ -194,6 +194,11 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   }
 
   @Override
+  public void flush() {
+    cache.flush();
+  }
+
+  @Override
   public Integer size() {
     return source == null ? 0 : cache.size();
   }

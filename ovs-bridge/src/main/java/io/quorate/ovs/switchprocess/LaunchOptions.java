@@ -68,6 +68,11 @@ public record LaunchOptions(
         port, seed, record, key, segmentBytes, capacityBytes, server, service, other);
   }
 
+  /** True unless the service hosts run a program of the user's. */
+  public boolean hasBuiltInServers() {
+    return server == null && !hosts.ownServers();
+  }
+
   public LogOptions log() {
     return new LogOptions(segmentBytes, capacityBytes);
   }

@@ -13,6 +13,7 @@ import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.PortState;
 import io.quorate.ovs.port.PortStatistics;
 import io.quorate.ovs.port.RawPort;
+import io.quorate.ovs.server.Placement;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.xdp.XdpCache;
@@ -67,6 +68,7 @@ final class SwitchProcess implements AutoCloseable {
   private final SwitchFiles files;
   private final StartBarrier barrier;
   private final InstanceFactory factory;
+  private final boolean isPlaced;
   private ProcessFaults faults = ProcessFaults.NONE;
   private long malformed;
   private boolean portGone;
@@ -83,6 +85,7 @@ final class SwitchProcess implements AutoCloseable {
       Consumer<String> logger) {
     this.fabric = live.fabric();
     this.logger = logger;
+    this.isPlaced = options.hasBuiltInServers();
     this.classifier = new Classifier(fabric);
     this.of = live.switchNamed(switchName);
     this.sealing = access.sealing();
@@ -149,6 +152,9 @@ final class SwitchProcess implements AutoCloseable {
     reloadSettings(); // Commands were rejected during start-up.
     for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
       instances.boot(serviceIndex, System.nanoTime(), WARM_UP_NS);
+    }
+    if (isPlaced) {
+      Placement.join(fabric, of.name(), logger);
     }
     logger.accept("running");
     FrameHandler handler = new Incoming();

@@ -206,6 +206,11 @@ public final class XdpCache implements AutoCloseable {
     }
   }
 
+  /** Sends what {@link #send} has gathered. */
+  public synchronized void flush() {
+    interfaces.flush();
+  }
+
   /** What flows have to add to their counters since the last call; a flow may occur repeatedly. */
   public synchronized List<CountedFlow> takeCounts() {
     collect();
