@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -103,10 +104,10 @@ record LabTraffic(SwitchLab lab) {
     void assertNoLoss() {
       int before = answered().size();
       Wait.until("the pings of " + log + " are not answered", () -> answered().size() > before + 5);
-      List<Integer> answered = answered();
-      assertThat(answered)
-          .as(log.toString())
-          .isEqualTo(IntStream.rangeClosed(1, answered.size()).boxed().toList());
+      // The kernel's datapath lets packets overtake those that wait for ovs-vswitchd.
+      List<Integer> sent = IntStream.rangeClosed(1, Collections.max(answered())).boxed().toList();
+      Wait.until("a ping of " + log + " is lost", () -> answered().containsAll(sent));
+      assertThat(answered()).as(log.toString()).doesNotHaveDuplicates();
     }
 
     private List<Integer> answered() {
