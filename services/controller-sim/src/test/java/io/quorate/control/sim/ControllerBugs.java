@@ -108,7 +108,7 @@ final class ControllerBugs {
                       "own.piece(() -> addGuard(own, now, network));",
                       ""),
               ControlInvariant.ONE_GATEWAY,
-              0),
+              18),
           new Case(
               named(
                       "witnesses-return",
@@ -118,7 +118,7 @@ final class ControllerBugs {
                       ".filter(peer -> requireNonNull(next.get(peer)).isMember())",
                       ""),
               ControlInvariant.ONE_GATEWAY,
-              0),
+              46),
           new Case(
               named("moved-when-lost", "Routers leave a switch that has lost only its controllers.")
                   .in(
@@ -136,7 +136,7 @@ final class ControllerBugs {
                       ".map(peer -> named(peer).address())",
                       ".filter(peer -> named(peer).owner() != null).map(peer -> named(peer).address())"),
               ControlInvariant.GATEWAY_STAYS,
-              0),
+              6),
           new Case(
               named(
                       "isolation-ignored",
@@ -146,7 +146,7 @@ final class ControllerBugs {
                       "return state.watch().isolated();",
                       "return false;"),
               ControlInvariant.GATEWAY_MOVES,
-              0),
+              4),
           new Case(
               named("silent-move", "A new gateway sends no gratuitous ARP.")
                   .in(
@@ -154,7 +154,7 @@ final class ControllerBugs {
                       "if (uplink > 0) {",
                       "if (uplink > 0 && !address.ofRouter()) {"),
               ControlInvariant.MOVE_ANNOUNCED,
-              0));
+              18));
 
   private ControllerBugs() {}
 }
