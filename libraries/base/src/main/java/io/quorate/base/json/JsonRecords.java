@@ -1,6 +1,8 @@
 package io.quorate.base.json;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -20,12 +22,35 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonRecords {
 
-  /** Reflection returns new components each time, which would parse their annotations again. */
-  private static final ClassValue<RecordComponent[]> COMPONENTS =
+  /** One component of a record. */
+  private record Component(String key, Type type, Class<?> boxed, Method accessor) {}
+
+  private record Shape(List<Component> components, Constructor<?> constructor) {}
+
+  /** Reflection searches, copies and parses anew each time, which costs more than the JSON. */
+  private static final ClassValue<Shape> SHAPES =
       new ClassValue<>() {
         @Override
-        protected RecordComponent[] computeValue(Class<?> type) {
-          return type.getRecordComponents();
+        protected Shape computeValue(Class<?> type) {
+          RecordComponent[] all = type.getRecordComponents();
+          List<Component> components =
+              Arrays.stream(all)
+                  .map(
+                      each ->
+                          new Component(
+                              key(each),
+                              each.getGenericType(),
+                              MethodType.methodType(each.getType()).wrap().returnType(),
+                              each.getAccessor()))
+                  .toList();
+          try {
+            return new Shape(
+                components,
+                type.getDeclaredConstructor(
+                    Arrays.stream(all).map(RecordComponent::getType).toArray(Class<?>[]::new)));
+          } catch (NoSuchMethodException e) {
+            throw new LinkageError(e.getMessage(), e);
+          }
         }
       };
 
@@ -34,10 +59,10 @@ public final class JsonRecords {
   /** The fields of a record, in the order of its components. */
   public static Map<String, @Nullable Object> fields(Record record) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    for (RecordComponent each : COMPONENTS.get(record.getClass())) {
+    for (Component each : SHAPES.get(record.getClass()).components()) {
       try {
-        each.getAccessor().setAccessible(true);
-        fields.put(key(each), each.getAccessor().invoke(record));
+        each.accessor().setAccessible(true);
+        fields.put(each.key(), each.accessor().invoke(record));
       } catch (ReflectiveOperationException e) {
         throw new LinkageError(e.getMessage(), e);
       }
@@ -51,24 +76,21 @@ public final class JsonRecords {
    * @throws IllegalArgumentException if a field has another type, or the record refuses its value
    */
   public static <T extends Record> T of(Class<T> type, JsonObject fields) {
-    RecordComponent[] components = COMPONENTS.get(type);
-    Class<?>[] types =
-        Arrays.stream(components).map(RecordComponent::getType).toArray(Class[]::new);
-    Object[] values = Arrays.stream(components).map(each -> component(each, fields)).toArray();
+    Shape shape = SHAPES.get(type);
+    Object[] values = shape.components().stream().map(each -> component(each, fields)).toArray();
     try {
-      var constructor = type.getDeclaredConstructor(types);
-      constructor.setAccessible(true);
-      return constructor.newInstance(values);
+      shape.constructor().setAccessible(true);
+      return type.cast(shape.constructor().newInstance(values));
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(
           "invalid " + type.getSimpleName() + ": " + (e.getCause() == null ? e : e.getCause()), e);
     }
   }
 
-  private static @Nullable Object component(RecordComponent component, JsonObject fields) {
-    String key = key(component);
-    Object value = value(component.getGenericType(), fields.get(key), key);
-    Class<?> boxed = MethodType.methodType(component.getType()).wrap().returnType();
+  private static @Nullable Object component(Component component, JsonObject fields) {
+    String key = component.key();
+    Object value = value(component.type(), fields.get(key), key);
+    Class<?> boxed = component.boxed();
     if (value != null && !(boxed == Double.class ? Number.class : boxed).isInstance(value)) {
       throw new IllegalArgumentException("\"" + key + "\" must be " + describe(boxed));
     }

@@ -13,6 +13,9 @@ public final class Match {
   final long[] values;
   final long[] masks;
 
+  /** 0 until it is first needed. Threads that race compute the same. */
+  private int hash;
+
   private Match(long[] values, long[] masks) {
     this.values = values;
     this.masks = masks;
@@ -143,7 +146,12 @@ public final class Match {
 
   @Override
   public int hashCode() {
-    return 31 * Arrays.hashCode(values) + Arrays.hashCode(masks);
+    int known = hash;
+    if (known == 0) {
+      known = 31 * Arrays.hashCode(values) + Arrays.hashCode(masks);
+      hash = known;
+    }
+    return known;
   }
 
   /** In ovs-ofctl syntax, numbers only; empty for {@link #ANY}. */
