@@ -126,7 +126,7 @@ final class ControllerBugs {
                       "address().isEmpty() ? known.lost() :",
                       "known.lost() ||"),
               ControlInvariant.ONE_GATEWAY,
-              0),
+              95),
           new Case(
               named(
                       "sessions-need-owner",
