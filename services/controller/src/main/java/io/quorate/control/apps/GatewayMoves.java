@@ -5,8 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.control.core.Upkeep;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.SwitchRecord;
+import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
+import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.random.TextDigest;
 import java.time.Duration;
 import java.util.Comparator;
@@ -31,6 +35,15 @@ final class GatewayMoves {
 
   /** The last two switches both seem isolated when one restarts, until their session is back. */
   private static final Duration ISOLATION = Duration.ofSeconds(2);
+
+  private static final List<String> OF_GATEWAYS =
+      List.of(
+          SwitchRecord.PREFIX,
+          Ownership.PREFIX,
+          TunnelWatch.PREFIX,
+          GatewayChoice.PREFIX,
+          Stored.PHYSICAL_PORTS,
+          Stored.NETWORKS);
 
   private record Candidate(SwitchState state, Uplinks uplinks) {
     String name() {
@@ -71,6 +84,26 @@ final class GatewayMoves {
         .forEach(
             (name, state) -> switches.put(name, new Candidate(state, Uplinks.read(edit, name))));
     available = switches.values().stream().filter(each -> each.state.isAvailable()).toList();
+  }
+
+  /** True if a changed record may move a router, or change a witness. */
+  static boolean concerns(String key, RecordSet records) {
+    if (key.startsWith(InterfaceRecord.PREFIX)) {
+      return records
+          .find(InterfaceRecord.class, key)
+          .map(it -> it.ifaceId().isEmpty())
+          .orElse(true);
+    }
+    if (key.startsWith(Stored.PORTS)) {
+      return records
+          .find(Stored.PortFields.class, key)
+          .flatMap(Stored.PortFields::routerId)
+          .isPresent();
+    }
+    if (key.startsWith(Binding.PREFIX)) {
+      return !records.ids(TunnelWatch.BY_ISOLATED, "true").isEmpty();
+    }
+    return OF_GATEWAYS.stream().anyMatch(key::startsWith);
   }
 
   /** Empty if no switch is available. */

@@ -15,17 +15,20 @@ import static io.quorate.fabric.flow.Field.IN_PORT;
 import static io.quorate.fabric.flow.Field.TUN_ID;
 import static io.quorate.fabric.flow.Field.TUN_SRC;
 
+import io.quorate.control.core.FlowBudget;
 import io.quorate.control.inventory.SwitchRecord;
+import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.TypedTable;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds a frame's network by its port, its VLAN or its VNI. */
-final class IngressStage extends LogicalStage {
+final class IngressStage extends LogicalStage implements FlowBudget {
 
   @Override
   void fill(TypedTable own, SwitchView now) {
@@ -44,6 +47,11 @@ final class IngressStage extends LogicalStage {
         SwitchRecord.PREFIX,
         (key, _) -> admitPeer(own, now, key.substring(SwitchRecord.PREFIX.length())));
     Needs.forEachNetwork(own, now, network -> admit(own, network, Uplinks.of(now).portOf(network)));
+  }
+
+  @Override
+  public List<String> projectsToClose(RecordSet records, String switchName) {
+    return new FlowCount(records, switchName).projectsToClose();
   }
 
   /** Anybody in the underlay can send VXLAN packets; only those of joined switches count. */

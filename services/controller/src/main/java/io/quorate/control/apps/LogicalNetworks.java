@@ -2,29 +2,13 @@ package io.quorate.control.apps;
 
 import io.quorate.control.ControlModule;
 import io.quorate.control.Stage;
-import io.quorate.control.core.FlowBudget;
-import io.quorate.control.core.Upkeep;
-import io.quorate.control.inventory.Binding;
-import io.quorate.control.inventory.InterfaceRecord;
-import io.quorate.control.inventory.Ownership;
-import io.quorate.control.inventory.SwitchRecord;
-import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
-import io.quorate.control.records.RecordSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The module that turns networks, ports, routers and security groups into flows. */
-public final class LogicalNetworks implements ControlModule, Upkeep, FlowBudget {
-  private static final List<String> OF_GATEWAYS =
-      List.of(
-          SwitchRecord.PREFIX,
-          Ownership.PREFIX,
-          TunnelWatch.PREFIX,
-          GatewayChoice.PREFIX,
-          Stored.PHYSICAL_PORTS,
-          Stored.NETWORKS);
+public final class LogicalNetworks implements ControlModule {
 
   @Override
   public List<Index> indexes() {
@@ -57,38 +41,5 @@ public final class LogicalNetworks implements ControlModule, Upkeep, FlowBudget 
   @Override
   public void follow(String key, @Nullable String before, Edit edit) {
     GatewayChoice.follow(key, before, edit);
-  }
-
-  @Override
-  public boolean concerns(String key, RecordSet records) {
-    if (key.startsWith(InterfaceRecord.PREFIX)) {
-      return records
-          .find(InterfaceRecord.class, key)
-          .map(it -> it.ifaceId().isEmpty())
-          .orElse(true);
-    }
-    if (key.startsWith(Stored.PORTS)) {
-      return records
-          .find(Stored.PortFields.class, key)
-          .flatMap(Stored.PortFields::routerId)
-          .isPresent();
-    }
-    if (key.startsWith(Binding.PREFIX)) {
-      return !records.ids(TunnelWatch.BY_ISOLATED, "true").isEmpty();
-    }
-    return OF_GATEWAYS.stream().anyMatch(key::startsWith);
-  }
-
-  @Override
-  public void review(Edit edit, Upkeep.Means means) {
-    Witnesses.review(edit, means);
-    if (!edit.under(GatewayChoice.PREFIX).isEmpty()) {
-      new GatewayMoves(edit).review(means);
-    }
-  }
-
-  @Override
-  public List<String> projectsToClose(RecordSet records, String switchName) {
-    return new FlowCount(records, switchName).projectsToClose();
   }
 }

@@ -10,8 +10,10 @@ import static io.quorate.fabric.flow.Field.TUN_DST;
 import static io.quorate.fabric.flow.Field.TUN_ID;
 import static io.quorate.fabric.flow.Field.VLAN_VID;
 
+import io.quorate.control.core.Upkeep;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.TunnelWatch;
+import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Group;
@@ -23,8 +25,11 @@ import io.quorate.fabric.switchapp.TypedTable;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends a frame into its physical network, or by VXLAN to one switch or to all that need it. */
-final class UplinkStage extends LogicalStage {
+/**
+ * Sends a frame into its physical network, or by VXLAN to one switch or to all that need it. It
+ * guards the gateways, and so also keeps their records.
+ */
+final class UplinkStage extends LogicalStage implements Upkeep {
   /** Far above the ids that people give their own groups. */
   private static final long GUARD = 0xa990_0000L;
 
@@ -32,6 +37,20 @@ final class UplinkStage extends LogicalStage {
   void fill(TypedTable own, SwitchView now) {
     own.add(300, ROUTED.is(1), FORGET_IN_PORT, ROUTED.set(0), own.resubmit());
     Needs.forEachNetwork(own, now, network -> add(own, now, network));
+  }
+
+  @Override
+  public boolean concerns(String key, RecordSet records) {
+    return GatewayMoves.concerns(key, records);
+  }
+
+  @Override
+  @SuppressWarnings("JdkObsolete") // As in RecordSet.
+  public void review(Edit edit, Upkeep.Means means) {
+    Witnesses.review(edit, means);
+    if (!edit.under(GatewayChoice.PREFIX).isEmpty()) {
+      new GatewayMoves(edit).review(means);
+    }
   }
 
   /**

@@ -68,8 +68,7 @@ final class AppRunner {
 
   AppRunner(List<ControlModule> modules, List<Index> indexes, ControlLoop loop, Effects effects) {
     this.pipeline = Stages.pipeline(modules);
-    this.budgets =
-        modules.stream().filter(FlowBudget.class::isInstance).map(FlowBudget.class::cast).toList();
+    this.budgets = Stages.apps(modules, FlowBudget.class);
     this.loop = loop;
     this.effects = effects;
     this.view =

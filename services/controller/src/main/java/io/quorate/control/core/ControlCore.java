@@ -73,12 +73,10 @@ public final class ControlCore {
                   storeFailures++;
                   loop.report(line);
                 }));
-    for (ControlModule module : all) {
-      if (module instanceof Upkeep work) {
-        reviews.add(
-            new UpkeepRunner(
-                work, review -> committer.submit(PendingTransaction.upkeep(review)), loop));
-      }
+    for (Upkeep work : Stages.apps(all, Upkeep.class)) {
+      reviews.add(
+          new UpkeepRunner(
+              work, review -> committer.submit(PendingTransaction.upkeep(review)), loop));
     }
   }
 

@@ -59,6 +59,16 @@ final class Stages {
         Collections.emptyMap());
   }
 
+  /** The apps that also have a further duty. */
+  static <T> List<T> apps(List<ControlModule> modules, Class<T> duty) {
+    return modules.stream()
+        .flatMap(module -> module.stages().stream())
+        .map(Stage::app)
+        .filter(duty::isInstance)
+        .map(duty::cast)
+        .toList();
+  }
+
   private static int position(Stage stage, List<String> order) {
     String before = stage.before();
     if (before != null && !order.contains(before)) {

@@ -5,8 +5,8 @@ import io.quorate.control.records.RecordSet;
 import java.time.Duration;
 
 /**
- * Internal: a module's work that {@code follow} cannot do, because it must wait for time to pass or
- * for switches to confirm, or may need several commits. Every controller does it.
+ * Internal: an app's work that its module's {@code follow} cannot do, because it must wait for time
+ * to pass or for switches to confirm, or may need several commits. Every controller does it.
  */
 public interface Upkeep {
 

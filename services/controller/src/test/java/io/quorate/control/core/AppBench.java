@@ -135,10 +135,8 @@ public final class AppBench {
             log.accept(line);
           }
         };
-    for (ControlModule module : modules) {
-      if (module instanceof Upkeep upkeep) {
-        commit(edit -> upkeep.review(edit, means));
-      }
+    for (Upkeep upkeep : Stages.apps(modules, Upkeep.class)) {
+      commit(edit -> upkeep.review(edit, means));
     }
   }
 
