@@ -30,7 +30,7 @@ final class FlowBudgetTest {
       }
     }
 
-    long flows = cloud.controller.desired("s1").flows().size() - always;
+    long flows = (long) cloud.controller.desired("s1").flows().size() - always;
     assertThat(new FlowCount(cloud.controller.records(), "s1").total())
         .isBetween(flows, flows * 5 / 4);
   }
