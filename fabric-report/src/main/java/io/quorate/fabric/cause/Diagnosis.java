@@ -111,7 +111,11 @@ final class Diagnosis {
     return graph
         .slowest()
         .flatMap(member -> last(step -> step.node().equals(member) && step.has(Kind.DELIVERED)))
-        .map(step -> stalled(step, "; it delivers no more, while others reach slot " + (most - 1)));
+        .map(step -> stalled(step, "; it delivers no more, while others reach slot " + (most - 1)))
+        .or(
+            () ->
+                last(step -> step.has(Kind.DELIVERED))
+                    .map(step -> stalled(step, "; no member delivers after that")));
   }
 
   /** Who has delivered the named request. */

@@ -3,6 +3,7 @@ package io.quorate.fabric.cause;
 import io.quorate.fabric.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Chooses, for the rule that broke, the facts that no single step shows. */
@@ -56,11 +57,12 @@ final class Facts {
             Stream.of(asked == null ? step.node() : asked.node()), graph.slowest().stream());
     return nonEmpty(
         Stream.concat(
-            Stream.of(tallies.replies()), nodes.distinct().map(node -> traffic.since(node, step))));
+            Stream.of(tallies.replies(), traffic.ofOpenSlot()),
+            nodes.distinct().map(node -> traffic.since(node, step))));
   }
 
-  /** For a rule that a step broke, the most telling first. */
-  List<String> ofStep(long leaseNs) {
+  /** For a rule that a step broke, the most telling first; {@code hosts} may be involved. */
+  List<String> ofStep(long leaseNs, Set<String> hosts) {
     boolean isThrown = rule.endsWith("nothing is thrown");
     Optional<EarlierVotes> votes =
         EarlierVotes.of(graph, suspects, step).filter(_ -> rule.equals("chosen stays chosen"));
@@ -68,6 +70,7 @@ final class Facts {
     String request = request();
     return nonEmpty(
         Stream.of(
+            HostHistories.of(graph, hosts),
             OF_REPLIES.contains(rule) ? tallies.replies() : "",
             rule.equals("validity") ? traffic.damage() : "",
             votes.map(EarlierVotes::text).orElse(""),

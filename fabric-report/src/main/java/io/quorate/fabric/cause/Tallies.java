@@ -3,6 +3,7 @@ package io.quorate.fabric.cause;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,7 +54,7 @@ final class Tallies {
           parts.add("%s from %s (for %s)".formatted(number, at, Words.list(names)));
         });
     long sent = count(events, Kind.REQUEST) + count(events, Kind.RETRY);
-    return ("Members pass their hosts' replies to the client's switch %s, which may answer once %d of them agree. For %s, which was sent %s, it has had"
+    return ("Members pass their hosts' replies to the client's switch %s, which may answer once %s. For %s, which was sent %s, it has had"
             + " these replies: %s.")
         .formatted(
             edge,
@@ -63,14 +64,18 @@ final class Tallies {
             String.join(", ", parts));
   }
 
-  private int agreeing() {
-    return fabric == null
-        ? 1
-        : fabric.services().stream()
-            .filter(each -> suspects.group() == 0 || each.group().id() == suspects.group())
-            .mapToInt(each -> Math.max(1, each.service().agree()))
-            .findFirst()
-            .orElse(1);
+  private String agreeing() {
+    int agree =
+        fabric == null
+            ? Service.MAJORITY
+            : fabric.services().stream()
+                .filter(each -> suspects.group() == 0 || each.group().id() == suspects.group())
+                .mapToInt(each -> each.service().agree())
+                .findFirst()
+                .orElse(Service.MAJORITY);
+    return agree == Service.MAJORITY
+        ? "a majority of the hosts in step agree"
+        : agree + " of them agree";
   }
 
   private static String times(long count) {

@@ -2,6 +2,7 @@ package io.quorate.fabric.cause;
 
 import io.quorate.fabric.trace.RecordedLabels;
 import io.quorate.fabric.trace.TraceEvent.Kind;
+import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,33 @@ final class Traffic {
     return heard.isEmpty()
         ? ""
         : "All that %s has received about slot %d: %s.".formatted(node, slot, counted(heard));
+  }
+
+  /** What became of the last proposal for the first slot that no member has delivered. */
+  String ofOpenSlot() {
+    long slot = graph.nextSlots().values().stream().reduce(0L, Math::max);
+    List<Occurrence> proposals =
+        graph.all(each -> each.sends(EtherType.ACCEPT) && each.event.slot() == slot);
+    if (proposals.isEmpty()) {
+      return "";
+    }
+    Occurrence last = proposals.getLast();
+    long times = proposals.stream().filter(each -> each.label().equals(last.label())).count();
+    List<String> fates =
+        last.hops.stream()
+            .filter(each -> each.kind() == Kind.DROP || each.isArrival())
+            .map(
+                each ->
+                    each.kind() == Kind.DROP ? "lost: " + each.mishap() : "reached " + each.node())
+            .toList();
+    return "No member delivers slot %d. %s sent %s %s at %s (%s), and nobody has proposed for that slot since."
+        .formatted(
+            slot,
+            last.node(),
+            last.label(),
+            times == 1 ? "only once," : times + " times, last",
+            last.time(),
+            fates.isEmpty() ? "reached nobody" : counted(fates));
   }
 
   /** The last messages of the type that begins a step, with those that did not arrive. */

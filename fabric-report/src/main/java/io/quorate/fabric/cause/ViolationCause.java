@@ -223,7 +223,7 @@ final class ViolationCause {
   /** What no single step shows. */
   private List<String> facts(Blame blame) {
     Facts facts = new Facts(graph, suspects, tallies, violation.invariant(), blame.step());
-    List<String> telling = isOfProgress() ? facts.ofStall() : facts.ofStep(leaseNs());
+    List<String> telling = isOfProgress() ? facts.ofStall() : facts.ofStep(leaseNs(), hosts());
     return Stream.concat(telling.stream(), Stream.of(standing(blame)))
         .filter(each -> !each.isEmpty())
         .map(each -> Words.ofStep(each, suspects.members()))
