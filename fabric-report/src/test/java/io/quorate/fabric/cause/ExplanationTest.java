@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,43 @@ final class ExplanationTest {
         .contains(
             "0.000900 s  Since it became a candidate at 0.000002 s, B has had Vote from A and Vote"
                 + " from A.");
+  }
+
+  @Test
+  void aStallOfAllMembersNamesTheLostProposal() throws IOException {
+    write(
+        "summary.json",
+        "{'outcome':'violation','violations':[{'invariant':'liveness','time-ns':900000,'what':'x'}]}");
+    write(
+        "timeline.jsonl",
+        """
+        {'time':1000,'node':'A','kind':'delivered','slot':6,'text':'delivered: no-op'}
+        {'time':2000,'node':'A','kind':'send','peer':'B','slot':7,'text':'ACCEPT [slot 7]','from':'A','to':'B'}
+        {'time':2000,'node':'A','kind':'drop','peer':'B','slot':7,'text':'ACCEPT: queue full','sent':2000,'from':'A','to':'B'}
+        """);
+
+    assertThat(String.join("\n", CauseText.of(run).lines()))
+        .contains("Progress stops at 0.000001 s")
+        .contains("A sent ACCEPT [slot 7] only once, at 0.000002 s (lost: queue full)");
+  }
+
+  @Test
+  void aHostsRestartIsSetBesideWhatItsSwitchNotedAfterwards() throws IOException {
+    var _ =
+        failed(
+            "x",
+            """
+            {'time':1000,'node':'A','kind':'delivered','slot':6,'text':'delivered: no-op'}
+            {'time':1500,'node':'A','kind':'note','text':'h1 is silent'}
+            {'time':2000,'node':'h1','kind':'fault','text':'reboot h1'}
+            {'time':3000,'node':'A','kind':'note','text':'h10 is silent'}
+            """);
+    EventGraph graph = EventGraph.read(SavedRun.open(run), Suspects.none(null, 0, 900_000));
+
+    assertThat(HostHistories.of(graph, Set.of("h1", "h2")))
+        .isEqualTo(
+            "h1: the server lost all its state in a reboot, after the delivery of slot 6; since then"
+                + " the switch has noted nothing about it.");
   }
 
   @Test
