@@ -87,8 +87,7 @@ abstract class Ring {
 
   private void extendTo(long slot) {
     if (slot < floor()) {
-      throw new AssertionError(
-          "slot " + slot + " is written to, but all slots below " + floor() + " are forgotten");
+      throw new AssertionError("slot " + slot + " is forgotten, all below " + floor() + " are");
     }
     first = Math.max(first, slot - length + 1);
     if (first > end - 1) {

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -190,7 +189,9 @@ final class GatewayMoves {
             .flatMap(port -> TenantNetwork.read(edit, port.networkId()).stream())
             .toList();
     Map<String, Long> ports =
-        candidates.stream().anyMatch(Candidate::isIsolated) ? portsByIsland(networks) : Map.of();
+        candidates.stream().anyMatch(Candidate::isIsolated)
+            ? portsByIsland(networks)
+            : new TreeMap<>();
     return candidates.stream()
         .min(
             Comparator.comparingLong((Candidate each) -> each.lacks(networks))
@@ -204,13 +205,13 @@ final class GatewayMoves {
 
   /** Counts the ports that need tunnels to reach their gateway. */
   private Map<String, Long> portsByIsland(List<TenantNetwork> networks) {
-    return networks.stream()
+    Map<String, Long> counts = new TreeMap<>();
+    networks.stream()
         .filter(network -> !network.isPhysical())
         .flatMap(network -> edit.ids(Stored.PORTS_BY_NETWORK, network.id()).stream())
         .flatMap(id -> edit.find(Binding.class, Binding.key(id)).stream())
-        .collect(
-            Collectors.groupingBy(
-                each -> islandOf(each.switchName()), TreeMap::new, Collectors.counting()));
+        .forEach(each -> counts.merge(islandOf(each.switchName()), 1L, Long::sum));
+    return counts;
   }
 
   /** An isolated switch is an island of its own name; all others share one without a name. */

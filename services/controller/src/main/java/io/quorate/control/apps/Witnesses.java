@@ -85,7 +85,7 @@ final class Witnesses {
     next.forEach(
         (name, watch) -> {
           List<String> addresses =
-              peers.getOrDefault(name, Set.of()).stream()
+              peers.getOrDefault(name, new TreeSet<>()).stream()
                   .filter(peer -> requireNonNull(next.get(peer)).isMember())
                   .map(peer -> named(peer).address())
                   .distinct()
