@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testkit.Trial;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -43,7 +44,9 @@ final class MicroRaftTest {
       location(NOPServiceProvider.class)
     };
     try (URLClassLoader older = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
-      Object same = older.loadClass(MicroRaftBug.class.getName()).getEnumConstants()[bug.ordinal()];
+      Field constant = older.loadClass(MicroRaftBug.class.getName()).getField(bug.name());
+      constant.setAccessible(true);
+      Object same = constant.get(null);
 
       assertThat(((BooleanSupplier) same).getAsBoolean()).as("older").isTrue();
     }
