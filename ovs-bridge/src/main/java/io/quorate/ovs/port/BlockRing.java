@@ -12,10 +12,7 @@ import java.lang.invoke.VarHandle;
 final class BlockRing implements FrameReceiver {
 
   private static final int TPACKET_V3 = 2;
-  private static final int PACKET_RX_RING = 5;
-  private static final int PACKET_VERSION = 10;
   private static final VarHandle STATUS = INT.varHandle();
-  private static final String TOO_LARGE = "; request a smaller buffer";
   private static final int BLOCK_BYTES = 1 << 16;
   private static final int BLOCKS_LEAST = 4;
 
@@ -58,38 +55,9 @@ final class BlockRing implements FrameReceiver {
     blockBytes = size;
     end = (long) blocks * size;
     int frames = (int) (end / NOMINAL_FRAME_BYTES);
-    try (Arena local = Arena.ofConfined()) {
-      MemorySegment request =
-          local.allocateFrom(
-              INT, size, blocks, NOMINAL_FRAME_BYTES, frames, options.blockTimeoutMs(), 0, 0);
-      socket.demandSet(
-          PacketSocket.SOL_PACKET, PACKET_VERSION, TPACKET_V3, "setting the ring version", "");
-      socket.demandSet(
-          PacketSocket.SOL_PACKET, PACKET_RX_RING, request, "creating a receive ring", TOO_LARGE);
-      memory = map(socket.descriptor(), end);
-    } catch (PortException e) {
-      arena.close();
-      throw e;
-    }
+    int[] request = {size, blocks, NOMINAL_FRAME_BYTES, frames, options.blockTimeoutMs(), 0, 0};
+    memory = RingMemory.map(socket, arena, TPACKET_V3, request);
     handout = new FrameDelivery(memory, options.frameBytesMax(), counters);
-  }
-
-  @SuppressWarnings("restricted")
-  private MemorySegment map(int descriptor, long bytes) {
-    MemorySegment state = Native.newState(arena);
-    MemorySegment mapped = Libc.mmap(state, bytes, descriptor);
-    if (mapped.address() == -1) {
-      throw new PortException(
-          "mapping a receive ring of %d bytes failed: %s%s"
-              .formatted(bytes, Native.describe(Native.errno(state)), TOO_LARGE));
-    }
-    return mapped.reinterpret(bytes, arena, BlockRing::unmap);
-  }
-
-  private static void unmap(MemorySegment mapped) {
-    try (Arena local = Arena.ofConfined()) {
-      Libc.munmap(Native.newState(local), mapped, mapped.byteSize());
-    }
   }
 
   /** True if the kernel has filled the block; what it wrote before is seen after this. */

@@ -1,7 +1,7 @@
 package io.quorate.ovs.port;
 
 /** How the frames of a packet socket are handed over: one for each {@link Reception}. */
-sealed interface FrameReceiver extends AutoCloseable permits MessageReceiver, BlockRing {
+sealed interface FrameReceiver extends AutoCloseable permits MessageReceiver, FrameRing, BlockRing {
 
   /** Frames that are handed over before the caller may look at its other ports. */
   int BATCH = 64;

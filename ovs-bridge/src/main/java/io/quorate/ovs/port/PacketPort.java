@@ -19,7 +19,8 @@ final class PacketPort extends PolledPort {
       EtherTypeFilter.attach(socket, options.etherTypes());
       receiver =
           switch (options.reception()) {
-            case MESSAGES, FRAME_RING -> new MessageReceiver(socket, options, counters);
+            case FRAME_RING -> new FrameRing(socket, options, counters);
+            case MESSAGES -> new MessageReceiver(socket, options, counters);
             case BLOCK_RING -> new BlockRing(socket, options, counters);
           };
       batch = new SendBatch(socket, options, counters);

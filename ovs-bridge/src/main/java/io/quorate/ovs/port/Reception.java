@@ -5,11 +5,9 @@ public enum Reception {
   /** By recvmmsg(2): least memory, a system call for a batch. */
   MESSAGES,
   /**
-   * A ring of frames shared with the kernel, which is slower per frame than {@link #MESSAGES}.
-   *
-   * @deprecated the same as {@link #MESSAGES}
+   * A ring of frames shared with the kernel (TPACKET_V2): a frame is there at once, and is read
+   * without a system call. Each takes the room of {@link PortOptions#frameBytesMax}.
    */
-  @Deprecated
   FRAME_RING,
 
   /**
