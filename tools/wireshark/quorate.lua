@@ -419,8 +419,13 @@ local function info_text(tvb, ethertype)
   return table.concat(words, " ")
 end
 
-function quorate.dissector(tvb, pinfo, root)
-  local ethertype = pinfo.match_uint
+-- Returns the bytes that the message takes and, if it is whole, its summary.
+---@param tvb Tvb
+---@param pinfo Pinfo
+---@param root TreeItem
+---@param ethertype integer
+---@return integer, string?
+local function dissect_message(tvb, pinfo, root, ethertype)
   local name = TYPES[ethertype]
   pinfo.cols.protocol = "Quorate"
   pinfo.cols.info = name
@@ -476,8 +481,22 @@ function quorate.dissector(tvb, pinfo, root)
   end
   tree:append_text(", " .. info)
   pinfo.cols.protocol = "Quorate"
-  pinfo.cols.info = good and info or info .. " (damaged)"
-  return HEADER_BYTES + value_bytes
+  tree:set_len(HEADER_BYTES + value_bytes)
+  return HEADER_BYTES + value_bytes, good and info or info .. " (damaged)"
+end
+
+-- A live switch may put several messages into a frame. What is too short for one is padding.
+function quorate.dissector(tvb, pinfo, root)
+  local ethertype = pinfo.match_uint
+  local at, summary = dissect_message(tvb, pinfo, root, ethertype)
+  while summary and tvb:len() - at >= HEADER_BYTES do
+    local bytes, more = dissect_message(tvb(at):tvb(), pinfo, root, ethertype)
+    at, summary = at + bytes, summary .. "; " .. (more or "malformed")
+  end
+  if summary then
+    pinfo.cols.info = summary
+  end
+  return at
 end
 
 local ethertypes = DissectorTable.get("ethertype")

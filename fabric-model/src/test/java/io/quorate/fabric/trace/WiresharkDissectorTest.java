@@ -12,6 +12,7 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.SnapshotName;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,6 +54,21 @@ class WiresharkDissectorTest {
     List<String> all = new ArrayList<>(List.of("-X", "lua_script:" + Tshark.DISSECTOR));
     all.addAll(List.of(arguments));
     return Tshark.lines(file, all.toArray(String[]::new));
+  }
+
+  @Test
+  void every_message_of_a_shared_frame_is_shown() throws Exception {
+    ByteArrayOutputStream shared = new ByteArrayOutputStream();
+    shared.writeBytes(frame(new Message.Accept(BALLOT, 17, PACKET)));
+    byte[] second = frame(new Message.Accept(BALLOT, 18, Value.NOOP));
+    shared.write(second, Ethernet.HEADER_BYTES, second.length - Ethernet.HEADER_BYTES);
+
+    assertThat(
+            tshark(List.of(shared.toByteArray()), "-Tfields", "-equorate.slot", "-e_ws.col.Info"))
+        .singleElement()
+        .asString()
+        .startsWith("17,18\tACCEPT b=2.1 slot=17 ")
+        .endsWith("; ACCEPT b=2.1 slot=18 no-op from=3");
   }
 
   @Test
