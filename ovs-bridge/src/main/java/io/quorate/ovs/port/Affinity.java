@@ -7,6 +7,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /** The processors on which the calling thread may run; see sched_setaffinity(2). Linux only. */
@@ -32,11 +33,13 @@ public final class Affinity {
     }
   }
 
-  /** Keeps the thread, and those that it starts later, on one processor; false if refused. */
-  public static boolean keepOn(int processor) {
+  /** Keeps the thread, and those that it starts later, on these processors; false if refused. */
+  public static boolean keepOn(int... processors) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment mask = arena.allocate(LONG, MASK_WORDS);
-      mask.setAtIndex(LONG, processor / Long.SIZE, 1L << (processor % Long.SIZE));
+      BitSet bits = new BitSet();
+      Arrays.stream(processors).forEach(bits::set);
+      mask.copyFrom(MemorySegment.ofArray(bits.toLongArray()));
       return call(SET, arena, mask);
     }
   }

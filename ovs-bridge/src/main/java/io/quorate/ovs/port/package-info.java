@@ -3,8 +3,8 @@
  * the foreign function interface or by Pcap4J; many ports on one thread; network namespaces; and
  * dropping privileges once the sockets are open. Nothing here interprets frames.
  *
- * <p>Offered to programs, except for {@code UdpTap}, {@code Bpf} and {@code Interfaces}, which are
- * internal.
+ * <p>Offered to programs, except for {@code UdpTap}, {@code Bpf}, {@code PortLoop}, {@code
+ * Affinity} and {@code Interfaces}, which are internal.
  */
 @NullMarked
 package io.quorate.ovs.port;

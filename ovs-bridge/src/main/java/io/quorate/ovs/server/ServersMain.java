@@ -80,9 +80,8 @@ public final class ServersMain {
                 log,
                 application.service(),
                 () ->
-                    Placement.join(
-                        live.fabric(),
-                        port.host().attachedTo(),
+                    Placement.SERVERS.join(
+                        live.switches().size(),
                         line -> System.err.println(LogLine.of(name + " " + line))));
           };
       return new Served(port, keep(port, builtIn), log, () -> log.clear(true));

@@ -115,11 +115,6 @@ final class HostDelivery {
     return !broken && connection.isConnected() && underWay < UNDER_WAY_MAX && frames < WAITING_MAX;
   }
 
-  /** True if {@link #flush} would write to hosts' ports. */
-  boolean hasDirectPackets() {
-    return !direct.isEmpty();
-  }
-
   void flush() {
     if (!direct.isEmpty()) {
       direct.forEach(packet -> cache.send(packet.port(), packet.frame()));

@@ -21,14 +21,11 @@ final class LiveInstances {
   private final List<LiveInstance> instances = new ArrayList<>();
   private final List<LiveInstance> seen = Collections.unmodifiableList(instances);
   private boolean haveLeases;
+  private boolean asleep;
 
   void add(LiveInstance instance) {
     haveLeases |= instance.logic().clock().hasLeases();
     instances.add(instance);
-  }
-
-  boolean haveLeases() {
-    return haveLeases;
   }
 
   /** Swaps in a new incarnation. */
@@ -56,9 +53,11 @@ final class LiveInstances {
   }
 
   /**
-   * Nanoseconds until the next tick or time-out that may have an effect, capped at {@code mostNs}.
+   * Lets the instances sleep until {@link #wake}. Returns the nanoseconds until the next tick or
+   * time-out that may have an effect, capped at {@code mostNs}.
    */
-  long dueInNs(long nowNs, long mostNs) {
+  long sleep(long nowNs, long mostNs) {
+    asleep = true;
     long wait = mostNs;
     for (LiveInstance instance : instances) {
       wait = Math.min(wait, Math.max(nowNs, instance.machine().programs().dueNs()) - nowNs);
@@ -72,9 +71,17 @@ final class LiveInstances {
     return wait;
   }
 
-  void wake(long nowNs) {
-    for (LiveInstance instance : instances) {
-      instance.logic().wake(nowNs);
+  /**
+   * Delivers the ticks that passed during a sleep, before any other event. With leases it does so
+   * before every event: a paused leader must not answer a read by a lease that has ended.
+   */
+  void wake() {
+    if (asleep || haveLeases) {
+      asleep = false;
+      long nowNs = System.nanoTime();
+      for (LiveInstance instance : instances) {
+        instance.logic().wake(nowNs);
+      }
     }
   }
 

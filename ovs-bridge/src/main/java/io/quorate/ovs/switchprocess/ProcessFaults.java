@@ -47,6 +47,10 @@ public record ProcessFaults(
     SettingsFile.write(file, fields);
   }
 
+  boolean strikeTheDisk() {
+    return diskFull || diskTimes > 1;
+  }
+
   void on(@Nullable WriteAheadLog log) {
     if (log != null) {
       log.fill(diskFull);

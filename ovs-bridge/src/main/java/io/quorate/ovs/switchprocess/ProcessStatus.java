@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances by service index
  * @param flowRepairs times that the process changed the switch's flows
  * @param flowsPointed true if the flows point to the leaders that the process trusts
+ * @param framesSaved messages that were sent in another's frame; null from an older process
  * @param framesAuthenticated null, like {@code framesRefusedByKey}, if the fabric has no key
  * @param cacheEntries those in use in the XDP cache; null if the switch has none
  */
@@ -20,6 +21,7 @@ public record ProcessStatus(
     @JsonKey("flows-pointed") boolean flowsPointed,
     @JsonKey("frames-received") long framesReceived,
     @JsonKey("frames-sent") long framesSent,
+    @JsonKey("frames-saved") @Nullable Long framesSaved,
     @JsonKey("frames-dropped-by-kernel") long framesDroppedByKernel,
     @JsonKey("frames-without-program") long framesWithoutProgram,
     @JsonKey("frames-authenticated") @Nullable Long framesAuthenticated,

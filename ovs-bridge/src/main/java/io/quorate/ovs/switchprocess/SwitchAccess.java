@@ -1,9 +1,11 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
+import io.quorate.ovs.port.Reception;
 import io.quorate.ovs.server.PortSockets;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
@@ -23,7 +25,17 @@ record SwitchAccess(
     @Nullable XdpCache cache,
     Map<String, PortSockets> hosts) {
 
-  private static final int FRAME_BYTES_MAX = 9_100;
+  /** About so many frames may wait while the process is paused. */
+  private static final int RING_FRAMES = 4_096;
+
+  /** A frame has the detour's tag, and may have one of its own. */
+  private static PortOptions portOptions(int mtuBytes) {
+    int frameBytes = Ethernet.HEADER_BYTES + 2 * Ethernet.TAG_BYTES + mtuBytes;
+    return PortOptions.defaults()
+        .with(Reception.FRAME_RING)
+        .withFrameBytesMax(frameBytes)
+        .withBufferBytes(RING_FRAMES * frameBytes);
+  }
 
   static SwitchAccess open(Deployment site, String switchName, LaunchOptions options) {
     FrameAuthentication sealing = FrameAuthentication.of(site.fabric(), options.key());
@@ -40,7 +52,7 @@ record SwitchAccess(
                 RawPorts.open(
                     options.port(),
                     site.processInterface(switchName),
-                    PortOptions.defaults().withFrameBytesMax(FRAME_BYTES_MAX)),
+                    portOptions(site.fabric().mtuBytes())),
                 sealing,
                 cached.isEmpty() ? null : XdpCache.load(cached),
                 hosts));

@@ -1,6 +1,9 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.process.LogLine;
+import io.quorate.ovs.server.Placement;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -15,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Hosts one or more independent {@link SwitchProcess}es, each with its own thread and log. */
+/** Hosts one or more independent {@link SwitchProcess}es, each with its own log. */
 public final class SwitchMain {
 
   private static final long SHUTDOWN_TIMEOUT_S = 3;
@@ -41,16 +44,29 @@ public final class SwitchMain {
         names.stream().map(each -> SwitchAccess.open(site, each, options)).toList();
     Privileges.on(site, names, line -> logs.forEach(log -> tell(log, line)));
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(main::end));
+    List<PortLoop> loops =
+        PortLoop.startFor(
+            names.size(), "switches", () -> main.placeLoop(names.size(), logs.getFirst()));
     for (int i = 0; i < names.size(); i++) {
+      PortLoop loop = loops.get(i % loops.size());
       String name = names.get(i);
       PrintStream log = logs.get(i);
       SwitchAccess access = accesses.get(i);
       Thread.ofPlatform()
           .name("switch " + name)
           .uncaughtExceptionHandler((_, failure) -> failure.printStackTrace(log))
-          .start(() -> main.serve(name, access, log));
+          .start(() -> main.serve(name, access, loop, log));
     }
     main.closed.await();
+    loops.forEach(PortLoop::close);
+  }
+
+  /** The loops of several processes are not placed, because they would crowd each other. */
+  private void placeLoop(int switches, PrintStream log) {
+    boolean hasServers = options.hasBuiltInServers() && !ServicePort.here(site).isEmpty();
+    if (hasServers && switches == site.switches().size()) {
+      Placement.LOOPS.join(switches, line -> tell(log, line));
+    }
   }
 
   /** Must be opened before privileges are dropped. */
@@ -71,11 +87,11 @@ public final class SwitchMain {
     log.println(LogLine.of(line));
   }
 
-  private void serve(String name, SwitchAccess access, PrintStream log) {
+  private void serve(String name, SwitchAccess access, PortLoop loop, PrintStream log) {
     try (SwitchProcess process =
         new SwitchProcess(site, name, options, access, line -> tell(log, line))) {
       begun(process);
-      process.run();
+      process.run(loop);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

@@ -3,17 +3,13 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.packet.Frame;
-import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.port.FrameHandler;
+import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.port.PortState;
 import io.quorate.ovs.port.PortStatistics;
 import io.quorate.ovs.port.RawPort;
-import io.quorate.ovs.server.Placement;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.xdp.XdpCache;
@@ -30,14 +26,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Runs the programs and replicas behind the Paxos port of one live switch. One event loop handles
- * frames, ticks, completed syncs and commands, and flushes emitted frames once per iteration.
+ * Runs the programs and replicas behind the Paxos port of one live switch. Each turn of an event
+ * loop handles frames, commands, completed syncs and ticks, and then sends what they have produced.
  */
-final class SwitchProcess implements AutoCloseable {
+final class SwitchProcess implements PortLoop.Task, AutoCloseable {
 
   private static final long FLOWS_WAIT_MS = 20_000;
   private static final long MS = 1_000_000;
@@ -51,13 +46,14 @@ final class SwitchProcess implements AutoCloseable {
   /** How long an ending process tries to hand its leadership over. */
   private static final long HAND_OVER_TIMEOUT_NS = 500_000_000;
 
-  private final Fabric fabric;
+  /** How long it then goes on, so that the successor gets its promise. */
+  private static final long LINGER_NS = 5 * MS;
+
   private final Switch of;
-  private final Classifier classifier;
-  private final Detours detours = new Detours();
   private final LiveInstances instances = new LiveInstances();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final RawPort port;
+  private final PaxosPort frames;
   private final FlowCache cache;
   private final LiveFlows flows;
   private final HostDelivery line;
@@ -68,13 +64,12 @@ final class SwitchProcess implements AutoCloseable {
   private final SwitchFiles files;
   private final StartBarrier barrier;
   private final InstanceFactory factory;
-  private final boolean isPlaced;
   private ProcessFaults faults = ProcessFaults.NONE;
-  private long malformed;
-  private boolean portGone;
-  private boolean asleep;
+  private boolean mayBlock;
+  private boolean hasOwnLoop;
+  private boolean isEnding;
+  private long endNs;
   private volatile boolean serving;
-  private volatile boolean stopping;
 
   /** Opens the members' files and takes ownership of the port. Nothing runs before {@link #run}. */
   SwitchProcess(
@@ -83,13 +78,13 @@ final class SwitchProcess implements AutoCloseable {
       LaunchOptions options,
       SwitchAccess access,
       Consumer<String> logger) {
-    this.fabric = live.fabric();
+    Fabric fabric = live.fabric();
+    Detours detours = new Detours();
     this.logger = logger;
-    this.isPlaced = options.hasBuiltInServers();
-    this.classifier = new Classifier(fabric);
     this.of = live.switchNamed(switchName);
     this.sealing = access.sealing();
     this.port = access.port();
+    this.frames = new PaxosPort(live, access, detours, instances);
     this.files = new SwitchFiles(live, switchName);
     XdpCache loaded = access.cache();
     this.cache = loaded == null ? FlowCache.NONE : new KernelFlowCache(loaded, files, logger);
@@ -131,16 +126,21 @@ final class SwitchProcess implements AutoCloseable {
   private void reloadSettings() {
     faults = ProcessFaults.read(files.faults());
     instances.faults(faults);
+    mayBlock |= faults.strikeTheDisk();
     flows.cut(faults.controllerCut());
     flows.reloadParticipants();
   }
 
   private void logFailed(String why) {
     logger.accept(why);
-    stopping = true;
+    beginToEnd();
   }
 
-  void run() throws InterruptedException {
+  /**
+   * Starts the instances, and returns when they have ended. They run in a loop that other switches
+   * may share, but only while their disk is well: a member whose disk is full or slow may block.
+   */
+  void run(PortLoop shared) throws InterruptedException {
     reloadSettings();
     if (!faults.controllerCut() && !flows.awaitReady(FLOWS_WAIT_MS)) {
       logger.accept("the switch's flows are not installed yet; continuing");
@@ -153,34 +153,20 @@ final class SwitchProcess implements AutoCloseable {
     for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
       instances.boot(serviceIndex, System.nanoTime(), WARM_UP_NS);
     }
-    if (isPlaced) {
-      Placement.join(fabric, of.name(), logger);
-    }
     logger.accept("running");
-    FrameHandler handler = new Incoming();
-    turn(handler, 0); // Sends and syncs what booting has produced.
-    while (!stopping) {
-      turn(handler, LOOK_NS);
+    shared.add(port, this).join();
+    if (!hasEnded()) {
+      hasOwnLoop = true;
+      try (PortLoop own = PortLoop.start("loop of " + of.name(), () -> {})) {
+        own.add(port, this).join();
+      }
     }
-    handOverBeforeExit(handler);
   }
 
-  /** One iteration of the event loop. */
-  private void turn(FrameHandler handler, long waitMaxNs) {
-    long now = System.nanoTime();
-    long wait = instances.dueInNs(now, Math.min(waitMaxNs, cache.renew(now)));
-    if (!tasks.isEmpty()) {
-      wait = 0;
-    } else if (instances.isBacklog()) {
-      wait = Math.min(wait, MS / 5);
-    }
-    asleep = true;
-    int frames = port.receive(wait, handler);
-    if (frames == 0 && portGone) {
-      LockSupport.parkNanos(10 * MS);
-    }
+  @Override
+  public long turn() {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-      wake();
+      instances.wake();
       instances.all().forEach(LiveInstance::now);
       task.run();
     }
@@ -189,45 +175,37 @@ final class SwitchProcess implements AutoCloseable {
       checkDisk(instance);
     }
     instances.pump();
-    if (line.hasDirectPackets() && !instances.anyLeads()) {
-      askHostsFirst(handler);
-    }
-    port.flush();
+    frames.flush();
     instances.sync();
     line.flush();
-    instances.keepNotes(now);
+
+    long nowNs = System.nanoTime();
+    instances.keepNotes(nowNs);
+    if (isEnding && !instances.anyLeads()) {
+      endNs = Math.min(endNs, nowNs + LINGER_NS);
+    }
+    long waitNs = isEnding || instances.isBacklog() ? MS / 5 : LOOK_NS;
+    return nowNs + instances.sleep(nowNs, Math.min(waitNs, cache.renew(nowNs)));
   }
 
-  /**
-   * A client waits for the replies of a follower's hosts, and not for its message to the leader.
-   * Servers on the loop's processor have answered when the packets are sent, so their votes leave
-   * with that message, which would otherwise set the leader's hosts to work in between.
-   */
-  private void askHostsFirst(FrameHandler handler) {
-    instances.sync();
-    line.flush();
-    if (port.receive(0, handler) > 0) {
-      instances.pump();
-    }
+  @Override
+  public boolean hasWork() {
+    return !tasks.isEmpty();
   }
 
-  /**
-   * Delivers the ticks that passed during a sleep, before any other event. With leases it does so
-   * before every event: a paused leader must not answer a read by a lease that has ended.
-   */
-  private void wake() {
-    if (asleep || instances.haveLeases()) {
-      asleep = false;
-      instances.wake(System.nanoTime());
-    }
+  @Override
+  public boolean isDone() {
+    return hasEnded() || (mayBlock && !hasOwnLoop);
   }
 
   private void checkDisk(LiveInstance instance) {
     int node = instance.machine().node();
     switch (instance.logic().checkDisk()) {
       case NONE -> {}
-      case FULL ->
-          logger.accept("the disk of node " + node + " is full; it stops until there is room");
+      case FULL -> {
+        mayBlock = true;
+        logger.accept("the disk of node " + node + " is full; it stops until there is room");
+      }
       case HAS_ROOM -> {
         if (line.isIdle()) {
           logger.accept("the disk has room again: node " + node + " restarts");
@@ -247,16 +225,17 @@ final class SwitchProcess implements AutoCloseable {
     instances.boot(serviceIndex, System.nanoTime(), 0);
   }
 
-  /** Spares the group an election time-out. */
-  private void handOverBeforeExit(FrameHandler handler) {
-    long until = System.nanoTime() + HAND_OVER_TIMEOUT_NS;
-    instances.handOver();
-    while (System.nanoTime() < until && instances.anyLeads()) {
-      turn(handler, MS);
+  /** A hand-over spares the group an election time-out. */
+  private void beginToEnd() {
+    if (!isEnding) {
+      isEnding = true;
+      endNs = System.nanoTime() + HAND_OVER_TIMEOUT_NS;
+      instances.handOver();
     }
-    for (int round = 0; round < 5; round++) {
-      turn(handler, MS);
-    }
+  }
+
+  private boolean hasEnded() {
+    return isEnding && System.nanoTime() >= endNs;
   }
 
   private void post(Runnable task) {
@@ -266,8 +245,7 @@ final class SwitchProcess implements AutoCloseable {
 
   /** Ends {@link #run}, which first hands leadership over; any thread may call. */
   void stop() {
-    stopping = true;
-    port.wakeUp();
+    post(this::beginToEnd);
   }
 
   @Override
@@ -286,46 +264,14 @@ final class SwitchProcess implements AutoCloseable {
 
   // ---------------------------------------------------------------- frames
 
-  private final class Incoming implements FrameHandler {
-    @Override
-    public void frame(MemorySegment memory, long offset, int length, long timestampNs) {
-      wake();
-      byte[] tagged = FrameHandler.copy(memory, offset, length);
-      int tag = VlanTag.tag(tagged);
-      Detours.Detour detour = tag < 0 ? null : detours.at(tag);
-      if (detour == null) {
-        malformed++;
-        return;
-      }
-      byte[] bare = VlanTag.untagged(tagged);
-      if (!sealing.lets(bare)) {
-        return;
-      }
-      Frame frame = new Frame(bare);
-      boolean goesOn =
-          detour.program() == Programs.PROXY_ARP
-              ? answersArp(frame)
-              : instances
-                      .at(classifier.serviceIndexOf(frame.bytes()))
-                      .arrived(detour.program(), frame)
-                  == Verdict.GO_ON;
-      if (goesOn && !detour.rest().isEmpty()) {
-        byte[] back = VlanTag.tagged(sealing.sealed(frame.bytes().clone()), tag);
-        port.send(back, back.length);
-      }
-    }
+  @Override
+  public void frame(MemorySegment memory, long offset, int length, long timestampNs) {
+    frames.receive(FrameHandler.copy(memory, offset, length));
+  }
 
-    /** Tries each service until one knows the address. */
-    private boolean answersArp(Frame frame) {
-      return instances.all().stream()
-          .anyMatch(each -> each.arrived(Programs.PROXY_ARP, frame) == Verdict.GO_ON);
-    }
-
-    @Override
-    public void changed(PortState state) {
-      logger.accept("the Paxos port is " + state);
-      portGone = state == PortState.GONE;
-    }
+  @Override
+  public void changed(PortState state) {
+    logger.accept("the Paxos port is " + state);
   }
 
   private final class PortOutput implements InstanceOutput {
@@ -337,12 +283,12 @@ final class SwitchProcess implements AutoCloseable {
 
     @Override
     public void emit(byte[] frame) {
-      port.send(sealing.sealed(frame), frame.length);
+      frames.emit(frame);
     }
 
     @Override
     public void relay(byte[] frame) {
-      emit(frame);
+      frames.relay(frame);
     }
 
     @Override
@@ -407,8 +353,9 @@ final class SwitchProcess implements AutoCloseable {
         flows.arePointed(),
         counted.received(),
         counted.sent(),
+        frames.framesSaved(),
         counted.kernelDrops(),
-        malformed,
+        frames.framesWithoutProgram(),
         sealing.authenticated(),
         sealing.refused(),
         cache.size());

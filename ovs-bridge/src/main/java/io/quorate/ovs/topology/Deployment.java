@@ -80,6 +80,11 @@ public interface Deployment {
   /** True if others use the switches too, so that their flows must be left alone. */
   boolean isShared();
 
+  /** True if the frames on the links are written to a file. */
+  default boolean isCaptured() {
+    return false;
+  }
+
   /**
    * The links that are down although their ports here may be live: the owner's spanning tree blocks
    * them, or another machine has reported them.

@@ -378,6 +378,11 @@ public final class LiveFabric implements Deployment {
   }
 
   @Override
+  public boolean isCaptured() {
+    return Boolean.TRUE.equals(state.captured());
+  }
+
+  @Override
   public boolean isShared() {
     return false;
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists what a live fabric consists of. It is written first and deleted last.
  *
+ * @param captured true if the links write a capture; older files lack it
  * @param ready true once everything is built
  * @param interfaces each as {@code namespace/interface}; after a reload, the numbers of the link
  *     process's ends may differ
@@ -30,6 +31,7 @@ record RunState(
     DatapathKind datapath,
     int socketBufferBytes,
     long seed,
+    @Nullable Boolean captured,
     boolean ready,
     List<String> namespaces,
     List<String> interfaces,
@@ -52,6 +54,7 @@ record RunState(
             options.datapath().resolve(fabric, options.portType()),
             options.socketBufferBytes(),
             options.seed(),
+            options.capture() != null,
             false,
             List.of(),
             List.of(),
@@ -77,7 +80,17 @@ record RunState(
       ends.add(wire.namespaceB() + "/" + wire.b());
     }
     return new RunState(
-        fabric, links, portType, datapath, socketBufferBytes, seed, ready, spaces, ends, processes);
+        fabric,
+        links,
+        portType,
+        datapath,
+        socketBufferBytes,
+        seed,
+        captured,
+        ready,
+        spaces,
+        ends,
+        processes);
   }
 
   RunState readyNow() {
@@ -88,6 +101,7 @@ record RunState(
         datapath,
         socketBufferBytes,
         seed,
+        captured,
         true,
         namespaces,
         interfaces,
@@ -113,6 +127,7 @@ record RunState(
         datapath,
         socketBufferBytes,
         seed,
+        captured,
         ready,
         namespaces,
         interfaces,

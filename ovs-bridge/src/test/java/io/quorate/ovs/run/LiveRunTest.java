@@ -150,9 +150,11 @@ final class LiveRunTest {
           NetworkNamespace.named(live.names().switchNamespace()),
           () -> flood(live.names().processInterface("S2"), forged));
 
-      LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
+      LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, "kv:clients=16,requests=9");
 
       assertFine(result);
+      assertThat(standing.processes.status("S1").framesSaved()).isPositive();
+      assertThat(standing.processes.status("S3").framesRefusedByKey()).isZero();
       assertThat(standing.processes.status("S1").framesRefusedByKey()).isPositive();
       assertThat(standing.processes.status("S1").framesAuthenticated()).isPositive();
     }

@@ -234,6 +234,28 @@ final class ServiceHostsLiveTest {
 
   @Tag("long")
   @Test
+  void framesOfTheLargestMtuReachTheProcessesAndABurstSharesFrames(@TempDir Path folder)
+      throws IOException {
+    String text = FABRIC.formatted("", "h3") + "mtu: 9216\n";
+    try (TestFabric jumbo = fabric(folder, text, HostOptions.DEFAULT);
+        MemcachedClient writer = client(jumbo)) {
+      assertThat(writer.ask(MemcachedClient.set("long", "x".repeat(30_000)))).isEqualTo("STORED");
+      writer.ask(MemcachedClient.set("count", "0"));
+
+      jumbo.processes.signal("WAN0", "STOP");
+      for (int i = 0; i < 200; i++) {
+        writer.send("incr count 1 noreply");
+      }
+      jumbo.processes.signal("WAN0", "CONT");
+
+      Wait.until("an increment is lost", () -> jumbo.nextSlot("S1") >= 205);
+      assertThat(writer.ask("incr count 1")).isEqualTo("201");
+      assertThat(jumbo.processes.status("WAN0").framesSaved()).isPositive();
+    }
+  }
+
+  @Tag("long")
+  @Test
   void repliesThatDifferByHostDoNotSilenceTheSmallerRacks(@TempDir Path folder) throws IOException {
     String text = FABRIC.formatted(", agree: 1", "h3, h4, h5");
     try (TestFabric racks = fabric(folder, text, HostOptions.DEFAULT);

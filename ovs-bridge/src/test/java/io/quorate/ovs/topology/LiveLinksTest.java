@@ -51,6 +51,7 @@ final class LiveLinksTest {
   void hostsTalkAndEveryFrameIsCountedAndCaptured() throws IOException {
     Path capture = scratch.root().resolve("wan-three.pcapng");
     LiveFabric live = scratch.up("wan-three", UpOptions.defaults().withCapture(capture));
+    assertThat(Deployment.open(live.runDirectory()).isCaptured()).isTrue();
     assertThat(live.processes().stream().map(RunningProcess::name))
         .containsExactlyInAnyOrder(LiveFabric.LINKS, OvsDaemons.DATABASE, OvsDaemons.SWITCH);
     normal(live, "S1");

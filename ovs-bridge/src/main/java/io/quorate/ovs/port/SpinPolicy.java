@@ -1,0 +1,31 @@
+package io.quorate.ovs.port;
+
+/**
+ * Decides whether an idle loop looks for work a little longer before it sleeps. That saves a
+ * wake-up if the next frame comes soon. If it does not, or its sender needs the same processor, the
+ * time is lost; so each spin in vain doubles the number of sleeps before the next try.
+ */
+final class SpinPolicy {
+
+  /** About the time in which a host on the same machine answers. */
+  static final long SPIN_NS = 50_000;
+
+  private static final int SKIPS_MAX = 127;
+
+  private int skips;
+  private int skipsLeft;
+
+  /** Asked once each time that the loop falls idle. */
+  boolean shouldSpin() {
+    if (skipsLeft == 0) {
+      return true;
+    }
+    skipsLeft--;
+    return false;
+  }
+
+  void spun(boolean foundWork) {
+    skipsLeft = foundWork ? 0 : skips;
+    skips = foundWork ? skips / 2 : Math.min(SKIPS_MAX, 2 * skips + 1);
+  }
+}
