@@ -6,12 +6,16 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
+import io.quorate.ovs.port.Reception;
+import io.quorate.ovs.switchprocess.Coalescer;
 import io.quorate.ovs.topology.LiveNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
@@ -24,13 +28,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Carries the frames of a member on an end host to other members' hosts and to clients. */
 sealed interface HostSocket {
-
-  /** Waits for frames, and hands on a batch of them. */
-  void receive(long timeoutNs, Consumer<byte[]> handler);
 
   void send(byte[] frame);
 
@@ -47,37 +49,56 @@ sealed interface HostSocket {
     return hosts;
   }
 
-  /** As a switch process does it: batches of frames that bypass the host's network stack. */
+  /** As a switch process does it: a ring, a shared loop, and messages that share frames. */
   final class Raw implements HostSocket {
     private final Map<Long, Host> hosts;
+    private final Coalescer coalescer;
     private final RawPort port =
         RawPorts.open(
             PortKind.FFM,
             LiveNames.HOST_INTERFACE,
-            PortOptions.defaults().withEtherTypes(List.of(ClientCodec.InRawFrames.TYPE)));
+            PortOptions.defaults()
+                .with(Reception.FRAME_RING)
+                .withEtherTypes(List.of(ClientCodec.InRawFrames.TYPE)));
 
     Raw(Fabric fabric) {
       this.hosts = destinations(fabric);
+      this.coalescer = new Coalescer(fabric.mtuBytes() - Ethernet.HEADER_BYTES, this::wrap);
     }
 
-    @Override
-    public void receive(long timeoutNs, Consumer<byte[]> handler) {
-      int header = Ethernet.HEADER_BYTES;
-      port.receive(
-          timeoutNs,
-          (memory, offset, length, _) ->
-              handler.accept(FrameHandler.copy(memory, offset + header, length - header)));
+    /** Runs a member in the loop, until it fails. */
+    CompletableFuture<Void> serve(PortLoop loop, HostMember member) {
+      return loop.add(
+          port,
+          new PortLoop.Task() {
+            @Override
+            public void frame(MemorySegment memory, long offset, int length, long timestampNs) {
+              int header = Ethernet.HEADER_BYTES;
+              coalescer.receive(
+                  FrameHandler.copy(memory, offset + header, length - header), member::step);
+            }
+
+            @Override
+            public long turn() {
+              return member.turn();
+            }
+          });
     }
 
     @Override
     public void send(byte[] frame) {
+      coalescer.send(frame);
+    }
+
+    private void wrap(byte[] frame, int length) {
       long to = Objects.requireNonNull(hosts.get(Ethernet.destination(frame))).mac();
       byte[] wrapped = ClientCodec.InRawFrames.wrap(to, port.macAddress(), frame);
-      port.send(wrapped, wrapped.length);
+      port.send(wrapped, Ethernet.HEADER_BYTES + length);
     }
 
     @Override
     public void flush() {
+      coalescer.flush();
       port.flush();
     }
   }
@@ -112,8 +133,8 @@ sealed interface HostSocket {
       }
     }
 
-    @Override
-    public void receive(long timeoutNs, Consumer<byte[]> handler) {
+    /** Waits for frames, and hands on a batch of them. */
+    void receive(long timeoutNs, Consumer<byte[]> handler) {
       try {
         selector.select(_ -> {}, Math.max(1, timeoutNs / 1_000_000));
         for (int i = 0; i < BATCH && channel.receive(buffer.clear()) != null; i++) {

@@ -28,14 +28,18 @@ final class LiveContenders implements AutoCloseable {
 
   /** A shipped fabric, and the durability that it is given. */
   enum Setup {
-    VOLATILE("wan-three-kv", "volatile"),
-    DURABLE("wan-three-kv", "durable"),
-    PACKETS("wan-three", "volatile");
+    VOLATILE("volatile", "wan-three-kv", "volatile"),
+    DURABLE("durable", "wan-three-kv", "durable"),
+    THREE_HOSTS("packets for three hosts", "wan-three", "volatile"),
+    PACKETS("packets for nine hosts", "wan-three", "volatile"),
+    DURABLE_PACKETS("packets for nine hosts, durable", "wan-three", "durable");
 
+    final String title;
     private final String file;
     private final String durability;
 
-    Setup(String file, String durability) {
+    Setup(String title, String file, String durability) {
+      this.title = title;
       this.file = file;
       this.durability = durability;
     }
@@ -99,14 +103,14 @@ final class LiveContenders implements AutoCloseable {
         setup,
         _ -> {
           Testbed testbed = start(text(setup));
-          String title = title(setup) + ", --datapath " + testbed.live.datapath().word();
+          String title = setup.title + ", --datapath " + testbed.live.datapath().word();
           return enter(title, testbed, ClientCodec.of(testbed.live.fabric()), warmUpMs(setup));
         });
   }
 
   Entrant released(Setup setup, String commit) {
     return released.computeIfAbsent(
-        title(setup) + ", " + commit,
+        setup.title + ", " + commit,
         title -> {
           Testbed testbed =
               Testbed.of(new ReleasedCommand(checkout, commit), write(text(setup)), disk);
@@ -135,20 +139,16 @@ final class LiveContenders implements AutoCloseable {
     return testbed;
   }
 
-  private static String title(Setup setup) {
-    return setup == Setup.PACKETS ? "packets for nine hosts" : setup.durability;
-  }
-
   /** Packets commit so slowly that the compilers are busy for half a minute. */
   private static long warmUpMs(Setup setup) {
-    return setup == Setup.PACKETS ? 8 * WARM_UP_MS : WARM_UP_MS;
+    return setup.file.equals(Setup.PACKETS.file) ? 8 * WARM_UP_MS : WARM_UP_MS;
   }
 
   private Entrant enter(String title, Testbed testbed, ClientCodec codec, long warmUpMs) {
     Entrant entrant = new Entrant(title, testbed, new LoadGenerator(testbed.live, codec));
     all.add(entrant);
-    entrant.load(WARM_UP_CLIENTS, WARM_UP_MS * 3 / 4);
-    entrant.load(1, warmUpMs - WARM_UP_MS * 3 / 4);
+    entrant.load(WARM_UP_CLIENTS, warmUpMs / 2);
+    entrant.load(1, warmUpMs / 2);
     entrant.pause();
     return entrant;
   }
@@ -158,6 +158,7 @@ final class LiveContenders implements AutoCloseable {
     try {
       return Files.readString(checkout.resolve("fabrics/" + setup.file + ".yaml"))
           .replaceFirst("(?m)^  durability: .*", "  durability: " + setup.durability)
+          .replaceAll("(\\[h\\d), h\\d, h\\d", setup == Setup.THREE_HOSTS ? "$1" : "$0")
           .replaceFirst("(?m)^  disk: .*\n", "")
           .replaceFirst("(?m)^  agree: .*\n", "") // Each version has its default.
           .replaceFirst("(?m)^  election: .*", "  election: 1000..2000 ticks");

@@ -31,8 +31,9 @@ import java.util.Objects;
  * curve} read them with 1 to 256 clients.
  *
  * <p>On one machine a switch's process is attached like a host, by a veth pair, so a frame crosses
- * as many links either way. What the switches save is the hosts' network stack and a system call
- * for each frame; the row with raw ports shows how much of a difference is left without those.
+ * as many links either way. The hosts with raw ports have all that a switch's process has: its
+ * ring, its shared event loop, and frames that hold several messages. Those with UDP sockets have a
+ * thread each, and send a datagram for each message.
  */
 public final class LiveTable {
 
@@ -60,10 +61,8 @@ public final class LiveTable {
 
   private LiveTable(LiveContenders contenders) {
     this.contenders = contenders;
-    rows.put("volatile", () -> latency(Setup.VOLATILE, "volatile", RELEASE, "0.15"));
-    rows.put(
-        "packets",
-        () -> latency(Setup.PACKETS, "packets for nine hosts", ReleasedCommand.UNLOGGED, "1.25"));
+    rows.put("volatile", () -> latency(Setup.VOLATILE, RELEASE, "0.15"));
+    rows.put("packets", this::packets);
     rows.put("durable", this::durable);
     rows.put("rate", this::rate);
     rows.put("hosts", this::hosts);
@@ -127,9 +126,9 @@ public final class LiveTable {
         });
   }
 
-  private void latency(Setup setup, String title, String release, String aim) {
+  private void latency(Setup setup, String release, String aim) {
     ratios.add(
-        "%s, one client, p50 ÷ %s (aim ≤ %s)".formatted(title, release, aim),
+        "%s, one client, p50 ÷ %s (aim ≤ %s)".formatted(setup.title, release, aim),
         read(contenders.today(setup), 1).p50Us()
             / read(contenders.released(setup, release), 1).p50Us());
   }
@@ -144,30 +143,43 @@ public final class LiveTable {
         durableUs / (volatileUs + syncUs));
   }
 
+  private void packets() {
+    String release = ReleasedCommand.UNLOGGED;
+    latency(Setup.THREE_HOSTS, release, "0.4");
+    rate(Setup.THREE_HOSTS, release, "2.2");
+    latency(Setup.PACKETS, release, "0.55");
+    rate(Setup.PACKETS, release, "1.7");
+    rate(Setup.DURABLE_PACKETS, release, "1.5");
+  }
+
   private void rate() {
-    for (Setup setup : List.of(Setup.VOLATILE, Setup.DURABLE)) {
-      ratios.add(
-          "%s, %d clients, commits/s ÷ %s (aim ≥ 3)"
-              .formatted(setup == Setup.DURABLE ? "durable" : "volatile", CLIENTS, RELEASE),
-          read(contenders.today(setup), CLIENTS).perSecond()
-              / read(contenders.released(setup, RELEASE), CLIENTS).perSecond());
-    }
+    rate(Setup.VOLATILE, RELEASE, "3");
+    rate(Setup.DURABLE, RELEASE, "3");
+  }
+
+  private void rate(Setup setup, String release, String aim) {
+    ratios.add(
+        "%s, %d clients, commits/s ÷ %s (aim ≥ %s)".formatted(setup.title, CLIENTS, release, aim),
+        read(contenders.today(setup), CLIENTS).perSecond()
+            / read(contenders.released(setup, release), CLIENTS).perSecond());
   }
 
   private void hosts() {
+    hosts(EndHosts.UDP_SOCKETS, " (aim ≥ 1.5)", " (aim ≤ 0.9)");
+    hosts(EndHosts.RAW_PORTS, " (aim ≥ 1.3)", " (aim ≤ 0.7)");
+    hosts(EndHosts.UNREPLICATED, "", " (aim ≤ 2)");
+  }
+
+  private void hosts(EndHosts kind, String rateAim, String latencyAim) {
     Entrant switches = contenders.today(Setup.VOLATILE);
-    for (EndHosts kind : EndHosts.values()) {
-      Entrant hosts = contenders.onHosts(kind);
-      boolean aimed = kind == EndHosts.UDP_SOCKETS;
-      ratios.add(
-          "behind the switches ÷ %s: commits/s of %d clients%s"
-              .formatted(kind.title, CLIENTS, aimed ? " (aim ≥ 1.5)" : ""),
-          read(switches, CLIENTS).perSecond() / read(hosts, CLIENTS).perSecond());
-      ratios.add(
-          "behind the switches ÷ %s: p50 of one client%s"
-              .formatted(kind.title, aimed ? " (aim ≤ 0.9)" : ""),
-          read(switches, 1).p50Us() / read(hosts, 1).p50Us());
-    }
+    Entrant hosts = contenders.onHosts(kind);
+    ratios.add(
+        "behind the switches ÷ %s: commits/s of %d clients%s"
+            .formatted(kind.title, CLIENTS, rateAim),
+        read(switches, CLIENTS).perSecond() / read(hosts, CLIENTS).perSecond());
+    ratios.add(
+        "behind the switches ÷ %s: p50 of one client%s".formatted(kind.title, latencyAim),
+        read(switches, 1).p50Us() / read(hosts, 1).p50Us());
   }
 
   /** Latency over load. */
