@@ -8,6 +8,7 @@ import static io.quorate.control.neutron.NeutronModule.SECURITY_GROUPS;
 import static io.quorate.control.neutron.NeutronModule.SECURITY_GROUP_RULES;
 import static io.quorate.control.neutron.NeutronModule.SUBNETS;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ResourceType;
@@ -62,9 +63,9 @@ final class MemberRules {
   }
 
   private void checkPort() {
-    if (changes.has("security_groups")) {
-      changes.texts("security_groups").stream()
-          .filter(id -> before.isEmpty() || !before.texts("security_groups").contains(id))
+    if (changes.has(PortRecord.GROUPS)) {
+      changes.texts(PortRecord.GROUPS).stream()
+          .filter(id -> before.isEmpty() || !before.texts(PortRecord.GROUPS).contains(id))
           .forEach(id -> policy(SECURITY_GROUPS).get(records, id));
     }
     if (given("name").filter(ID.asMatchPredicate()).isPresent()) {
@@ -72,7 +73,7 @@ final class MemberRules {
       caller.require(Caller.Role.ADMIN, "give a port a name that has the form of an id");
     }
     if (!before.isEmpty()) {
-      forAdministrators("mac_address");
+      forAdministrators(PortRecord.MAC);
     }
     AttributeMap placed = before.isEmpty() ? changes : before;
     if (placed.has("network_id")) {
@@ -85,19 +86,20 @@ final class MemberRules {
 
   /** On another project's network, a port must not be able to pass for another. */
   private void checkGuest(AttributeMap network) {
-    String security = "port_security_enabled";
-    forOwner("mac_address", changes.has("mac_address"));
-    forOwner("allowed_address_pairs", changes.has("allowed_address_pairs"));
-    forOwner("device_owner", given("device_owner").orElse("").startsWith("network:"));
+    String security = PortRecord.SECURITY;
+    forOwner(PortRecord.MAC, changes.has(PortRecord.MAC));
+    forOwner(PortRecord.PAIRS, changes.has(PortRecord.PAIRS));
+    forOwner(PortRecord.OWNER, given(PortRecord.OWNER).orElse("").startsWith("network:"));
     forOwner(
         security,
         changes.has(security)
             && !(before.isEmpty() && changes.flag(security) == network.flag(security)));
     forOwner(
-        "fixed_ips",
-        changes.has("fixed_ips")
+        PortRecord.FIXED_IPS,
+        changes.has(PortRecord.FIXED_IPS)
             && (!before.isEmpty()
-                || changes.objects("fixed_ips").stream().anyMatch(ip -> ip.has("ip_address"))));
+                || changes.objects(PortRecord.FIXED_IPS).stream()
+                    .anyMatch(ip -> ip.has(PortRecord.IP))));
   }
 
   private void checkGateway(AttributeMap gateway) {

@@ -5,6 +5,7 @@ import static io.quorate.control.apps.Matches.DHCP_REQUEST;
 import static io.quorate.control.apps.Matches.all;
 import static io.quorate.control.apps.Writes.TO_CONTROLLER;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.packet.Dhcp;
 import io.quorate.fabric.switchapp.Actions;
@@ -68,8 +69,8 @@ final class DhcpStage extends LogicalStage {
       return reaction;
     }
     RecordSet records = Stored.in(now);
-    for (Stored.FixedIp fixed :
-        Stored.port(records, port.logical().id()).orElseThrow().fixedIps()) {
+    for (PortRecord.FixedIp fixed :
+        PortRecord.find(records, port.logical().id()).orElseThrow().fixedIps()) {
       Stored.SubnetFields subnet = Stored.subnet(records, fixed.subnetId()).orElse(null);
       if (subnet != null && subnet.dhcp()) {
         answer(request, Ip.parse(fixed.ip()), subnet, port.network().mtu())

@@ -1,6 +1,7 @@
 package io.quorate.control.apps;
 
 import io.quorate.control.inventory.Binding;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.flow.Pipeline;
 import java.util.ArrayDeque;
@@ -34,7 +35,7 @@ final class FlowCount {
   FlowCount(RecordSet records, String switchName) {
     this.records = records;
     for (String id : records.ids(Binding.BY_SWITCH, switchName)) {
-      Stored.port(records, id).ifPresent(port -> addPort(needsOf(port.project()), id, port));
+      PortRecord.find(records, id).ifPresent(port -> addPort(needsOf(port.project()), id, port));
     }
     for (String id : records.ids(GatewayChoice.BY_SWITCH, switchName)) {
       Stored.router(records, id).ifPresent(router -> addGateway(needsOf(router.project()), id));
@@ -86,7 +87,7 @@ final class FlowCount {
     return needed.add(thing);
   }
 
-  private void addPort(Set<String> needed, String id, Stored.PortFields port) {
+  private void addPort(Set<String> needed, String id, PortRecord port) {
     int sources = port.fixedIps().size() + port.pairs().size();
     add(needed, "port " + id, () -> 2 + sources + (port.secured() ? 4 + 2 * sources : 0));
     addWithJoined(needed, port.networkId());
@@ -110,7 +111,8 @@ final class FlowCount {
   private int members(String groupId) {
     return (int)
         Stored.ports(records, Stored.PORTS_BY_GROUP, groupId)
-            .flatMap(Stored.PortFields::addresses)
+            .flatMap(PortRecord::addresses)
+            .map(Stored::prefixOf)
             .count();
   }
 
@@ -148,7 +150,7 @@ final class FlowCount {
   private int ofNetwork(String id) {
     int count = 7 + records.ids(Stored.SUBNETS_BY_NETWORK, id).size();
     for (String portId : records.ids(Stored.PORTS_BY_NETWORK, id)) {
-      Stored.PortFields port = Stored.port(records, portId).orElseThrow();
+      PortRecord port = PortRecord.find(records, portId).orElseThrow();
       if (port.routerId().isPresent()) {
         count += 3 + 2 * port.fixedIps().size();
         count += port.isGateway() ? 2 * floating(port.routerId().get()) : 0;
@@ -172,7 +174,7 @@ final class FlowCount {
             .sum();
   }
 
-  private Stream<Stored.PortFields> legs(String routerId) {
+  private Stream<PortRecord> legs(String routerId) {
     return Stored.ports(records, Stored.ROUTER_PORTS_BY_ROUTER, routerId);
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.control.apps;
 
 import io.quorate.base.json.JsonKey;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
@@ -45,10 +46,10 @@ record GatewayChoice(@JsonKey("switch") String switchName, @Nullable Long leavin
   /** Makes the choice when a router begins to need one, and removes it when that ends. */
   @SuppressWarnings("JdkObsolete") // As in RecordSet.
   static void follow(String key, @Nullable String before, Edit edit) {
-    if (key.startsWith(Stored.PORTS)) {
+    if (key.startsWith(PortRecord.PREFIX)) {
       Stream.of(before, edit.get(key))
           .filter(Objects::nonNull)
-          .flatMap(json -> RecordSet.parse(Stored.PortFields.class, json).routerId().stream())
+          .flatMap(json -> RecordSet.parse(PortRecord.class, json).routerId().stream())
           .forEach(id -> update(id, edit));
     } else if (key.startsWith(SwitchRecord.PREFIX)
         && edit.under(PREFIX).isEmpty()

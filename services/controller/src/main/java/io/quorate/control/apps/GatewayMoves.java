@@ -6,6 +6,7 @@ import io.quorate.control.core.Upkeep;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
@@ -93,11 +94,8 @@ final class GatewayMoves {
           .map(it -> it.ifaceId().isEmpty())
           .orElse(true);
     }
-    if (key.startsWith(Stored.PORTS)) {
-      return records
-          .find(Stored.PortFields.class, key)
-          .flatMap(Stored.PortFields::routerId)
-          .isPresent();
+    if (key.startsWith(PortRecord.PREFIX)) {
+      return records.find(PortRecord.class, key).flatMap(PortRecord::routerId).isPresent();
     }
     if (key.startsWith(Binding.PREFIX)) {
       return !records.ids(TunnelWatch.BY_ISOLATED, "true").isEmpty();

@@ -1,6 +1,7 @@
 package io.quorate.control.apps;
 
 import io.quorate.control.inventory.Binding;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Ip;
@@ -45,15 +46,14 @@ record LogicalPort(
         .find(Binding.class, Binding.key(id))
         .flatMap(
             binding ->
-                Stored.port(records, id)
+                PortRecord.find(records, id)
                     .filter(fields -> fields.up() && fields.canBeBound())
                     .map(fields -> from(now, id, binding.switchName(), fields)));
   }
 
-  private static LogicalPort from(
-      FabricView now, String id, String switchName, Stored.PortFields fields) {
+  private static LogicalPort from(FabricView now, String id, String switchName, PortRecord fields) {
     List<Pair> pairs = new ArrayList<>();
-    for (Stored.PairFields pair : fields.pairs()) {
+    for (PortRecord.AddressPair pair : fields.pairs()) {
       Mac mac = Mac.parse(Objects.requireNonNullElse(pair.mac(), fields.mac()));
       pairs.add(new Pair(mac, Stored.prefixOf(pair.ip())));
     }

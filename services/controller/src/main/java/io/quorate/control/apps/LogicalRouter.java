@@ -2,6 +2,7 @@ package io.quorate.control.apps;
 
 import static io.quorate.control.apps.Bits.ROUTER;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.switchapp.Actions;
@@ -77,7 +78,7 @@ record LogicalRouter(
   }
 
   private static Optional<String> ownerOf(FabricView now, String portId) {
-    return Stored.port(Stored.in(now), portId).flatMap(Stored.PortFields::routerId);
+    return PortRecord.find(Stored.in(now), portId).flatMap(PortRecord::routerId);
   }
 
   private static Optional<LogicalRouter> read(FabricView now, String id) {
@@ -88,7 +89,7 @@ record LogicalRouter(
     }
     List<Leg> legs =
         Stored.ports(records, Stored.ROUTER_PORTS_BY_ROUTER, id)
-            .filter(Stored.PortFields::up)
+            .filter(PortRecord::up)
             .flatMap(port -> legsOf(now, port))
             .toList();
     return Optional.of(
@@ -102,7 +103,7 @@ record LogicalRouter(
             GatewayChoice.switchOf(records, id)));
   }
 
-  private static Stream<Leg> legsOf(FabricView now, Stored.PortFields port) {
+  private static Stream<Leg> legsOf(FabricView now, PortRecord port) {
     TenantNetwork network = TenantNetwork.of(now, port.networkId()).orElse(null);
     if (network == null) {
       return Stream.empty();

@@ -7,6 +7,7 @@ import static io.quorate.control.apps.Bits.OWN;
 import static io.quorate.control.apps.Bits.REMOTE_GROUP;
 import static io.quorate.control.apps.Matches.all;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.switchapp.Actions;
 import io.quorate.fabric.switchapp.FabricView;
@@ -99,8 +100,9 @@ final class SecurityGroupStage extends LogicalStage {
   }
 
   private static List<Prefix> addressesOf(FabricView now, String portId) {
-    return Stored.port(Stored.in(now), portId).stream()
-        .flatMap(Stored.PortFields::addresses)
+    return PortRecord.find(Stored.in(now), portId).stream()
+        .flatMap(PortRecord::addresses)
+        .map(Stored::prefixOf)
         .toList();
   }
 

@@ -2,6 +2,7 @@ package io.quorate.control.apps;
 
 import io.quorate.base.json.JsonKey;
 import io.quorate.control.inventory.Overload;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
@@ -20,21 +21,17 @@ final class Stored {
 
   static final String NETWORKS = "networks/";
   static final String SUBNETS = "subnets/";
-  static final String PORTS = "ports/";
   static final String ROUTERS = "routers/";
   static final String FLOATING_IPS = "floatingips/";
   static final String GROUPS = "security_groups/";
   static final String RULES = "security_group_rules/";
   static final String PHYSICAL_PORTS = "physical_ports/";
 
-  private static final String ROUTER_INTERFACE = "network:router_interface";
-  private static final String ROUTER_GATEWAY = "network:router_gateway";
-
   static final Index SUBNETS_BY_NETWORK = Index.of("subnets", "network_id");
-  static final Index PORTS_BY_NETWORK = Index.of("ports", "network_id");
-  static final Index PORTS_BY_GROUP = Index.of("ports", "security_groups");
-  static final Index ROUTER_PORTS_BY_NETWORK = routerPorts("network_id");
-  static final Index ROUTER_PORTS_BY_ROUTER = routerPorts("device_id");
+  static final Index PORTS_BY_NETWORK = Index.of(PortRecord.COLLECTION, PortRecord.NETWORK);
+  static final Index PORTS_BY_GROUP = Index.of(PortRecord.COLLECTION, PortRecord.GROUPS);
+  static final Index ROUTER_PORTS_BY_NETWORK = routerPorts(PortRecord.NETWORK);
+  static final Index ROUTER_PORTS_BY_ROUTER = routerPorts(PortRecord.DEVICE);
   static final Index ROUTERS_BY_NUMBER = Index.of("routers", "quorate:number");
   static final Index FLOATING_BY_ROUTER = Index.of("floatingips", "router_id");
   static final Index RULES_BY_GROUP = Index.of("security_group_rules", "security_group_id");
@@ -90,48 +87,6 @@ final class Stored {
 
   record RouteFields(String destination, String nexthop) {}
 
-  record FixedIp(@JsonKey("subnet_id") String subnetId, @JsonKey("ip_address") String ip) {}
-
-  record PairFields(
-      @JsonKey("ip_address") String ip, @JsonKey("mac_address") @Nullable String mac) {}
-
-  record PortFields(
-      @JsonKey("project_id") @Nullable String projectId,
-      @JsonKey("network_id") String networkId,
-      @JsonKey("mac_address") String mac,
-      @JsonKey("fixed_ips") List<FixedIp> fixedIps,
-      @JsonKey("admin_state_up") boolean up,
-      @JsonKey("device_owner") @Nullable String owner,
-      @JsonKey("device_id") @Nullable String deviceId,
-      @JsonKey("port_security_enabled") boolean secured,
-      @JsonKey("security_groups") List<String> groups,
-      @JsonKey("allowed_address_pairs") List<PairFields> pairs) {
-
-    /** Its fixed addresses and those of its pairs. */
-    Stream<Prefix> addresses() {
-      return Stream.concat(fixedIps.stream().map(FixedIp::ip), pairs.stream().map(PairFields::ip))
-          .map(Stored::prefixOf);
-    }
-
-    String project() {
-      return Objects.requireNonNullElse(projectId, "");
-    }
-
-    boolean isGateway() {
-      return ROUTER_GATEWAY.equals(owner);
-    }
-
-    /** The router of an interface or a gateway. */
-    Optional<String> routerId() {
-      return Optional.ofNullable(deviceId).filter(_ -> isOfRouter(owner));
-    }
-
-    /** False for the ports that only hold an address of a router. */
-    boolean canBeBound() {
-      return !isOfRouter(owner) && !"network:floatingip".equals(owner);
-    }
-  }
-
   record GatewayFields(@JsonKey("enable_snat") boolean snat) {}
 
   record RouterFields(
@@ -159,16 +114,12 @@ final class Stored {
 
   private Stored() {}
 
-  private static boolean isOfRouter(@Nullable Object owner) {
-    return ROUTER_INTERFACE.equals(owner) || ROUTER_GATEWAY.equals(owner);
-  }
-
   private static Index routerPorts(String field) {
     return new Index(
-        "ports",
+        PortRecord.COLLECTION,
         "router " + field,
         fields ->
-            isOfRouter(fields.get("device_owner"))
+            PortRecord.isOfRouter(fields.get(PortRecord.OWNER))
                 ? List.of(String.valueOf(fields.get(field)))
                 : List.of());
   }
@@ -196,10 +147,6 @@ final class Stored {
     };
   }
 
-  static Optional<PortFields> port(RecordSet records, String id) {
-    return records.find(PortFields.class, PORTS + id);
-  }
-
   static Optional<RouterFields> router(RecordSet records, String id) {
     return records.find(RouterFields.class, ROUTERS + id);
   }
@@ -210,8 +157,8 @@ final class Stored {
         .contains(project);
   }
 
-  static Stream<PortFields> ports(RecordSet records, Index index, String value) {
-    return records.ids(index, value).stream().flatMap(id -> port(records, id).stream());
+  static Stream<PortRecord> ports(RecordSet records, Index index, String value) {
+    return records.ids(index, value).stream().flatMap(id -> PortRecord.find(records, id).stream());
   }
 
   static Optional<SubnetFields> subnet(RecordSet records, String id) {

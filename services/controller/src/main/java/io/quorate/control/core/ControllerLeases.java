@@ -2,6 +2,7 @@ package io.quorate.control.core;
 
 import io.quorate.control.inventory.ControllerRecord;
 import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
@@ -167,7 +168,7 @@ final class ControllerLeases {
                 owner ->
                     !owner.synced()
                         && ControllerRecord.key(owner.controller()).equals(controllerKey));
-    return isComputing ? records.under("ports/").size() / PORTS_PER_GRACE_TICK : 0;
+    return isComputing ? records.under(PortRecord.PREFIX).size() / PORTS_PER_GRACE_TICK : 0;
   }
 
   private boolean isAlive(Ownership owner, RecordSet records) {

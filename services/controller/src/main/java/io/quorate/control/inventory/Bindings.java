@@ -28,21 +28,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bindings implements ControlModule {
 
-  private static final String PORTS = "ports/";
-  private static final Index PORTS_BY_NAME = Index.of("ports", "name");
-
-  /** The owners of ports that exist only in flows. */
-  private static final List<String> VIRTUAL =
-      List.of("network:router_interface", "network:router_gateway", "network:floatingip");
+  private static final Index PORTS_BY_NAME = Index.of(PortRecord.COLLECTION, "name");
 
   /** Leaves room in the commit for other writes. */
   private static final int UPGRADED_MAX = 2_000;
 
+  /** The part of a {@link PortRecord} that decides; another module's ports may have no more. */
   private record Wanted(
       @Nullable String name,
       @JsonKey("project_id") @Nullable String project,
-      @JsonKey("binding:host_id") @Nullable String host,
-      @JsonKey("device_owner") @Nullable String owner) {}
+      @JsonKey(PortRecord.HOST) @Nullable String host,
+      @JsonKey(PortRecord.OWNER) @Nullable String owner) {}
 
   /** ACTIVE if the port's flows are installed and its interface is up, BUILD or DOWN otherwise. */
   public static String status(RecordSet records, String portId) {
@@ -82,8 +78,8 @@ public final class Bindings implements ControlModule {
   @Override
   public void follow(String key, @Nullable String before, Edit edit) {
     Set<String> ports = new LinkedHashSet<>();
-    if (key.startsWith(PORTS)) {
-      ports.add(key.substring(PORTS.length()));
+    if (key.startsWith(PortRecord.PREFIX)) {
+      ports.add(key.substring(PortRecord.PREFIX.length()));
       ports.addAll(followNames(key, before, edit));
     } else if (key.startsWith(InterfaceRecord.PREFIX)) {
       String face = key.substring(InterfaceRecord.PREFIX.length());
@@ -124,7 +120,7 @@ public final class Bindings implements ControlModule {
   }
 
   private static Wanted wanted(RecordSet records, String portId) {
-    return records.find(Wanted.class, PORTS + portId).orElseThrow();
+    return records.find(Wanted.class, PortRecord.PREFIX + portId).orElseThrow();
   }
 
   /** An interface is given as {@code SWITCH/NAME}. */
@@ -142,7 +138,7 @@ public final class Bindings implements ControlModule {
    * project, so they get no port.
    */
   public static void withhold(Edit edit, String name) {
-    if (!name.isEmpty() && edit.get(PORTS + name) == null) {
+    if (!name.isEmpty() && edit.get(PortRecord.PREFIX + name) == null) {
       resolveAll(edit, name, "");
     }
   }
@@ -196,14 +192,14 @@ public final class Bindings implements ControlModule {
     List<String> ports = new ArrayList<>(records.ids(Binding.BY_INTERFACE, face));
     plugged(records, face)
         .map(each -> resolved(records, face, each.ifaceId()).orElse(each.ifaceId()))
-        .filter(port -> records.get(PORTS + port) != null)
+        .filter(port -> records.get(PortRecord.PREFIX + port) != null)
         .ifPresent(ports::add);
     return ports;
   }
 
   /** The port of a name, if exactly one has it and no port has it as id. */
   private static List<String> named(RecordSet records, @Nullable String name) {
-    if (name == null || name.isEmpty() || records.get(PORTS + name) != null) {
+    if (name == null || name.isEmpty() || records.get(PortRecord.PREFIX + name) != null) {
       return List.of();
     }
     Iterator<String> ids = records.under(PORTS_BY_NAME.prefix(name)).values().iterator();
@@ -222,8 +218,8 @@ public final class Bindings implements ControlModule {
           .ifPresent(_ -> resolve(edit, face, held.ifaceId(), portId));
     }
     InterfaceRecord best =
-        edit.find(Wanted.class, PORTS + portId)
-            .filter(port -> port.owner() == null || !VIRTUAL.contains(port.owner()))
+        edit.find(Wanted.class, PortRecord.PREFIX + portId)
+            .filter(port -> !PortRecord.isVirtual(port.owner()))
             .flatMap(port -> candidates(portId, edit).min(preference(port, held, edit)))
             .orElse(null);
     if (best == null) {

@@ -2,7 +2,8 @@
  * The records of switches, their interfaces and their owners, and which interface has which logical
  * port. {@link io.quorate.control.inventory.Bindings} has the rule for that.
  *
- * <p>Offered to programs, except for the types that are marked as internal.
+ * <p>Offered to programs, except for {@code Bindings}, {@code Overload}, {@code PortRecord}, {@code
+ * ResolvedName} and {@code TunnelWatch}.
  */
 @NullMarked
 package io.quorate.control.inventory;

@@ -2,6 +2,7 @@ package io.quorate.control.neutron;
 
 import static io.quorate.control.resource.Attribute.required;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
@@ -84,16 +85,16 @@ final class ExtraRoutes {
     if (hops.isEmpty()) {
       return hops;
     }
-    Stream.of(PortResource.INTERFACE, PortResource.GATEWAY)
+    Stream.of(PortRecord.INTERFACE, PortRecord.GATEWAY)
         .flatMap(owner -> PortResource.of(records, router, owner))
-        .flatMap(port -> port.objects(PortAddresses.FIXED_IPS).stream())
+        .flatMap(port -> port.objects(PortRecord.FIXED_IPS).stream())
         .forEach(own -> hops.removeIf(hop -> isNeighbour(records, own, hop)));
     return hops;
   }
 
   private static boolean isNeighbour(RecordSet records, AttributeMap own, String hop) {
-    AttributeMap subnet = SubnetResource.TYPE.get(records, own.text(PortAddresses.SUBNET));
-    return !hop.equals(own.text(PortAddresses.IP))
+    AttributeMap subnet = SubnetResource.TYPE.get(records, own.text(PortRecord.SUBNET));
+    return !hop.equals(own.text(PortRecord.IP))
         && SubnetResource.hosts(subnet).contains(NeutronValues.number(hop));
   }
 }

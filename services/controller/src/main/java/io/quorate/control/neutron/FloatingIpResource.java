@@ -1,9 +1,9 @@
 package io.quorate.control.neutron;
 
+import static io.quorate.control.inventory.PortRecord.FIXED_IPS;
+import static io.quorate.control.inventory.PortRecord.IP;
+import static io.quorate.control.inventory.PortRecord.SUBNET;
 import static io.quorate.control.neutron.NeutronValues.badRequest;
-import static io.quorate.control.neutron.PortAddresses.FIXED_IPS;
-import static io.quorate.control.neutron.PortAddresses.IP;
-import static io.quorate.control.neutron.PortAddresses.SUBNET;
 import static io.quorate.control.resource.Attribute.chosen;
 import static io.quorate.control.resource.Attribute.derived;
 import static io.quorate.control.resource.Attribute.optional;
@@ -12,6 +12,7 @@ import static io.quorate.control.resource.Attribute.required;
 import static io.quorate.control.resource.ValueType.ID;
 import static io.quorate.control.resource.ValueType.IPV4;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
@@ -100,7 +101,7 @@ final class FloatingIpResource {
     return NeutronValues.activeIf(
         Stream.concat(
                 Stream.of(PortResource.TYPE.get(records, floating.text(PORT))),
-                PortResource.of(records, router, PortResource.GATEWAY))
+                PortResource.of(records, router, PortRecord.GATEWAY))
             .allMatch(port -> PortResource.status(records, port).equals("ACTIVE")));
   }
 
@@ -115,7 +116,7 @@ final class FloatingIpResource {
         PortResource.createFor(
             edit,
             floating,
-            PortResource.FLOATING,
+            PortRecord.FLOATING,
             NetworkResource.external(edit, floating.text(NETWORK)).id(),
             wanted.isEmpty() ? List.of() : List.of(wanted));
     AttributeMap address = port.objects(FIXED_IPS).getFirst();
@@ -181,7 +182,7 @@ final class FloatingIpResource {
     Optional<String> network = Optional.of(floating.text(NETWORK));
     return RouterInterfaces.in(records, subnetId)
         .sorted(Comparator.comparing(p -> !PortAddresses.fixed(p, IP).getFirst().equals(gateway)))
-        .map(port -> RouterResource.TYPE.get(records, port.text(PortResource.DEVICE)))
+        .map(port -> RouterResource.TYPE.get(records, port.text(PortRecord.DEVICE)))
         .filter(router -> RouterResource.externalNetwork(router).equals(network))
         .map(AttributeMap::id)
         .findFirst()
@@ -195,7 +196,7 @@ final class FloatingIpResource {
   }
 
   private static void delete(Edit edit, AttributeMap floating) {
-    PortResource.of(edit, floating, PortResource.FLOATING)
+    PortResource.of(edit, floating, PortRecord.FLOATING)
         .forEach(port -> edit.remove(PortResource.TYPE.key(port.id())));
   }
 }

@@ -7,6 +7,7 @@ import static io.quorate.control.resource.Attribute.optional;
 import static io.quorate.control.resource.ValueType.FLAG;
 import static io.quorate.control.resource.ValueType.ID;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
@@ -51,7 +52,7 @@ final class NetworkResource {
               optional("shared", FLAG, false, "Whether other projects may have ports on it.")
                   .editable()
                   .indexed(),
-              optional("port_security_enabled", FLAG, true, "The default for its new ports.")
+              optional(PortRecord.SECURITY, FLAG, true, "The default for its new ports.")
                   .editable(),
               derived(
                   "status",
@@ -122,7 +123,7 @@ final class NetworkResource {
   private static Optional<String> anyPort(
       RecordSet records, AttributeMap network, Predicate<AttributeMap> test) {
     return PortResource.TYPE
-        .under(records, PortResource.TYPE.index("network_id"), network.id())
+        .under(records, PortResource.TYPE.index(PortRecord.NETWORK), network.id())
         .filter(test)
         .map(AttributeMap::id)
         .findFirst();
@@ -134,7 +135,7 @@ final class NetworkResource {
       FloatingIpResource.deleteUnused(edit, network);
     }
     Optional<String> port =
-        Allocation.holder(edit, PortResource.TYPE.index("network_id"), network.id());
+        Allocation.holder(edit, PortResource.TYPE.index(PortRecord.NETWORK), network.id());
     if (port.isPresent()) {
       throw ApiException.conflict(
           "NetworkInUse",

@@ -9,6 +9,7 @@ import static io.quorate.control.resource.ValueType.ID;
 import static io.quorate.control.resource.ValueType.IPV4;
 import static io.quorate.control.resource.ValueType.TEXT;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
@@ -29,14 +30,14 @@ final class NeutronValues {
       optional("name", TEXT, "", "It need not be unique.").editable().indexed();
 
   static final Attribute ADMIN_STATE =
-      optional("admin_state_up", FLAG, true, "While it is false, nothing is forwarded.").editable();
+      optional(PortRecord.UP, FLAG, true, "While it is false, nothing is forwarded.").editable();
 
   static final ValueType STATUS = ValueType.oneOf("ACTIVE", "DOWN");
 
   static final ValueType FIXED_IP =
       ValueType.object(
-          chosen("subnet_id", ID, "By default the subnet that contains the address."),
-          chosen("ip_address", IPV4, "By default the next free one in the subnet's pools."));
+          chosen(PortRecord.SUBNET, ID, "By default the subnet that contains the address."),
+          chosen(PortRecord.IP, IPV4, "By default the next free one in the subnet's pools."));
 
   /** Clients remove a route by the text that they sent, so a destination is never normalized. */
   static final ValueType ROUTE =

@@ -1,7 +1,12 @@
 package io.quorate.control.neutron;
 
+import static io.quorate.control.inventory.PortRecord.FIXED_IPS;
+import static io.quorate.control.inventory.PortRecord.IP;
+import static io.quorate.control.inventory.PortRecord.MAC;
+import static io.quorate.control.inventory.PortRecord.SUBNET;
 import static io.quorate.control.neutron.NeutronValues.number;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
@@ -21,25 +26,21 @@ import java.util.stream.Stream;
 /** Gives one port its MAC address and its IP addresses, each unique in the network. */
 final class PortAddresses {
 
-  static final String FIXED_IPS = "fixed_ips";
-  static final String IP = "ip_address";
-  static final String SUBNET = "subnet_id";
-  static final String MAC = "mac_address";
-
   /** OpenStack's prefix, fa:16:3e. */
   private static final long MAC_PREFIX = 0xfa163eL << 24;
 
   /** By network and address, of either kind. */
   static final Index BY_ADDRESS =
       new Index(
-          "ports",
+          PortRecord.COLLECTION,
           "neutron-address",
           port ->
               Stream.concat(Stream.of(port.get(MAC)), fixed(port, IP).stream())
-                  .map(address -> port.get("network_id") + " " + address)
+                  .map(address -> port.get(PortRecord.NETWORK) + " " + address)
                   .toList());
 
-  static final Index BY_SUBNET = new Index("ports", "neutron-subnet", port -> fixed(port, SUBNET));
+  static final Index BY_SUBNET =
+      new Index(PortRecord.COLLECTION, "neutron-subnet", port -> fixed(port, SUBNET));
 
   private final Edit edit;
   private final AttributeMap port;
@@ -52,7 +53,7 @@ final class PortAddresses {
   private PortAddresses(Edit edit, AttributeMap port) {
     this.edit = edit;
     this.port = port;
-    this.network = port.text("network_id");
+    this.network = port.text(PortRecord.NETWORK);
     this.subnets = SubnetResource.of(edit, network);
   }
 

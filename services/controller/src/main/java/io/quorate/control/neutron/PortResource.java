@@ -1,8 +1,15 @@
 package io.quorate.control.neutron;
 
-import static io.quorate.control.neutron.PortAddresses.FIXED_IPS;
-import static io.quorate.control.neutron.PortAddresses.IP;
-import static io.quorate.control.neutron.PortAddresses.MAC;
+import static io.quorate.control.inventory.PortRecord.DEVICE;
+import static io.quorate.control.inventory.PortRecord.FIXED_IPS;
+import static io.quorate.control.inventory.PortRecord.FLOATING;
+import static io.quorate.control.inventory.PortRecord.GATEWAY;
+import static io.quorate.control.inventory.PortRecord.GROUPS;
+import static io.quorate.control.inventory.PortRecord.IP;
+import static io.quorate.control.inventory.PortRecord.MAC;
+import static io.quorate.control.inventory.PortRecord.OWNER;
+import static io.quorate.control.inventory.PortRecord.PAIRS;
+import static io.quorate.control.inventory.PortRecord.SECURITY;
 import static io.quorate.control.resource.Attribute.belongsTo;
 import static io.quorate.control.resource.Attribute.chosen;
 import static io.quorate.control.resource.Attribute.constant;
@@ -20,6 +27,7 @@ import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.Bindings;
 import io.quorate.control.inventory.Overload;
 import io.quorate.control.inventory.Ownership;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
@@ -36,16 +44,6 @@ import org.jspecify.annotations.Nullable;
 /** Ports: those of hosts, and those that the server keeps for routers and floating addresses. */
 final class PortResource {
 
-  static final String OWNER = "device_owner";
-  static final String DEVICE = "device_id";
-  static final String SECURITY = "port_security_enabled";
-  static final String GROUPS = "security_groups";
-  static final String PAIRS = "allowed_address_pairs";
-
-  static final String INTERFACE = "network:router_interface";
-  static final String GATEWAY = "network:router_gateway";
-  static final String FLOATING = "network:floatingip";
-
   private static final ValueType ADDRESS_OR_PREFIX =
       ValueType.format(
           "ipv4-or-cidr", text -> String.valueOf((text.contains("/") ? CIDR : IPV4).check(text)));
@@ -59,7 +57,7 @@ final class PortResource {
       ResourceType.of(
               "port",
               NeutronValues.NAME,
-              belongsTo("network_id", NetworkResource.TYPE),
+              belongsTo(PortRecord.NETWORK, NetworkResource.TYPE),
               NeutronValues.ADMIN_STATE,
               chosen(MAC, ValueType.MAC, "Unique in the network.").editable(),
               chosen(
@@ -77,7 +75,7 @@ final class PortResource {
               optional(PAIRS, listOf(PAIR, 10), List.of(), "Further addresses that it may use.")
                   .editable(),
               optional(
-                      "binding:host_id",
+                      PortRecord.HOST,
                       TEXT.after(host -> Objects.requireNonNullElse(host, "")),
                       "",
                       "The switch that gets the port if interfaces of several ask for it.")
@@ -117,13 +115,13 @@ final class PortResource {
 
   /** True if the port stands for a part of a router, or for a floating address. */
   static boolean isServicePort(AttributeMap port) {
-    return port.text(OWNER).equals(INTERFACE) || isExternal(port);
+    return PortRecord.isVirtual(port.text(OWNER));
   }
 
   /** Creates the port of a router or a floating address. */
   static AttributeMap createFor(
       Edit edit, AttributeMap device, String owner, String network, List<AttributeMap> fixedIps) {
-    AttributeMap request = AttributeMap.of("network_id", network);
+    AttributeMap request = AttributeMap.of(PortRecord.NETWORK, network);
     if (!fixedIps.isEmpty()) {
       request.put(FIXED_IPS, fixedIps);
     }
@@ -140,8 +138,8 @@ final class PortResource {
     if (port.text(OWNER).equals(FLOATING)) {
       return "N/A";
     }
-    AttributeMap network = NetworkResource.TYPE.get(records, port.text("network_id"));
-    if (!port.flag("admin_state_up") || !network.flag("admin_state_up")) {
+    AttributeMap network = NetworkResource.TYPE.get(records, port.text(PortRecord.NETWORK));
+    if (!port.flag(PortRecord.UP) || !network.flag("admin_state_up")) {
       return "DOWN";
     }
     String host = switchOf(records, port);
@@ -196,7 +194,7 @@ final class PortResource {
   }
 
   private static String vifType(RecordSet records, AttributeMap port) {
-    return port.text("binding:host_id").isEmpty() && records.get(Binding.key(port.id())) == null
+    return port.text(PortRecord.HOST).isEmpty() && records.get(Binding.key(port.id())) == null
         ? "unbound"
         : "ovs";
   }
@@ -219,7 +217,7 @@ final class PortResource {
           "only the server sets the device_owner %s; use the router or the floating address"
               .formatted(port.get(OWNER)));
     }
-    AttributeMap network = NetworkResource.TYPE.get(edit, port.text("network_id"));
+    AttributeMap network = NetworkResource.TYPE.get(edit, port.text(PortRecord.NETWORK));
     if (change.isNew() && !NetworkResource.admits(network, port)) {
       throw new ApiException(
           403,

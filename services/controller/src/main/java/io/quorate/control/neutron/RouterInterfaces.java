@@ -1,17 +1,18 @@
 package io.quorate.control.neutron;
 
+import static io.quorate.control.inventory.PortRecord.DEVICE;
+import static io.quorate.control.inventory.PortRecord.INTERFACE;
+import static io.quorate.control.inventory.PortRecord.IP;
+import static io.quorate.control.inventory.PortRecord.OWNER;
+import static io.quorate.control.inventory.PortRecord.SUBNET;
 import static io.quorate.control.neutron.NeutronValues.badRequest;
-import static io.quorate.control.neutron.PortAddresses.IP;
-import static io.quorate.control.neutron.PortAddresses.SUBNET;
-import static io.quorate.control.neutron.PortResource.DEVICE;
-import static io.quorate.control.neutron.PortResource.INTERFACE;
-import static io.quorate.control.neutron.PortResource.OWNER;
 import static io.quorate.control.resource.Attribute.optional;
 import static io.quorate.control.resource.Attribute.required;
 import static io.quorate.control.resource.ValueType.ID;
 import static io.quorate.control.resource.ValueType.TEXT;
 
 import io.quorate.control.inventory.Binding;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
@@ -31,7 +32,7 @@ final class RouterInterfaces {
 
   static final Index BY_SUBNET =
       new Index(
-          "ports",
+          PortRecord.COLLECTION,
           "neutron-interface",
           port ->
               INTERFACE.equals(port.get(OWNER)) ? PortAddresses.fixed(port, SUBNET) : List.of());
@@ -104,9 +105,9 @@ final class RouterInterfaces {
     requireNoOverlap(edit, router, List.of(SubnetResource.TYPE.get(edit, subnetOf(port))));
     port.with(OWNER, INTERFACE)
         .with(DEVICE, router.id())
-        .with(PortResource.SECURITY, false)
-        .with(PortResource.GROUPS, List.of())
-        .with(PortResource.PAIRS, List.of());
+        .with(PortRecord.SECURITY, false)
+        .with(PortRecord.GROUPS, List.of())
+        .with(PortRecord.PAIRS, List.of());
     PortResource.TYPE.save(edit, port);
     return port;
   }
@@ -116,8 +117,8 @@ final class RouterInterfaces {
     List<AttributeMap> reached = new ArrayList<>();
     PortResource.of(records, router, INTERFACE)
         .forEach(port -> reached.add(SubnetResource.TYPE.get(records, subnetOf(port))));
-    PortResource.of(records, router, PortResource.GATEWAY)
-        .forEach(port -> reached.addAll(SubnetResource.of(records, port.text("network_id"))));
+    PortResource.of(records, router, PortRecord.GATEWAY)
+        .forEach(port -> reached.addAll(SubnetResource.of(records, port.text(PortRecord.NETWORK))));
     for (AttributeMap old : reached) {
       for (AttributeMap subnet : added) {
         if (old.id().equals(subnet.id())) {
@@ -180,7 +181,7 @@ final class RouterInterfaces {
     RouterResource.TYPE.save(edit, router);
     return AttributeMap.of("id", router.id())
         .with(PORT, port.id())
-        .with("network_id", port.get("network_id"))
+        .with("network_id", port.get(PortRecord.NETWORK))
         .with(SUBNET, subnetOf(port))
         .with("subnet_ids", List.of(subnetOf(port)))
         .with("project_id", router.get("project_id"))

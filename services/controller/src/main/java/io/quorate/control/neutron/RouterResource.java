@@ -1,6 +1,6 @@
 package io.quorate.control.neutron;
 
-import static io.quorate.control.neutron.PortAddresses.FIXED_IPS;
+import static io.quorate.control.inventory.PortRecord.FIXED_IPS;
 import static io.quorate.control.resource.Attribute.chosen;
 import static io.quorate.control.resource.Attribute.constant;
 import static io.quorate.control.resource.Attribute.derived;
@@ -11,6 +11,7 @@ import static io.quorate.control.resource.ValueType.ID;
 import static io.quorate.control.resource.ValueType.TEXT;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
@@ -116,7 +117,7 @@ final class RouterResource {
       List<AttributeMap> wanted =
           gateway.has(EXTERNAL_IPS) ? gateway.objects(EXTERNAL_IPS) : List.of();
       AttributeMap port =
-          PortResource.of(edit, router, PortResource.GATEWAY)
+          PortResource.of(edit, router, PortRecord.GATEWAY)
               .findFirst()
               .map(old -> readdress(edit, old, wanted))
               .orElseGet(() -> addGateway(edit, router, network.get(), wanted));
@@ -128,7 +129,7 @@ final class RouterResource {
       Edit edit, AttributeMap router, String network, List<AttributeMap> wanted) {
     NetworkResource.external(edit, network);
     RouterInterfaces.requireNoOverlap(edit, router, SubnetResource.of(edit, network));
-    return PortResource.createFor(edit, router, PortResource.GATEWAY, network, wanted);
+    return PortResource.createFor(edit, router, PortRecord.GATEWAY, network, wanted);
   }
 
   private static AttributeMap readdress(Edit edit, AttributeMap port, List<AttributeMap> wanted) {
@@ -151,12 +152,12 @@ final class RouterResource {
           "RouterExternalGatewayInUseByFloatingIp",
           "floating address " + floating.get() + " needs the gateway; disassociate it first");
     }
-    PortResource.of(edit, router, PortResource.GATEWAY)
+    PortResource.of(edit, router, PortRecord.GATEWAY)
         .forEach(port -> edit.remove(PortResource.TYPE.key(port.id())));
   }
 
   private static void delete(Edit edit, AttributeMap router) {
-    if (PortResource.of(edit, router, PortResource.INTERFACE).findAny().isPresent()) {
+    if (PortResource.of(edit, router, PortRecord.INTERFACE).findAny().isPresent()) {
       throw ApiException.conflict(
           "RouterInUse", "router " + router.id() + " still has interfaces; remove them first");
     }

@@ -3,6 +3,7 @@ package io.quorate.control.neutron;
 import static io.quorate.control.resource.Attribute.constant;
 import static io.quorate.control.resource.Attribute.derived;
 
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
@@ -108,7 +109,7 @@ final class SecurityGroupResource {
   /** Rules of other groups that name this one go with it. */
   private static void delete(Edit edit, AttributeMap group) {
     Optional<String> port =
-        Allocation.holder(edit, PortResource.TYPE.index(PortResource.GROUPS), group.id());
+        Allocation.holder(edit, PortResource.TYPE.index(PortRecord.GROUPS), group.id());
     if (port.isPresent()) {
       throw ApiException.conflict(
           "SecurityGroupInUse",

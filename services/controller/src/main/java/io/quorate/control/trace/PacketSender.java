@@ -1,6 +1,7 @@
 package io.quorate.control.trace;
 
 import io.quorate.base.json.JsonKey;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.FlowSyntax;
@@ -32,25 +33,19 @@ record PacketSender(Mac mac, Ip ip, List<Way> routes) {
   /** Without a next hop, the destination is a neighbour. */
   record Way(String destination, @Nullable String nexthop) {}
 
-  private record Fixed(@JsonKey("subnet_id") String subnet, @JsonKey("ip_address") String ip) {}
-
-  private record PortFields(
-      @JsonKey("mac_address") String mac, @JsonKey("fixed_ips") List<Fixed> fixedIps) {}
-
   private record SubnetFields(
       String cidr,
       @JsonKey("gateway_ip") @Nullable String gateway,
       @JsonKey("host_routes") List<Way> routes) {}
 
   static PacketSender of(RecordSet records, String portId) {
-    PortFields port =
-        records
-            .find(PortFields.class, "ports/" + portId)
+    PortRecord port =
+        PortRecord.find(records, portId)
             .orElseThrow(() -> new IllegalArgumentException("there is no port " + portId));
     List<Way> routes = new ArrayList<>();
-    for (Fixed fixed : port.fixedIps()) {
+    for (PortRecord.FixedIp fixed : port.fixedIps()) {
       SubnetFields subnet =
-          records.find(SubnetFields.class, "subnets/" + fixed.subnet()).orElseThrow();
+          records.find(SubnetFields.class, "subnets/" + fixed.subnetId()).orElseThrow();
       routes.add(new Way(subnet.cidr(), null));
       routes.addAll(subnet.routes());
       if (subnet.gateway() != null) {

@@ -4,6 +4,7 @@ import io.quorate.base.json.JsonKey;
 import io.quorate.control.apps.LogicalPipeline;
 import io.quorate.control.inventory.Binding;
 import io.quorate.control.inventory.InterfaceRecord;
+import io.quorate.control.inventory.PortRecord;
 import io.quorate.control.inventory.SwitchRecord;
 import io.quorate.control.records.RecordSet;
 import io.quorate.fabric.flow.PacketText;
@@ -125,7 +126,7 @@ final class PacketWalk {
             .orElse(by.ifaceId());
     String name =
         records
-            .find(Named.class, "ports/" + id)
+            .find(Named.class, PortRecord.PREFIX + id)
             .map(Named::name)
             .filter(it -> !it.isEmpty())
             .orElse(id);
