@@ -74,8 +74,7 @@ public enum EndHosts {
   ClientCodec start(LiveFabric live, Path group) {
     List<String> command = new ArrayList<>(Shell.URGENT);
     int switches = live.fabric().switches().size();
-    boolean crowded = Runtime.getRuntime().availableProcessors() < switches;
-    command.addAll(ProcessCommands.switchJvm(EndHosts.class, switches, crowded));
+    command.addAll(ProcessCommands.switchJvm(EndHosts.class, switches, isCrowded(live)));
     command.addAll(List.of(name(), live.runDirectory().toString(), group.toString()));
     var _ = live.startBesideSwitches(name(), command);
     ClientCodec.PaxosFrames inner = new ClientCodec.PaxosFrames(live.fabric().group().id());
@@ -83,6 +82,11 @@ public enum EndHosts {
     return this == RAW_PORTS
         ? new ClientCodec.InRawFrames(inner, first)
         : new ClientCodec.InDatagrams(inner, first, port);
+  }
+
+  /** True if the switches would share a process. */
+  private static boolean isCrowded(LiveFabric live) {
+    return Runtime.getRuntime().availableProcessors() < live.fabric().switches().size();
   }
 
   /** Arguments: the name of a constant, the run directory, and the group's fabric file. */
@@ -95,7 +99,10 @@ public enum EndHosts {
     if (kind == UNREPLICATED) {
       serveAlone((HostSocket.Datagrams) sockets.getFirst());
     }
-    List<PortLoop> loops = PortLoop.startFor(members.size(), "hosts", () -> {});
+    List<PortLoop> loops =
+        isCrowded(live)
+            ? PortLoop.startFor(members.size(), "hosts", () -> {})
+            : members.stream().map(host -> PortLoop.start(host.name(), () -> {})).toList();
     for (int i = 0; i < members.size(); i++) {
       var position = new InstanceMachine.Position(group, 0, members.get(i).attachedTo());
       HostMember member = new HostMember(position, sockets.get(i));

@@ -19,7 +19,7 @@ public final class PortLoop implements AutoCloseable {
   /** A busy loop still asks the kernel this often, which alone knows of ports that went down. */
   private static final long POLL_NS = 1_000_000;
 
-  /** All of its methods run on the loop's thread, and must not block. */
+  /** All of its methods run on the loop's thread, where the other tasks wait for them. */
   public interface Task extends FrameHandler {
     /**
      * Follows a batch of frames, a time-out, or the task's start.
@@ -60,6 +60,7 @@ public final class PortLoop implements AutoCloseable {
 
   private final PollSet waits = new PollSet();
   private final Queue<Entry> arrivals = new ConcurrentLinkedQueue<>();
+  private final CompletableFuture<Void> crashed = new CompletableFuture<>();
   private final SpinPolicy spinPolicy = new SpinPolicy();
 
   /** Replaced, never changed. Sorted by interface, so that every start gives the same turns. */
@@ -91,7 +92,7 @@ public final class PortLoop implements AutoCloseable {
     Entry entry = new Entry((PolledPort) port, task);
     arrivals.add(entry);
     waits.signal();
-    return entry.ended;
+    return entry.ended.runAfterEither(crashed, () -> {});
   }
 
   private void run(Runnable begin) {
@@ -106,8 +107,7 @@ public final class PortLoop implements AutoCloseable {
         }
       }
     } catch (RuntimeException | Error failure) {
-      entries.forEach(entry -> entry.ended.completeExceptionally(failure));
-      throw failure;
+      crashed.completeExceptionally(failure);
     }
   }
 

@@ -3,7 +3,7 @@ package io.quorate.ovs.port;
 import java.util.List;
 
 /**
- * How a port is opened. {@link #defaults()} suits a Paxos port.
+ * How a port is opened. {@link #defaults()} suits most uses.
  *
  * @param reception how frames are handed over
  * @param bufferBytes room for frames that have come and not been read: the socket's buffer or the

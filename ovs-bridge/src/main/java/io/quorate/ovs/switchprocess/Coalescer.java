@@ -28,6 +28,10 @@ public final class Coalescer {
   private final ObjIntConsumer<byte[]> port;
   private final byte[][] frames = new byte[FRAMES_MAX][];
   private final int[] lengths = new int[FRAMES_MAX];
+
+  /** Nothing may follow padding, which an ACCEPT inherits from a client's frame. */
+  private final boolean[] isPadded = new boolean[FRAMES_MAX];
+
   private int count;
   private long saved;
   private boolean requestsOverlap;
@@ -52,7 +56,8 @@ public final class Coalescer {
 
   private void add(byte[] frame, boolean mayJoin) {
     int last = mayJoin ? lastTo(Ethernet.destination(frame)) : -1;
-    if (last >= 0 && append(last, frame)) {
+    if (last >= 0 && !isPadded[last] && append(last, frame)) {
+      isPadded[last] = isPadded(frame);
       requestsOverlap = true;
       saved++;
       return;
@@ -61,7 +66,12 @@ public final class Coalescer {
       flush();
     }
     frames[count] = frame;
+    isPadded[count] = isPadded(frame);
     lengths[count++] = frame.length;
+  }
+
+  private static boolean isPadded(byte[] frame) {
+    return AuthField.messageEnd(frame, headerBytes(frame), frame.length) != frame.length;
   }
 
   private int lastTo(long destination) {

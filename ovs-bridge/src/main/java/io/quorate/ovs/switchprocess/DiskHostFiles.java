@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * {@link HostFiles} in a directory. Nothing is synced, because a power failure takes the hosts down
- * too. For the switch's thread only.
+ * too. For the loop's thread only.
  */
 final class DiskHostFiles implements HostFiles, AutoCloseable {
 

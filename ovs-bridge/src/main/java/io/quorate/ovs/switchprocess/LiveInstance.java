@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One service on one live switch: an {@link InstanceMachine} with its log. Every input is recorded
- * before it is applied. For the switch's thread only.
+ * before it is applied. For the loop's thread only.
  */
 final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /**
  * The {@link HostKeeper} of one instance. It looks at the hosts on another thread, and leaves what
- * needs privileges to the servers' process. For the switch's thread only.
+ * needs privileges to the servers' process. For the loop's thread only.
  */
 final class LiveKeeper implements HostKeeper, AutoCloseable {
 

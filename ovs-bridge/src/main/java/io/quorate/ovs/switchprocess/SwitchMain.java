@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Hosts one or more independent {@link SwitchProcess}es, each with its own log. */
+/** Hosts one or more {@link SwitchProcess}es, each with its own log. */
 public final class SwitchMain {
 
   private static final long SHUTDOWN_TIMEOUT_S = 3;

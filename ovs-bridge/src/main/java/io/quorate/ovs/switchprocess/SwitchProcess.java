@@ -138,7 +138,8 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
 
   /**
    * Starts the instances, and returns when they have ended. They run in a loop that other switches
-   * may share, but only while their disk is well: a member whose disk is full or slow may block.
+   * may share. A switch leaves it when its disk is full or a fault strikes that, because the fault
+   * must not hold up the others. All share the real disk anyway.
    */
   void run(PortLoop shared) throws InterruptedException {
     reloadSettings();

@@ -135,6 +135,21 @@ final class PortLoopTest {
   }
 
   @Test
+  void aLoopThatHasCrashedFailsItsTasks() {
+    try (Wire wire = new Wire(1, 1_500);
+        RawPort port = RING.left(wire);
+        PortLoop loop =
+            PortLoop.start(
+                "test loop",
+                () -> {
+                  throw new AssertionError("crashed");
+                })) {
+      assertThatThrownBy(() -> new Echo(port, _ -> true).in(loop).join())
+          .hasRootCauseMessage("crashed");
+    }
+  }
+
+  @Test
   void aTaskThatThrowsEndsAloneAndAnotherThreadCanWakeTheRest() throws InterruptedException {
     try (Wire wire = new Wire(1, 1_500);
         RawPort left = RING.left(wire);

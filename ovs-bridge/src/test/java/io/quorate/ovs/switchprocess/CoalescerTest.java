@@ -125,6 +125,14 @@ final class CoalescerTest {
   }
 
   @Test
+  void noMessageIsPutBehindPadding() {
+    byte[] padded = Arrays.copyOf(accept(2, 2, 9), accept(2, 2, 9).length + 4);
+    byte[][] frames = {accept(2, 1, 9), padded, padded, accept(2, 3, 9)};
+
+    assertThat(sent(frames)).hasSize(3).flatMap(CoalescerTest::split).containsExactly(frames);
+  }
+
+  @Test
   void eachDestinationGetsAllItsMessagesInOrder() {
     Random random = new Random(53);
     for (int round = 0; round < 200; round++) {
