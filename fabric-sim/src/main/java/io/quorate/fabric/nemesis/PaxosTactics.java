@@ -210,7 +210,7 @@ final class PaxosTactics {
 
   /** Drawn schedules assume the first configuration and the first leader. */
   private boolean play(Drawing drawing, int elections, boolean withDisks) {
-    if (!returnToTheFirstLeader() || (withDisks && stage.isReconfiguring())) {
+    if (!returnToTheFirstLeader() || (withDisks && !mayExchangeADisk())) {
       return false;
     }
     long startNs = (stage.nowNs() / group.tickNs() + 1) * group.tickNs();
@@ -230,6 +230,14 @@ final class PaxosTactics {
       }
     }
     return false;
+  }
+
+  /**
+   * A script keeps up those who know what an older copy lacks. Under another leader it would
+   * silence them, and lose writes that no protocol can keep.
+   */
+  private boolean mayExchangeADisk() {
+    return !stage.isReconfiguring() && stage.isLedBy(group.node(group.leader()));
   }
 
   private static boolean exchangesADisk(TimedFault timed) {

@@ -86,6 +86,11 @@ final class StagedRun {
     return rehearsal.isReconfiguring();
   }
 
+  /** What {@link #roles} only guesses. */
+  boolean isLedBy(int member) {
+    return rehearsal.isLedBy(member);
+  }
+
   boolean isOver() {
     return rehearsal.isOver();
   }

@@ -3,8 +3,11 @@ package io.quorate.fabric.run;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.paxos.Replica;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,19 @@ public final class Rehearsal {
   /** True while a requested change of any group is neither in force nor refused. */
   public boolean isReconfiguring() {
     return context.fabric.operators().stream().anyMatch(each -> !each.pending().isEmpty());
+  }
+
+  /** True if this member of a Paxos group leads, and no other has promised a later ballot. */
+  public boolean isLedBy(int node) {
+    List<Replica> replicas =
+        context.serviceRuns.getFirst().members().stream()
+            .map(SimulatedInstance::replica)
+            .filter(Objects::nonNull)
+            .toList();
+    long latest = replicas.stream().mapToLong(each -> each.promised().packed()).max().orElse(0);
+    return replicas.stream()
+        .filter(each -> each.config().self() == node)
+        .anyMatch(each -> each.isLeader() && each.promised().packed() == latest);
   }
 
   public long nowNs() {

@@ -80,6 +80,24 @@ final class NemesisTest {
   }
 
   @Test
+  void noDiskIsExchangedWhileTheLastWinnerHasSteppedDown() {
+    StagedRun stage =
+        new StagedRun(
+            new Scenario(FABRIC, FEW, FaultSchedule.NONE, 1, 9 * SECOND),
+            new SeededRandom(1),
+            new Coverage());
+    stage.pass(SECOND / 10);
+    assertThat(stage.isLedBy(1)).isTrue();
+    stage.isolate(FrameHarm.DROP, List.of(1));
+    stage.isolate(FrameHarm.DROP, List.of(2));
+    stage.pass(SECOND / 2);
+    stage.heal();
+
+    assertThat(stage.roles.leader()).isOne();
+    assertThat(new PaxosTactics(stage).exchangeADisk()).isFalse();
+  }
+
+  @Test
   void aPreVoteIsTheFirstOfTwoBids() {
     RoleTracker roles = new RoleTracker(3, 1);
     List<Integer> all = List.of(1, 3);
