@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * Scripted fault sequences around the initial leader, whose timing independent draws would rarely
- * produce. After each, the leadership is handed back and the sequence repeats. Volatile groups use
- * {@link RestartScenarios} instead.
+ * produce. After each, the leadership is handed back and the sequence repeats. Only for durable
+ * groups.
  */
 final class LeaderScenarios {
 

@@ -194,7 +194,6 @@ public final class Swarm {
       return script.get();
     }
     kinds().forEach(this::drawAll);
-    drawn.addAll(RestartScenarios.draw(fabric, draws, startNs, endNs));
     if (withRare) {
       drawn.addAll(RareFaults.draw(fabric, draws, times, drawn));
     }
