@@ -13,13 +13,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class DemoVerbTest {
 
+  private static final List<String> JVM = List.of("-XX:+UseSerialGC");
+
   @TempDir private Path temp = Path.of("");
 
   @Test
   @Tag("long")
   void itsCommandRepeatsIt() throws IOException, InterruptedException {
-    Invocation demo = Invocation.inFreshJvm(temp, List.of(), "demo");
-    Invocation replay = Invocation.inFreshJvm(temp, List.of(), demo.command("run it again"));
+    Invocation demo = Invocation.inFreshJvm(temp, JVM, "demo");
+    Invocation replay = Invocation.inFreshJvm(temp, JVM, demo.command("run it again"));
 
     assertThat(replay.exitCode()).as(replay.err()).isZero();
     assertThat(replay.field("digest")).isEqualTo(demo.field("digest"));
@@ -27,7 +29,7 @@ final class DemoVerbTest {
 
   @Test
   void itElectsLeadersInTheStormAndLosesNothing() throws IOException, InterruptedException {
-    Invocation demo = Invocation.inFreshJvm(temp, List.of(), "demo");
+    Invocation demo = Invocation.inFreshJvm(temp, JVM, "demo");
 
     assertThat(demo.exitCode()).as(demo.out() + demo.err()).isZero();
     assertThat(demo.field("elections")).matches("[1-9]\\d* won; 1\\d faults");

@@ -32,6 +32,7 @@ record Invocation(int exitCode, String out, String err) {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("@" + ROOT.resolve("build/late-compiler").toAbsolutePath());
     command.addAll(options);
     command.addAll(List.of("-ea:io.quorate...", "-cp", System.getProperty("java.class.path")));
     command.add(Main.class.getName());
