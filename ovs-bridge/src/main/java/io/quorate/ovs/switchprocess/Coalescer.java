@@ -14,7 +14,9 @@ import java.util.function.ObjIntConsumer;
  * Ethernet header. So none waits for another, and flows treat each as they would treat it alone.
  *
  * <p>Each destination gets its messages in order. Say a leader sends ACCEPT 7, ACCEPT 8, TRUST and
- * ACCEPT 9 to both followers: each gets three frames, of which the first holds 7 and 8.
+ * ACCEPT 9 to both followers: each gets three frames, of which the first holds 7 and 8. The only
+ * exception is that a proposal overtakes votes, because a durable leader sends them in turns:
+ * ACCEPT 7, LEARN 7, ACCEPT 8 and LEARN 8 make two frames.
  *
  * <p>Answers share frames only after requests have. With one client there is thus a frame for each
  * message, as in the simulator, even from a member that lags. Does no I/O; not thread-safe.
@@ -55,7 +57,7 @@ public final class Coalescer {
   }
 
   private void add(byte[] frame, boolean mayJoin) {
-    int last = mayJoin ? lastTo(Ethernet.destination(frame)) : -1;
+    int last = mayJoin ? predecessor(frame) : -1;
     if (last >= 0 && !isPadded[last] && append(last, frame)) {
       isPadded[last] = isPadded(frame);
       requestsOverlap = true;
@@ -74,12 +76,18 @@ public final class Coalescer {
     return AuthField.messageEnd(frame, headerBytes(frame), frame.length) != frame.length;
   }
 
-  private int lastTo(long destination) {
+  /** The last gathered frame that this one must not overtake, or −1. */
+  private int predecessor(byte[] frame) {
     int index = count - 1;
-    while (index >= 0 && Ethernet.destination(frames[index]) != destination) {
+    while (index >= 0 && mayOvertake(frame, frames[index])) {
       index--;
     }
     return index;
+  }
+
+  private static boolean mayOvertake(byte[] later, byte[] earlier) {
+    return Ethernet.destination(later) != Ethernet.destination(earlier)
+        || (type(later) == EtherType.ACCEPT.code() && type(earlier) == EtherType.LEARN.code());
   }
 
   private boolean append(int index, byte[] frame) {

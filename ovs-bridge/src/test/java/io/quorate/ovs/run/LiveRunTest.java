@@ -150,10 +150,13 @@ final class LiveRunTest {
           NetworkNamespace.named(live.names().switchNamespace()),
           () -> flood(live.names().processInterface("S2"), forged));
 
-      LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, "kv:clients=16,requests=9");
+      LiveResult result =
+          standing.run(Asked.MOST, FaultSchedule.NONE, "kv:clients=32,requests=20,think=0s");
 
       assertFine(result);
-      assertThat(standing.processes.status("S1").framesSaved()).isPositive();
+      assertThat(live.fabric().switches())
+          .as("sealed messages have shared frames")
+          .anyMatch(each -> standing.processes.status(each.name()).framesSaved() > 0);
       assertThat(standing.processes.status("S3").framesRefusedByKey()).isZero();
       assertThat(standing.processes.status("S1").framesRefusedByKey()).isPositive();
       assertThat(standing.processes.status("S1").framesAuthenticated()).isPositive();

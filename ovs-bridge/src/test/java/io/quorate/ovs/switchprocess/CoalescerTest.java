@@ -76,6 +76,16 @@ final class CoalescerTest {
   }
 
   @Test
+  void aDurableLeadersProposalsAndVotesShareFramesAndNoVotePrecedesItsProposal() {
+    List<byte[]> sent = sent(learn(6), accept(2, 7, 9), learn(7), accept(2, 8, 9), learn(8));
+
+    assertThat(sent)
+        .hasSize(3)
+        .flatMap(CoalescerTest::split)
+        .containsExactly(learn(6), accept(2, 7, 9), accept(2, 8, 9), learn(7), learn(8));
+  }
+
+  @Test
   void aFrameIsFilledToTheMtuAndNoFurther() {
     assertThat(sent(accept(2, 1, 686), accept(2, 2, 686)).getFirst()).hasSize(14 + MTU_BYTES);
     assertThat(sent(accept(2, 1, 686), accept(2, 2, 687))).hasSize(2);
@@ -133,7 +143,7 @@ final class CoalescerTest {
   }
 
   @Test
-  void eachDestinationGetsAllItsMessagesInOrder() {
+  void eachDestinationGetsAllItsProposalsAndHeartbeatsInOrder() {
     Random random = new Random(53);
     for (int round = 0; round < 200; round++) {
       byte[][] frames = new byte[random.nextInt(300)][];
@@ -141,7 +151,7 @@ final class CoalescerTest {
           frames,
           slot ->
               random.nextInt(4) == 0
-                  ? learn(slot)
+                  ? frame(2, new Message.Trust(BALLOT, slot, 0, 0))
                   : accept(2 + random.nextInt(3), slot, random.nextInt(900)));
 
       Stream<byte[]> arrived = sent(frames).stream().flatMap(each -> split(each).stream());
