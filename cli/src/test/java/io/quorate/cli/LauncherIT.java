@@ -49,6 +49,8 @@ final class LauncherIT {
   /** Otherwise the command would take the test kit's runs for those of another version. */
   @Test
   void theLibrariesKnowTheSameVersion() throws IOException, InterruptedException {
+    String source = Fabric.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+    assumeTrue(source.endsWith(".jar"), "only a jar has a version, and --only uses none");
     assertThat(launch("--version").out().strip())
         .isEqualTo("quorate " + Fabric.class.getPackage().getImplementationVersion());
   }
@@ -205,6 +207,17 @@ final class LauncherIT {
     assertThat(call.exitCode()).as(call.err()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(call.err().lines()).as(call.err()).hasSize(1);
     assertThat(call.err()).startsWith("quorate: out of memory").contains("QUORATE_JAVA_OPTIONS");
+  }
+
+  @Test
+  void aWarningOfTheJvmStaysOutOfStandardOutput() throws IOException, InterruptedException {
+    String options = "QUORATE_JAVA_OPTIONS=-Xlog:gc+jni+os";
+
+    Invocation call =
+        Invocation.of(temp, List.of("env", options, LAUNCHER.toString(), "--version"));
+
+    assertThat(call.out().lines()).singleElement().asString().startsWith("quorate");
+    assertThat(call.err()).contains("[warning]", "No tag set matches");
   }
 
   @Test

@@ -32,6 +32,10 @@ public final class JavaCommand {
           "-XX:InlineSmallCode=500",
           "-XX:FreqInlineSize=100");
 
+  /** Some children answer on standard output, where the JVM would write its warnings too. */
+  private static final List<String> WARNINGS_TO_STDERR =
+      List.of("-Xlog:all=warning:stderr", "-XX:+DisplayVMOutputToStderr");
+
   private JavaCommand() {}
 
   /**
@@ -67,9 +71,11 @@ public final class JavaCommand {
     // Only part of channel ids; Netty warns if a namespace has no hardware address for it.
     command.add("-Dio.netty.machineId=02:00:00:00:00:01");
     command.add("--enable-native-access=ALL-UNNAMED");
+    command.addAll(WARNINGS_TO_STDERR);
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(each -> INHERITED.stream().anyMatch(each::startsWith))
         .forEach(command::add);
+    command.add("-Xlog:all=off:stdout");
     command.add("-cp");
     command.add(System.getProperty("java.class.path"));
     command.add(main.getName());
