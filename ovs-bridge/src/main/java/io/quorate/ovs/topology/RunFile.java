@@ -1,6 +1,7 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.net.socket.SocketFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -69,6 +70,7 @@ public enum RunFile {
         name.endsWith(AtomicFile.NEXT)
             ? name.substring(0, name.lastIndexOf(AtomicFile.NEXT))
             : name;
-    return Arrays.stream(values()).anyMatch(each -> each.fileName.equals(whole));
+    return SocketFile.isLeftover(name)
+        || Arrays.stream(values()).anyMatch(each -> each.fileName.equals(whole));
   }
 }

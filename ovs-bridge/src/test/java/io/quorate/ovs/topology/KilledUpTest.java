@@ -1,6 +1,7 @@
 package io.quorate.ovs.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.ovs.Live;
 import java.io.File;
@@ -76,6 +77,20 @@ final class KilledUpTest {
     LiveFabric.down(scratch.root().resolve(FABRIC));
 
     assertThat(scratch.leftovers(FABRIC)).isEmpty();
+  }
+
+  @Test
+  void aHalfMadeSocketIsRemovedButAUsersFileIsNot() throws IOException {
+    Path directory = Files.createDirectory(scratch.root().resolve(FABRIC));
+    Files.createFile(Files.createTempDirectory(directory, ".control").resolve("s"));
+    Path users = Files.createFile(directory.resolve(".controller"));
+    assertThatThrownBy(() -> LiveFabric.down(directory))
+        .hasMessageContaining(".controller, which Quorate did not create");
+    Files.delete(users);
+
+    LiveFabric.down(directory);
+
+    assertThat(directory).doesNotExist();
   }
 
   @Test

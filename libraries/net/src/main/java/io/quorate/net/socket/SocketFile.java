@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The file of a Unix socket to which only its owner can connect. Its path may have any length. */
@@ -26,6 +27,8 @@ public final class SocketFile {
 
   /** Below what any system allows in a socket's address. */
   private static final int PATH_BYTES_MAX = 100;
+
+  private static final String HIDDEN = ".control";
 
   private final Path file;
   private @Nullable Object boundKey;
@@ -45,7 +48,7 @@ public final class SocketFile {
     if (Files.exists(file, NOFOLLOW_LINKS) && !attributes().isOther()) {
       throw new FileAlreadyExistsException(file.toString(), null, "it is not a socket");
     }
-    Path hidden = Files.createTempDirectory(file.getParent(), ".control").resolve("s");
+    Path hidden = Files.createTempDirectory(file.getParent(), HIDDEN).resolve("s");
     try {
       withAddress(hidden, channel::bind);
       Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rw-------"));
@@ -55,6 +58,11 @@ public final class SocketFile {
       Files.deleteIfExists(hidden);
       Files.delete(hidden.getParent());
     }
+  }
+
+  /** True for the name of what a process leaves beside its socket if it is killed while binding. */
+  public static boolean isLeftover(String name) {
+    return name.matches(Pattern.quote(HIDDEN) + "[0-9]+");
   }
 
   /** Deletes the socket, unless it is another process's by now. */
