@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.StandardProtocolFamily;
+import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -207,6 +208,8 @@ public final class ControlSocket implements AutoCloseable {
         return JsonRecords.of(answerType, answer);
       } catch (IllegalArgumentException e) {
         throw new IOException("its answer is malformed: " + e.getMessage(), e);
+      } catch (AsynchronousCloseException e) {
+        throw new IOException("it did not answer within " + timeout.toMillis() + " ms", e);
       } finally {
         watchdog.interrupt();
       }
