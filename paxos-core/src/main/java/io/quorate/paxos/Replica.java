@@ -338,6 +338,16 @@ public final class Replica {
     return parts.leadership.candidate() != null;
   }
 
+  /** The parts, for {@link Routine}. */
+  Components parts() {
+    return parts;
+  }
+
+  /** True if work is waiting that any step may take up. */
+  boolean mayWait() {
+    return router.mayWait();
+  }
+
   /** The internal state, for {@link Rebuild}. */
   Member member() {
     return member;

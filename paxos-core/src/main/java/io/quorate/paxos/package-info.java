@@ -12,7 +12,7 @@
  * replica} (routing, clients), {@code restart}, {@code catchup} and {@code membership}, {@code
  * consensus} (the paper; start there), and {@code state}.
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Offered to programs as {@code docs/guarantees/releases.md} says, except for {@code Routine}.
  */
 @NullMarked
 package io.quorate.paxos;

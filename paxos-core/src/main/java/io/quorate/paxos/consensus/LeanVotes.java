@@ -68,7 +68,7 @@ public final class LeanVotes {
   }
 
   /** True if the leader's next proposal may be lean. */
-  boolean areAgreed(Followers followers) {
+  public boolean areAgreed(Followers followers) {
     List<Integer> audience = activeMembers.audience();
     boolean agreed = isEnabled;
     for (int i = 0; agreed && i < audience.size(); i++) {
@@ -95,6 +95,12 @@ public final class LeanVotes {
   private boolean followersNeedEachOther(long slot) {
     Quorums quorums = configurations.epochAt(slot).configuration().quorums();
     return quorums.phase2() > 2 || quorums.members() - 2 >= quorums.phase2();
+  }
+
+  /** True if a follower's vote for a lean proposal is sent to nobody else. */
+  public boolean goesToLeaderAlone(long slot) {
+    int acceptors = configurations.epochAt(slot).configuration().quorums().members();
+    return !followersNeedEachOther(slot) && activeMembers.audience().size() < acceptors;
   }
 
   /** Sends this member's vote for a lean proposal to those who need it. */

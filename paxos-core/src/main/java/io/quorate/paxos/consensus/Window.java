@@ -62,6 +62,11 @@ public final class Window {
     return slot - slots < forgettableBelow();
   }
 
+  /** The first slot for which it has no room. */
+  public long end() {
+    return forgettableBelow() + slots;
+  }
+
   private long forgettableBelow() {
     return Math.min(watermark, learner.nextSlot());
   }

@@ -146,6 +146,11 @@ public final class Execution {
     return sessions.look(value.session(), value.sequence());
   }
 
+  /** The sessions that were evicted since the start, or since a snapshot was restored. */
+  public long evictions() {
+    return sessions.evictions();
+  }
+
   /** The sequence above which the session's client may go on. */
   public long highest(long session) {
     return sessions.highest(session);

@@ -118,6 +118,11 @@ public final class SharedRules {
     return differs(index, incarnation);
   }
 
+  /** True if the member has sent the same hash in this incarnation, so that it may propose. */
+  public boolean agrees(int index, int incarnation) {
+    return agreeingIn[index] == incarnation;
+  }
+
   /** True if the member has sent another hash in this incarnation. */
   public boolean differs(int index, int incarnation) {
     return differingIn[index] == incarnation;

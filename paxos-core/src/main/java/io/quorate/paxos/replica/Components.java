@@ -41,7 +41,7 @@ public final class Components {
 
   public final Member member;
   public final Identity identity;
-  final SharedRules rules;
+  public final SharedRules rules;
   public final AppliedState appliedState;
   final ClientReplies replies;
 
@@ -51,7 +51,7 @@ public final class Components {
   final Phase1 phase1;
   final Election election;
 
-  final Transition transition;
+  public final Transition transition;
   public final HandOver handOver;
   final PreferredLeader preferredLeader;
   final Retirement retirement;

@@ -74,6 +74,10 @@ public final class EventRouter {
     return recoveringMember != null;
   }
 
+  public boolean mayWait() {
+    return mayWait;
+  }
+
   /** A step with a message. */
   public void receive(Envelope envelope, EffectSink out) {
     dispatch(envelope, out);

@@ -28,6 +28,15 @@ public final class AppliedState {
     return execution.look(value);
   }
 
+  /** The sequence above which the session's client may go on. */
+  public long highest(long session) {
+    return execution.highest(session);
+  }
+
+  public long evictions() {
+    return execution.evictions();
+  }
+
   /** Executes the value of the next slot. */
   public Execution.Outcome execute(Value value) {
     return execution.execute(value);
