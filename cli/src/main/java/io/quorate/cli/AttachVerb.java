@@ -130,6 +130,12 @@ final class AttachVerb implements Callable<Integer> {
   private boolean cache;
 
   @Option(
+      names = "--fast-path",
+      description =
+          "Let an XDP program on each replica's own port send its proposals and votes. Default: its process sends them.")
+  private boolean fastPath;
+
+  @Option(
       names = "--own-servers",
       description =
           "The service hosts run your own UDP servers. Default: a key-value server is started on"
@@ -243,6 +249,7 @@ final class AttachVerb implements Callable<Integer> {
       Function<FaultSchedule, AttachPlan> plan) {
     LaunchOptions processes =
         new LaunchOptions(PortKind.FFM, run.seed(), true)
+            .withFastPath(fastPath)
             .withHosts(serviceHosts.read(ownServers).orRequestId(run.requestId(ownServers)));
     try (AttachSession session = new AttachSession(console, run.json())) {
       try (Attachment attachment = Attachment.begin(options, processes, faults, session)) {

@@ -32,6 +32,7 @@ final class LiveBuildOptions {
           "--port-type",
           "--raw-port",
           "--no-record",
+          "--no-fast-path",
           "--key",
           "--server",
           "--capture");
@@ -76,6 +77,11 @@ final class LiveBuildOptions {
       names = "--no-record",
       description = "Do not record the replicas' inputs; runs then cannot be replayed.")
   private boolean silent;
+
+  @Option(
+      names = "--no-fast-path",
+      description = "Do not let the kernel send the proposals and votes of volatile members.")
+  private boolean noFastPath;
 
   @Option(
       names = "--key",
@@ -153,6 +159,7 @@ final class LiveBuildOptions {
           default -> throw wrong("--raw-port " + rawPort, "write ffm or pcap4j");
         };
     return new LaunchOptions(kind, seed, !silent, key, LogOptions.DEFAULT)
+        .withFastPath(!noFastPath)
         .withServers(server, "")
         .withHosts(hosts.read(false));
   }

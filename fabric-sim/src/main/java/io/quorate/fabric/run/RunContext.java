@@ -131,6 +131,7 @@ final class RunContext {
             fabric.switches(),
             fabric::reconfigure,
             recorded(outputs.capture()));
+    fabric.disturbFastPaths(() -> this.faults.begunCount() > 0);
     // Campaigns draw runs that are shorter than the usual round.
     long roundNs = Math.min(NetworkChecks.ROUND_NS, scenario.durationNs() / ROUNDS_MIN);
     this.networkChecks = network == null ? null : new NetworkChecks(network, faults, roundNs);

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -51,6 +52,8 @@ public final class SimulatedFabric {
   private final @Nullable Supplier<? extends OrderingProtocol> protocols;
   private final SimulatedKeeper.Settings hostSettings;
   private final SwitchControl control;
+
+  private BooleanSupplier isDisturbed = () -> false;
 
   /** Null in a plain network. */
   private @Nullable ControlPlane plane;
@@ -239,7 +242,10 @@ public final class SimulatedFabric {
         serviceIndex,
         new SwitchInstance.Setup(
             directory, at, replicas, protocol, valueBytesMax, disk, hostSetup(name)),
-        watcher);
+        watcher,
+        new SimulatedFastPath.Disturbance(
+            () -> isDisturbed.getAsBoolean(),
+            random.split("switch/" + name + "/fast/" + serviceIndex)));
   }
 
   private HostSetup hostSetup(String switchName) {
@@ -330,6 +336,11 @@ public final class SimulatedFabric {
       node.powerOn(tickNs -> simulator.nowNs() + own.nextLong(tickNs));
     }
     readers.forEach(ProtocolReaders::start);
+  }
+
+  /** While this holds, fast paths race with their processes; otherwise neither takes any time. */
+  public void disturbFastPaths(BooleanSupplier condition) {
+    isDisturbed = condition;
   }
 
   /** Passes every cable to the watcher: those that are there, and those that a reload adds. */

@@ -1,7 +1,12 @@
 package io.quorate.fabric.sim;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.fastpath.FastPath;
+import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
@@ -30,7 +35,11 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** What a switch does for one service. The setup's disk, if any, is a {@link SimulatedDisk}. */
-  record Assignment(int serviceIndex, SwitchInstance.Setup setup, SwitchWatcher watcher) {}
+  record Assignment(
+      int serviceIndex,
+      SwitchInstance.Setup setup,
+      SwitchWatcher watcher,
+      SimulatedFastPath.Disturbance disturbance) {}
 
   public final Inbox inbox;
 
@@ -49,6 +58,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** When the programs are woken next. */
   private long timerNs = Long.MAX_VALUE;
+
+  /** Null unless a volatile replica runs here. */
+  private @Nullable SimulatedFastPath fastPath;
 
   private int leader;
   private int round;
@@ -149,10 +161,38 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     at.drainEmitted();
   }
 
+  /** Runs a program on a frame; those for the member meet the fast path first. */
+  Verdict run(int program, Frame frame) {
+    if (fastPath == null || program > Programs.ON_CONTROL) {
+      return programs().run(program, frame);
+    }
+    fastPath.receive(program, frame);
+    return Verdict.STOP;
+  }
+
+  /** Of the member's present start; null if it has none. */
+  public @Nullable FastPath fastPath() {
+    return fastPath == null ? null : fastPath.logic;
+  }
+
+  /** The program ends with its process. */
+  void unloadFastPath() {
+    fastPath = null;
+  }
+
+  private void loadFastPath() {
+    Fabric fabric = assignment.setup().directory().fabric();
+    if (replica() != null && FastPath.obstacle(fabric).isEmpty()) {
+      fastPath = new SimulatedFastPath(fabric, this, at, watcher, assignment.disturbance());
+    }
+  }
+
   /** Lets the programs feed the hosts and pass on replies, which may emit frames. */
   void pump() {
+    long fastNs = fastPath == null ? Long.MAX_VALUE : fastPath.pump();
+    repoint();
     logic.programs().pump();
-    long dueNs = logic.programs().dueNs();
+    long dueNs = Math.min(fastNs, logic.programs().dueNs());
     if (dueNs < timerNs) {
       timerNs = Math.max(dueNs, simulator.nowNs() + 1);
       simulator.at(timerNs, onTimer, timerNs, null);
@@ -242,6 +282,11 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void beforeStep(Event event) {
+    if (event instanceof Event.Booted) {
+      loadFastPath();
+    } else if (fastPath != null) {
+      fastPath.logic.shut();
+    }
     if (event instanceof Event.Ticked) {
       watcher.ticked(this);
     } else if (event instanceof Event.Booted && !isForeign) {
@@ -256,7 +301,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void emit(byte[] frame) {
-    at.emit(frame);
+    if (fastPath == null || !fastPath.logic.takes(frame)) {
+      at.emit(frame);
+    }
   }
 
   @Override
@@ -294,6 +341,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void delivered(Effect.Deliver delivery) {
+    if (fastPath != null) {
+      fastPath.logic.delivered(delivery.value());
+    }
     if (!isForeign) {
       watcher.delivered(this, delivery);
     }
@@ -301,6 +351,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void installed(Effect.Installed installed) {
+    if (fastPath != null) {
+      fastPath.logic.forgetSessions();
+    }
     if (!isForeign) {
       watcher.installed(this, installed);
     }
@@ -345,15 +398,19 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void sent(int to, Message message) {
-    if (!isForeign) {
+    if (isNews(message)) {
       watcher.sent(this, to, message);
     }
   }
 
   @Override
   public void received(int from, Message message) {
-    if (!isForeign) {
+    if (isNews(message)) {
       watcher.received(this, from, message);
     }
+  }
+
+  private boolean isNews(Message message) {
+    return !isForeign && (fastPath == null || !fastPath.hasReported(message));
   }
 }

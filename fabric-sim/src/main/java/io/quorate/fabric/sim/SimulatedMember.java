@@ -149,6 +149,7 @@ final class SimulatedMember implements DiskOwner {
   private void stop() {
     stopped = true;
     heldSync = null;
+    instance.unloadFastPath();
     logic.stop();
   }
 

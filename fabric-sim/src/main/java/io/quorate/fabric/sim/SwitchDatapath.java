@@ -99,7 +99,7 @@ final class SwitchDatapath implements Datapath {
     }
     SimulatedInstance instance = instances.get(classifier.serviceIndexOf(frame.bytes()));
     return instance.inbox.admits(inPort, frame.bytes())
-        ? instance.programs().run(program, frame)
+        ? instance.run(program, frame)
         : Verdict.STOP;
   }
 

@@ -40,7 +40,8 @@ final class Catalogue {
               MemoryLossBugs.ALL,
               DiskBugs.ALL,
               TellingBugs.ALL,
-              ShortcutBugs.ALL)
+              ShortcutBugs.ALL,
+              FastPathBugs.ALL)
           .flatMap(List::stream)
           .toList();
 

@@ -94,6 +94,7 @@ public record AgentOptions(
         launch.capacityBytes(),
         launch.server(),
         "",
-        launch.hosts().orRequestId(requestId.isEmpty() ? null : RequestId.parse(requestId)));
+        launch.hosts().orRequestId(requestId.isEmpty() ? null : RequestId.parse(requestId)),
+        launch.fastPath());
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.ovs.launch;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
@@ -53,7 +54,10 @@ public interface SwitchProcesses {
         .reduce(HostNotes.NONE, HostNotes::plus);
   }
 
-  /** One line for each switch, then for each host that is or was out of step, and for losses. */
+  /**
+   * One line for each switch, then for each host that is or was out of step, for losses, and for
+   * the fast path.
+   */
   default List<String> describe() {
     Map<String, ProcessStatus> statuses = answering();
     List<String> lines = new ArrayList<>();
@@ -65,6 +69,7 @@ public interface SwitchProcesses {
       lines.addAll(notes.describe(FabricProcesses.hosts(statuses.values(), serviceIndex)));
       notes.describeLosses().forEach(each -> lines.add("dropped: " + each));
     }
+    lines.add("fast path: " + FastPathStatus.of(statuses.values()).describe());
     return lines;
   }
 

@@ -7,6 +7,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -22,15 +23,19 @@ public final class Bpf implements AutoCloseable {
   private static final MethodHandle SYSCALL =
       Native.variadic("syscall", 1, LONG, LONG, LONG, ADDRESS, LONG);
 
+  private static final MethodHandle GETPAGESIZE = Native.function("getpagesize", Native.INT);
+
   private static final int MAP_CREATE = 0;
   private static final int MAP_LOOKUP_ELEM = 1;
   private static final int MAP_UPDATE_ELEM = 2;
   private static final int MAP_DELETE_ELEM = 3;
   private static final int PROG_LOAD = 5;
+  private static final int PROG_RUN = 10;
   private static final int LINK_CREATE = 28;
 
   private static final int MAP_TYPE_HASH = 1;
   private static final int MAP_TYPE_ARRAY = 2;
+  private static final int MAP_TYPE_RINGBUF = 27;
   private static final int F_NO_PREALLOC = 1;
   private static final int F_MMAPABLE = 1 << 10;
   private static final int PROG_TYPE_XDP = 6;
@@ -69,15 +74,32 @@ public final class Bpf implements AutoCloseable {
     return createMap(MAP_TYPE_ARRAY, Integer.BYTES, bytes, 1, F_MMAPABLE);
   }
 
+  /** Returns the descriptor of a new ring buffer. */
+  public int createRingBuffer(int bytes) {
+    return createMap(MAP_TYPE_RINGBUF, 0, 0, bytes, 0);
+  }
+
   private int createMap(int type, int keyBytes, int valueBytes, int entriesMax, int flags) {
     ints(type, keyBytes, valueBytes, entriesMax, flags);
     return keep(call(MAP_CREATE), "create a BPF map");
   }
 
   /** The memory of a variable, which programs see too. */
-  @SuppressWarnings("restricted")
   public MemorySegment share(int variable, int bytes) {
-    MemorySegment memory = Libc.mmap(state, bytes, variable);
+    return mapping(Libc.mmap(state, bytes, variable), bytes);
+  }
+
+  /** The part of a map that only programs may write. */
+  public MemorySegment shareReadOnly(int map, int offset, int bytes) {
+    return mapping(Libc.mmap(state, bytes, map, offset, false), bytes).asReadOnly();
+  }
+
+  public static int pageBytes() {
+    return Native.call(() -> (int) GETPAGESIZE.invokeExact(Native.newState(Arena.ofAuto())));
+  }
+
+  @SuppressWarnings("restricted")
+  private MemorySegment mapping(MemorySegment memory, int bytes) {
     demand(memory.address() == -1 ? -1 : 0, "map a BPF array");
     return memory.reinterpret(
         bytes, arena, mapped -> Libc.munmap(Native.newState(Arena.ofAuto()), mapped, bytes));
@@ -115,6 +137,20 @@ public final class Bpf implements AutoCloseable {
     attribute.set(LONG, 16, arena.allocateFrom("").address()); // It needs no GPL-only helper.
     attribute.setString(48, name);
     return keep(call(PROG_LOAD), "load an XDP program");
+  }
+
+  /**
+   * Runs a program on the frame below the limit of a direct buffer, and returns its verdict. The
+   * buffer then has the frame as the program has left it.
+   */
+  public int runXdp(int program, ByteBuffer frame) {
+    long address = MemorySegment.ofBuffer(frame).address();
+    ints(program, 0, frame.limit(), frame.capacity());
+    attribute.set(LONG, 16, address);
+    attribute.set(LONG, 24, address);
+    demand(call(PROG_RUN), "run an XDP program");
+    frame.limit(attribute.get(Native.INT, 12));
+    return attribute.get(Native.INT, 4);
   }
 
   /**

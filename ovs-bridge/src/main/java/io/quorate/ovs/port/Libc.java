@@ -97,13 +97,18 @@ final class Libc {
 
   /** Maps a descriptor's memory, shared, for reading and writing; address -1 when it failed. */
   static MemorySegment mmap(MemorySegment state, long bytes, int descriptor) {
-    int readAndWrite = 3;
+    return mmap(state, bytes, descriptor, 0, true);
+  }
+
+  static MemorySegment mmap(
+      MemorySegment state, long bytes, int descriptor, long offset, boolean isWritable) {
+    int protection = isWritable ? 3 : 1;
     int shared = 1;
     return Native.call(
         () ->
             (MemorySegment)
                 MMAP.invokeExact(
-                    state, MemorySegment.NULL, bytes, readAndWrite, shared, descriptor, 0L));
+                    state, MemorySegment.NULL, bytes, protection, shared, descriptor, offset));
   }
 
   static int munmap(MemorySegment state, MemorySegment memory, long bytes) {

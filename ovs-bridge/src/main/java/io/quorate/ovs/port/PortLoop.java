@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,15 +34,37 @@ public final class PortLoop implements AutoCloseable {
       return false;
     }
 
+    /** Asked once, when the task is added. */
+    default Source source() {
+      return Source.NONE;
+    }
+
     /** Asked after each turn; true ends the task. */
     default boolean isDone() {
       return false;
     }
   }
 
+  /** What brings a task work besides its port. */
+  public interface Source {
+    Source NONE = () -> false;
+
+    /** Makes no system call. */
+    boolean isReady();
+
+    /** Readable while there is work; −1 for none. */
+    default int descriptor() {
+      return -1;
+    }
+
+    /** The loop begins or ends a wait for the descriptor. */
+    default void sleep(boolean isAsleep) {}
+  }
+
   private static final class Entry {
     final PolledPort port;
     final Task task;
+    final Source source;
     final CompletableFuture<Void> ended = new CompletableFuture<>();
     long dueNs = System.nanoTime();
 
@@ -51,10 +74,15 @@ public final class PortLoop implements AutoCloseable {
     Entry(PolledPort port, Task task) {
       this.port = port;
       this.task = task;
+      this.source = task.source();
+    }
+
+    boolean hasInput() {
+      return port.ready() || source.isReady();
     }
 
     boolean isReady(long nowNs) {
-      return port.ready() || events != 0 || nowNs - dueNs >= 0 || task.hasWork();
+      return hasInput() || events != 0 || nowNs - dueNs >= 0 || task.hasWork();
     }
   }
 
@@ -120,7 +148,7 @@ public final class PortLoop implements AutoCloseable {
     for (Entry entry : entries) {
       if (entry.isReady(nowNs)) {
         serve(entry);
-        if (before != null && !before.ended.isDone() && before.port.ready()) {
+        if (before != null && !before.ended.isDone() && before.hasInput()) {
           serve(before);
         }
         before = entry;
@@ -177,10 +205,15 @@ public final class PortLoop implements AutoCloseable {
   }
 
   private void poll(long waitNs) {
+    for (Entry entry : entries) {
+      entry.source.sleep(waitNs > 0);
+    }
     waits.await(waitNs);
     polledNs = System.nanoTime();
     for (int i = 0; i < entries.size(); i++) {
-      entries.get(i).events = waits.events(i);
+      entries.get(i).source.sleep(false);
+      entries.get(i).events =
+          waits.events(i) | (waits.events(entries.size() + i) & PollSet.READABLE);
     }
     for (Entry entry = arrivals.poll(); entry != null; entry = arrivals.poll()) {
       entry.port.joins(waits);
@@ -190,7 +223,11 @@ public final class PortLoop implements AutoCloseable {
 
   private void watch(Stream<Entry> all) {
     entries = all.sorted(Comparator.comparing(entry -> entry.port.interfaceName())).toList();
-    waits.watch(entries.stream().mapToInt(entry -> entry.port.descriptor()).toArray());
+    waits.watch(
+        IntStream.concat(
+                entries.stream().mapToInt(entry -> entry.port.descriptor()),
+                entries.stream().mapToInt(entry -> entry.source.descriptor()))
+            .toArray());
   }
 
   /** Ends the thread. Call it when all tasks have ended. */

@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
+import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.topology.Wait;
@@ -73,6 +74,10 @@ final class GroupProgress {
       }
     }
     return next;
+  }
+
+  String fastPath() {
+    return FastPathStatus.of(processes.answering().values()).describe();
   }
 
   /** The next slot of every member. */

@@ -227,6 +227,7 @@ final class LiveLoad {
                 "real time; of the slowest client host"))
         .forEach(line -> figures.put(line.label(), line.texts().getFirst()));
     figures.put("slots", progress.positions());
+    figures.put("fast path", progress.fastPath());
     if (!operators.summary().isEmpty()) {
       figures.put("changes", operators.summary());
     }

@@ -1,6 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.switchprogram.VlanTag;
 import io.quorate.paxos.message.MessageSizes;
 import io.quorate.paxos.wire.AuthField;
 import io.quorate.paxos.wire.EtherType;

@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fastpath.FastPath;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostSetup;
@@ -95,6 +96,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   private final Recorder recorder;
   private final TraceDigest digest = new TraceDigest();
   private final ProgramRevision revision;
+  private @Nullable FastPath fastPath;
   private long nowNs;
   private int trusted;
   private boolean memoryLost;
@@ -180,6 +182,18 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     return refusal;
   }
 
+  /** Lets a fast path send frames ahead. That changes neither the recording nor the digest. */
+  void runBehind(FastPath ahead) {
+    fastPath = ahead;
+  }
+
+  /** Call it before a frame from the port is recorded: the fast path's frames came earlier. */
+  void beforeFrame(int program, int tag, byte[] frame) {
+    if (fastPath != null) {
+      fastPath.beforeFrame(program, tag, frame);
+    }
+  }
+
   /** Sets the time of the next input. */
   public void advanceTo(long timeNs) {
     nowNs = timeNs;
@@ -214,13 +228,18 @@ public final class InstanceMachine implements SwitchInstance.Driver {
 
   @Override
   public void beforeStep(Event event) {
+    if (fastPath != null) {
+      fastPath.shut();
+    }
     recorder.stepped(event);
   }
 
   @Override
   public void emit(byte[] frame) {
     digest.add(EMITTED, node, 0, 0, frame);
-    output.emit(frame);
+    if (fastPath == null || !fastPath.takes(frame)) {
+      output.emit(frame);
+    }
   }
 
   @Override
@@ -258,12 +277,18 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   @Override
   public void delivered(Effect.Deliver delivery) {
     digest.add(DELIVERED, node, delivery.stateDigest(), delivery.slot(), delivery.value().bytes());
+    if (fastPath != null) {
+      fastPath.delivered(delivery.value());
+    }
     output.delivered(delivery);
   }
 
   @Override
   public void installed(Effect.Installed installed) {
     digest.add(INSTALLED, node, installed.stateDigest(), installed.slot(), NOTHING);
+    if (fastPath != null) {
+      fastPath.forgetSessions();
+    }
     output.installed(installed);
   }
 

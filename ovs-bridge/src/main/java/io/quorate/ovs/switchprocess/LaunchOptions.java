@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param server shell command for service hosts; null for the built-in servers
  * @param service what the built-in servers run, as a {@link io.quorate.fabric.server.ServiceSource}
  *     with absolute paths; empty for the key-value service
+ * @param fastPath whether the kernel may run phase 2
  */
 public record LaunchOptions(
     PortKind port,
@@ -31,12 +32,14 @@ public record LaunchOptions(
     long capacityBytes,
     @Nullable String server,
     String service,
-    HostOptions hosts) {
+    HostOptions hosts,
+    Boolean fastPath) {
 
   public LaunchOptions {
     // Older files lack these fields.
     service = Objects.requireNonNullElse(service, "");
     hosts = Objects.requireNonNullElse(hosts, HostOptions.DEFAULT);
+    fastPath = Objects.requireNonNullElse(fastPath, false);
     key = key == null ? null : key.toAbsolutePath();
   }
 
@@ -51,7 +54,8 @@ public record LaunchOptions(
         log.capacityBytes(),
         null,
         "",
-        HostOptions.DEFAULT);
+        HostOptions.DEFAULT,
+        true);
   }
 
   public LaunchOptions(PortKind port, long seed, boolean record) {
@@ -60,12 +64,17 @@ public record LaunchOptions(
 
   public LaunchOptions withServers(@Nullable String command, String source) {
     return new LaunchOptions(
-        port, seed, record, key, segmentBytes, capacityBytes, command, source, hosts);
+        port, seed, record, key, segmentBytes, capacityBytes, command, source, hosts, fastPath);
   }
 
   public LaunchOptions withHosts(HostOptions other) {
     return new LaunchOptions(
-        port, seed, record, key, segmentBytes, capacityBytes, server, service, other);
+        port, seed, record, key, segmentBytes, capacityBytes, server, service, other, fastPath);
+  }
+
+  public LaunchOptions withFastPath(boolean isWanted) {
+    return new LaunchOptions(
+        port, seed, record, key, segmentBytes, capacityBytes, server, service, hosts, isWanted);
   }
 
   /** True unless the service hosts run a program of the user's. */

@@ -4,6 +4,7 @@ import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.Classifier;
+import io.quorate.fabric.switchprogram.VlanTag;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.topology.Deployment;
@@ -53,11 +54,17 @@ final class PaxosPort {
     boolean goesOn =
         detour.program() == Programs.PROXY_ARP
             ? answersArp(frame)
-            : instances.at(classifier.serviceIndexOf(bytes)).arrived(detour.program(), frame)
-                == Verdict.GO_ON;
+            : arrive(detour.program(), tag, frame);
     if (goesOn && !detour.rest().isEmpty()) {
       coalescer.send(VlanTag.tagged(sealing.sealed(frame.bytes().clone()), tag));
     }
+  }
+
+  /** True if the frame goes on. */
+  private boolean arrive(int program, int tag, Frame frame) {
+    LiveInstance instance = instances.at(classifier.serviceIndexOf(frame.bytes()));
+    instance.machine().beforeFrame(program, tag, frame.bytes());
+    return instance.arrived(program, frame) == Verdict.GO_ON;
   }
 
   /** Tries each service until one knows the address. */

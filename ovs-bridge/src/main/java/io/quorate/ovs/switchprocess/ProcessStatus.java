@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param framesSaved messages that were sent in another's frame; null from an older process
  * @param framesAuthenticated null, like {@code framesRefusedByKey}, if the fabric has no key
  * @param cacheEntries those in use in the XDP cache; null if the switch has none
+ * @param fastPath null from an older process
  */
 public record ProcessStatus(
     @JsonKey("switch") String switchName,
@@ -26,7 +27,8 @@ public record ProcessStatus(
     @JsonKey("frames-without-program") long framesWithoutProgram,
     @JsonKey("frames-authenticated") @Nullable Long framesAuthenticated,
     @JsonKey("frames-refused-by-key") @Nullable Long framesRefusedByKey,
-    @JsonKey("cache-entries") @Nullable Integer cacheEntries) {
+    @JsonKey("cache-entries") @Nullable Integer cacheEntries,
+    @JsonKey("fast-path") @Nullable FastPathStatus fastPath) {
 
   public InstanceStatus instance(int serviceIndex) {
     return instances.get(serviceIndex);

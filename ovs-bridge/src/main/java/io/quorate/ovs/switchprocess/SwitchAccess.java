@@ -16,13 +16,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a switch process must open with privileges: its raw port, the key, any cache, and the socket
- * tables of its service hosts, by name.
+ * What a switch process must open with privileges: its raw port, the key, its XDP programs, and the
+ * socket tables of its service hosts, by name.
  */
 record SwitchAccess(
     RawPort port,
     FrameAuthentication sealing,
     @Nullable XdpCache cache,
+    FastPathAccess fastPath,
     Map<String, PortSockets> hosts) {
 
   /** About so many frames may wait while the process is paused. */
@@ -55,6 +56,7 @@ record SwitchAccess(
                     portOptions(site.fabric().mtuBytes())),
                 sealing,
                 cached.isEmpty() ? null : XdpCache.load(cached),
+                FastPathAccess.open(site, switchName, options),
                 hosts));
   }
 }

@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the programs and replicas behind the Paxos port of one live switch. Each turn of an event
@@ -54,6 +55,8 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final RawPort port;
   private final PaxosPort frames;
+  private final FastPathAccess fastAccess;
+  private final @Nullable LiveFastPath fastPath;
   private final FlowCache cache;
   private final LiveFlows flows;
   private final HostDelivery line;
@@ -114,6 +117,8 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
     for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
       instances.add(factory.open(serviceIndex, new PortOutput(serviceIndex)));
     }
+    this.fastAccess = access.fastPath();
+    this.fastPath = fastAccess.drive(instances, frames);
     this.commands = new SwitchCommands(instances, this::status, this::reloadSettings, cache);
     try {
       this.control = ControlSocket.listen(files.control(), SwitchRequest.class, this::command);
@@ -175,6 +180,7 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
     for (LiveInstance instance : instances.all()) {
       checkDisk(instance);
     }
+    long fastNs = fastPath == null ? Long.MAX_VALUE : fastPath.turn();
     instances.pump();
     frames.flush();
     instances.sync();
@@ -185,13 +191,18 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
     if (isEnding && !instances.anyLeads()) {
       endNs = Math.min(endNs, nowNs + LINGER_NS);
     }
-    long waitNs = isEnding || instances.isBacklog() ? MS / 5 : LOOK_NS;
+    long waitNs = Math.min(fastNs, isEnding || instances.isBacklog() ? MS / 5 : LOOK_NS);
     return nowNs + instances.sleep(nowNs, Math.min(waitNs, cache.renew(nowNs)));
   }
 
   @Override
   public boolean hasWork() {
     return !tasks.isEmpty();
+  }
+
+  @Override
+  public PortLoop.Source source() {
+    return fastPath == null ? PortLoop.Source.NONE : fastPath;
   }
 
   @Override
@@ -252,6 +263,7 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
   @Override
   public void close() {
     control.close();
+    fastAccess.close();
     cache.close();
     flows.close();
     instances.all().forEach(LiveInstance::close);
@@ -342,6 +354,8 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
   }
 
   private ProcessStatus status() {
+    FastPathStatus fast =
+        fastPath == null ? new FastPathStatus(0, 0, fastAccess.obstacle()) : fastPath.status();
     List<InstanceStatus> each = new ArrayList<>();
     for (int serviceIndex = 0; serviceIndex < instances.all().size(); serviceIndex++) {
       each.add(InstanceStatus.of(instances.at(serviceIndex), instances.clock(serviceIndex)));
@@ -359,6 +373,7 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
         frames.framesWithoutProgram(),
         sealing.authenticated(),
         sealing.refused(),
-        cache.size());
+        cache.size(),
+        fast);
   }
 }

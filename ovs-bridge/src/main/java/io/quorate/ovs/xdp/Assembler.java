@@ -59,8 +59,8 @@ final class Assembler {
   /** Set in an operation whose operand is a register instead of a constant. */
   private static final int BY_REGISTER = 0x08;
 
-  private static final int MAP_DESCRIPTOR = 1;
-  private static final int MAP_VALUE = 2;
+  static final int MAP_DESCRIPTOR = 1;
+  static final int MAP_VALUE = 2;
 
   private final List<Long> code = new ArrayList<>();
   private final Map<String, Integer> labels = new HashMap<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.VlanTag;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;

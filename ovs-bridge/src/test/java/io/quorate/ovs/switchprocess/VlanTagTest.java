@@ -2,6 +2,7 @@ package io.quorate.ovs.switchprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.switchprogram.VlanTag;
 import org.junit.jupiter.api.Test;
 
 /** The tag by which a frame on its detour says what to run. */

@@ -1,9 +1,9 @@
-package io.quorate.ovs.switchprocess;
+package io.quorate.fabric.switchprogram;
 
 import java.util.Arrays;
 
 /** The tag by which a detoured frame is known: 802.1Q, behind the two addresses. */
-final class VlanTag {
+public final class VlanTag {
 
   private static final int TAG_AT = 12;
   private static final int TAG_BYTES = 4;
@@ -12,7 +12,7 @@ final class VlanTag {
 
   private VlanTag() {}
 
-  static int tag(byte[] frame) {
+  public static int tag(byte[] frame) {
     boolean tagged =
         frame.length >= TAG_AT + TAG_BYTES + 2
             && (frame[TAG_AT] & 0xff) == TYPE_HIGH
@@ -20,13 +20,13 @@ final class VlanTag {
     return tagged ? (frame[TAG_AT + 2] & 0xf) << 8 | (frame[TAG_AT + 3] & 0xff) : -1;
   }
 
-  static byte[] untagged(byte[] frame) {
+  public static byte[] untagged(byte[] frame) {
     byte[] bare = Arrays.copyOf(frame, frame.length - TAG_BYTES);
     System.arraycopy(frame, TAG_AT + TAG_BYTES, bare, TAG_AT, bare.length - TAG_AT);
     return bare;
   }
 
-  static byte[] tagged(byte[] frame, int vlan) {
+  public static byte[] tagged(byte[] frame, int vlan) {
     byte[] tagged = Arrays.copyOf(frame, frame.length + TAG_BYTES);
     System.arraycopy(frame, TAG_AT, tagged, TAG_AT + TAG_BYTES, frame.length - TAG_AT);
     tagged[TAG_AT] = (byte) TYPE_HIGH;

@@ -1,0 +1,92 @@
+package io.quorate.ovs.run;
+
+import static io.quorate.ovs.run.LiveRunTest.assertFine;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.ovs.Live;
+import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.DatapathKind;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+@Live(openVSwitch = true)
+final class LiveFastPathTest {
+
+  private static final long MS = 1_000_000;
+  private static final String VOLATILE = "wan-three-volatile.yaml";
+  private static final String ONE_CLIENT = "kv:askers=1,clients=1,reads=0,think=5ms,requests=";
+
+  private static long sentByKernel(TestFabric fabric, String switchName) {
+    return Objects.requireNonNull(fabric.processes.status(switchName).fastPath()).byKernel();
+  }
+
+  private static String port(TestFabric fabric) {
+    String namespace = fabric.live.names().switchNamespace();
+    return new Shell(fabric.live.runDirectory())
+        .run("ip", "-n", namespace, "link", "show", fabric.live.processInterface("S2"));
+  }
+
+  @Test
+  void itGoesOnAfterAHandOverAndAPauseAndEndsWithItsProcess() throws IOException {
+    try (TestFabric fabric = TestFabric.killable(VOLATILE, LinkMode.DIRECT, "S2")) {
+      assumeTrue(fabric.live.datapath() == DatapathKind.XDP, "the fabric has no XDP");
+      FaultSchedule faults =
+          FaultSchedule.inOrder(
+              List.of(
+                  new TimedFault(300 * MS, 0, new Fault.HandOver("S3")),
+                  new TimedFault(600 * MS, 700 * MS, new Fault.Pause("S2"))));
+
+      LiveResult result = fabric.run(Asked.MOST, faults, ONE_CLIENT + 500);
+
+      assertFine(result);
+      assertThat(result.figures().get("fast path")).startsWith("the kernel sent ");
+      assertThat(List.of("S1", "S2", "S3")).allMatch(each -> sentByKernel(fabric, each) > 0);
+      assertThat(port(fabric)).contains("xdp");
+      fabric.processes.kill("S2");
+      Wait.until("the program outlives its process", () -> !port(fabric).contains("xdp"));
+    }
+  }
+
+  @Test
+  void theHostsOfFiveMembersGetLongPacketsInOneOrder(@TempDir Path folder) throws IOException {
+    String text =
+        Files.readString(TestFabric.SHIPPED.resolve("leaf-spine-five.yaml"))
+            .replace("durability: durable", "durability: volatile")
+            .replaceAll("(?m)^  disk:.*", "");
+    Path file = Files.writeString(folder.resolve("five.yaml"), text);
+    try (TestFabric fabric = new TestFabric(file.toString(), LinkMode.DIRECT)) {
+      assumeTrue(fabric.live.datapath() == DatapathKind.XDP, "the fabric has no XDP");
+
+      assertFine(fabric.run(Asked.MOST, FaultSchedule.NONE, ONE_CLIENT + "200,bytes=500"));
+
+      assertThat(fabric.live.fabric().group().members())
+          .allMatch(each -> sentByKernel(fabric, each) > 0);
+    }
+  }
+
+  @Test
+  void withoutItNoProgramIsLoadedAndTheStatusSaysWhy() throws IOException {
+    LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, true).withFastPath(false);
+    try (TestFabric fabric = new TestFabric(VOLATILE, LinkMode.DIRECT, options, _ -> {})) {
+      assertFine(fabric.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME));
+
+      assertThat(fabric.processes.describe()).contains("fast path: none (it is turned off)");
+      assertThat(port(fabric)).doesNotContain("xdp");
+    }
+  }
+}
