@@ -1,6 +1,7 @@
 package io.quorate.bench.live;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -68,6 +69,17 @@ final class LiveContenders implements AutoCloseable {
           cpuNs / 1e3 / seen.answered());
     }
 
+    /** The part of the proposals and votes that the kernel sends during one interval. */
+    double kernelShare(int sessions) {
+      load(sessions, SETTLE_MS);
+      FastPathStatus before = testbed.fastPath();
+      Wait.sleep(MEASURE_MS);
+      FastPathStatus after = testbed.fastPath();
+      pause();
+      return (double) (after.byKernel() - before.byKernel())
+          / (after.messages() - before.messages());
+    }
+
     private void load(int sessions, long ms) {
       testbed.resume();
       testbed.awaitLed();
@@ -87,6 +99,7 @@ final class LiveContenders implements AutoCloseable {
   private final Path disk;
   private final Path folder;
   private final Map<Setup, Entrant> today = new EnumMap<>(Setup.class);
+  private final Map<Setup, Entrant> withoutFastPath = new EnumMap<>(Setup.class);
   private final Map<String, Entrant> released = new HashMap<>();
   private final Map<EndHosts, Entrant> onHosts = new EnumMap<>(EndHosts.class);
   private final List<Entrant> all = new ArrayList<>();
@@ -104,6 +117,17 @@ final class LiveContenders implements AutoCloseable {
         _ -> {
           Testbed testbed = start(text(setup));
           String title = setup.title + ", --datapath " + testbed.live.datapath().word();
+          return enter(title, testbed, ClientCodec.of(testbed.live.fabric()), warmUpMs(setup));
+        });
+  }
+
+  Entrant withoutFastPath(Setup setup) {
+    return withoutFastPath.computeIfAbsent(
+        setup,
+        _ -> {
+          Testbed testbed = Testbed.make(write(text(setup)), disk, false, UpOptions.defaults());
+          testbed.startWithoutFastPath();
+          String title = setup.title + ", --no-fast-path";
           return enter(title, testbed, ClientCodec.of(testbed.live.fabric()), warmUpMs(setup));
         });
   }

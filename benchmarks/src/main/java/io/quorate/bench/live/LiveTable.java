@@ -66,6 +66,7 @@ public final class LiveTable {
     rows.put("durable", this::durable);
     rows.put("rate", this::rate);
     rows.put("hosts", this::hosts);
+    rows.put("kernel", () -> List.of(Setup.VOLATILE, Setup.THREE_HOSTS).forEach(this::kernel));
     rows.put("curve", this::curve);
   }
 
@@ -180,6 +181,23 @@ public final class LiveTable {
     ratios.add(
         "behind the switches ÷ %s: p50 of one client%s".formatted(kind.title, latencyAim),
         read(switches, 1).p50Us() / read(hosts, 1).p50Us());
+  }
+
+  /** What the fast path gains, and how much of the work it takes. */
+  private void kernel(Setup setup) {
+    Entrant with = contenders.today(setup);
+    Entrant without = contenders.withoutFastPath(setup);
+    ratios.add(
+        setup.title + ", one client, p50 ÷ --no-fast-path (aim ≤ 0.75)",
+        read(with, 1).p50Us() / read(without, 1).p50Us());
+    ratios.add(
+        "%s, %d clients, commits/s ÷ --no-fast-path".formatted(setup.title, CLIENTS),
+        read(with, CLIENTS).perSecond() / read(without, CLIENTS).perSecond());
+    for (int clients : List.of(1, CLIENTS)) {
+      ratios.add(
+          "%s, the kernel's share with %d (aim ≥ 0.95)".formatted(setup.title, clients),
+          with.kernelShare(clients));
+    }
   }
 
   /** Latency over load. */

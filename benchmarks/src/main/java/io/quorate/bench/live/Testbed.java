@@ -6,6 +6,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
@@ -94,6 +95,16 @@ final class Testbed implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Starts the processes; those of an ordinary start have the fast path. */
+  void startWithoutFastPath() {
+    LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withFastPath(false);
+    FabricProcesses.sharing(live, options, FaultSchedule.NONE).start();
+  }
+
+  FastPathStatus fastPath() {
+    return FastPathStatus.of(processes.answering().values());
   }
 
   /** Stops all processes, so that they take no processor time from another testbed. */
