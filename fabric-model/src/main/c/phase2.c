@@ -112,7 +112,10 @@ INLINE u32 crc_bytes(struct shared *s, u32 crc, u8 *bytes, u64 count) {
   return crc;
 }
 
-/* Read anew for each use, so that the verifier does not try every pair of lengths. */
+/*
+ * Read anew for each use, so that the verifier does not try every pair of lengths. The bound leaves
+ * room for crc_bytes, which reads a whole word at the end.
+ */
 INLINE u64 value_bytes(volatile struct message *m) {
   u64 bytes = be16(m->length);
   OPAQUE(bytes);

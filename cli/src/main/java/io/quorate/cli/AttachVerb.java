@@ -200,9 +200,9 @@ final class AttachVerb implements Callable<Integer> {
           "write " + Units.time(ELECTION_NS_MIN) + " to " + Units.time(ELECTION_NS_MAX));
     }
     int colon = service == null ? -1 : colonOf(service);
-    String obstacle = cache ? DatapathKind.XDP.obstacle() : "";
+    String obstacle = cache || fastPath ? DatapathKind.XDP.obstacle() : "";
     if (!obstacle.isEmpty()) {
-      throw BadFile.whole("--cache", obstacle, "leave it out");
+      throw BadFile.whole(cache ? "--cache" : "--fast-path", obstacle, "leave it out");
     }
     return new AttachOptions(
         directory(),

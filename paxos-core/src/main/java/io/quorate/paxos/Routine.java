@@ -48,7 +48,10 @@ public final class Routine {
     this.member = parts.member;
   }
 
-  /** Null unless the next step is routine. A vote that must be stored first never is. */
+  /**
+   * Null unless the next step is routine. A vote that must be stored first never is, and none is
+   * while other work waits: a recovery, a snapshot, a read, a change or a hand-over.
+   */
   public @Nullable Terms terms() {
     if (member.records().areKept() || replica.mayWait()) {
       return null;
@@ -64,6 +67,7 @@ public final class Routine {
         slot == replica.nextSlot()
             && leader.pendingRequests().size() == 0
             && !leader.isPaused()
+            && !replica.audience().isEmpty()
             && parts.transition.isOver(leader)
             && parts.transition.mayGiveOut(leader)
             && member.leanVotes().areAgreed(leader.followers());

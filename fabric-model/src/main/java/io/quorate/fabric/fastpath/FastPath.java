@@ -57,7 +57,7 @@ public final class FastPath {
 
   private boolean isConfirmed;
   private boolean isOpen;
-  private boolean hasStepped = true;
+  private boolean areTermsStale = true;
   private boolean isUrgent;
   private long evictions;
   private long frames;
@@ -78,16 +78,14 @@ public final class FastPath {
       return "a durable member's vote waits for its disk";
     }
     int others = fabric.group().members().size() - 1;
-    return others < 1 || others > SharedMemory.RECEIVERS_MAX
-        ? "it is for groups of 2 to " + (SharedMemory.RECEIVERS_MAX + 1) + " members"
+    return others < 2 || others > SharedMemory.RECEIVERS_MAX
+        ? "it is for groups of 3 to " + (SharedMemory.RECEIVERS_MAX + 1) + " members"
         : "";
   }
 
   // ---------------------------------------------------------------- before a step
 
-  /**
-   * Call it before a frame that the program has passed, with this VLAN tag, is given to another.
-   */
+  /** Call it before a switch program runs on a frame that came from the port with this VLAN tag. */
   public void beforeFrame(int switchProgram, int tag, byte[] frame) {
     if (switchProgram > Programs.ON_CONTROL || isSpareVote(frame)) {
       return;
@@ -110,16 +108,20 @@ public final class FastPath {
 
   /** Call it before any other event of the replica. */
   public void shut() {
-    hasStepped = true;
+    areTermsStale = true;
     if (isOpen) {
-      while (!program.moveGate(LoadedProgram.OPEN, LoadedProgram.SHUT)) {
-        program.awaitRun();
-      }
-      isOpen = false;
+      takeGate();
       catchUp();
       held.forEach(driver::send);
       held.clear();
     }
+  }
+
+  private void takeGate() {
+    while (isOpen && !program.moveGate(LoadedProgram.OPEN, LoadedProgram.SHUT)) {
+      program.awaitRun();
+    }
+    isOpen = false;
   }
 
   /**
@@ -135,10 +137,11 @@ public final class FastPath {
       driver.repeat(entry.program(), entry.cause());
       repeating = null;
       if (!isConfirmed) {
+        takeGate();
         throw new IllegalStateException(
             "the fast path and the replica differ on " + PaxosFrame.read(entry.cause()));
       }
-      hasStepped = true;
+      areTermsStale = true;
       framesAhead++;
     }
   }
@@ -188,11 +191,11 @@ public final class FastPath {
 
   /** Gives the program the replica's present terms, or leaves the gate shut if there are none. */
   public void renew() {
-    if (!hasStepped) {
+    if (!areTermsStale) {
       return;
     }
     shut();
-    hasStepped = false;
+    areTermsStale = false;
     Routine.Terms terms = routine.terms();
     if (terms != null) {
       isUrgent = feedsHosts || terms.leads() || terms.sendsMore();

@@ -39,7 +39,7 @@ final class SharedMemory {
       int crc = value;
       for (int row = 0; row < Long.BYTES; row++) {
         for (int bit = 0; bit < Byte.SIZE; bit++) {
-          crc = crc >>> 1 ^ (crc & 1) * CASTAGNOLI;
+          crc = (crc >>> 1) ^ ((crc & 1) * CASTAGNOLI);
         }
         memory.putInt(CRC_TABLE + Integer.BYTES * (256 * row + value), crc);
       }
@@ -72,7 +72,7 @@ final class SharedMemory {
 
   /** It displaces any other session with the same hash. */
   void putSession(long session, long nextSequence) {
-    int at = SESSIONS + 2 * Long.BYTES * (int) (session * 0x9e3779b185ebca87L >>> 56);
+    int at = SESSIONS + 2 * Long.BYTES * (int) ((session * 0x9e3779b185ebca87L) >>> 56);
     memory.putLong(at, session).putLong(at + Long.BYTES, nextSequence);
   }
 

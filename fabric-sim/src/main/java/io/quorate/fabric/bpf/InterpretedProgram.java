@@ -18,6 +18,7 @@ public final class InterpretedProgram implements LoadedProgram {
   private static final int XDP_GET_BUFF_LEN = 188;
   private static final int XDP_LOAD_BYTES = 189;
   private static final int XDP_STORE_BYTES = 190;
+  private static final int XDP_PASS = 2;
   private static final int XDP_TX = 3;
   private static final int EINVAL = 22;
 
@@ -84,7 +85,11 @@ public final class InterpretedProgram implements LoadedProgram {
 
     /** At the end: true if the frame goes back into the switch, and not to the process. */
     public boolean sends() {
-      return interpreter.result() == XDP_TX;
+      return switch (interpreter.result()) {
+        case XDP_TX -> true;
+        case XDP_PASS -> false;
+        default -> throw new IllegalStateException("the program has dropped a frame");
+      };
     }
 
     public byte[] frame() {

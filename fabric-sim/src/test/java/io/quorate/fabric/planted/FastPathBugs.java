@@ -19,7 +19,7 @@ final class FastPathBugs {
                   "switchProgram > Programs.ON_CONTROL",
                   "switchProgram >= Programs.ON_CONTROL"),
           named("fast-path-journal-left", "The replica goes on although the journal is not empty.")
-              .in(FAST_PATH, "isOpen = false; catchUp();", "isOpen = false;"),
+              .in(FAST_PATH, "takeGate(); catchUp();", "takeGate();"),
           named("fast-path-beyond-the-window", "The program's last slot is one too high.")
               .in(
                   "paxos/consensus/Window",

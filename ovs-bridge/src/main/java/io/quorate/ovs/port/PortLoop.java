@@ -58,7 +58,7 @@ public final class PortLoop implements AutoCloseable {
     }
 
     /** The loop begins or ends a wait for the descriptor. */
-    default void sleep(boolean isAsleep) {}
+    default void setAsleep(boolean isAsleep) {}
   }
 
   private static final class Entry {
@@ -206,12 +206,12 @@ public final class PortLoop implements AutoCloseable {
 
   private void poll(long waitNs) {
     for (Entry entry : entries) {
-      entry.source.sleep(waitNs > 0);
+      entry.source.setAsleep(waitNs > 0);
     }
     waits.await(waitNs);
     polledNs = System.nanoTime();
     for (int i = 0; i < entries.size(); i++) {
-      entries.get(i).source.sleep(false);
+      entries.get(i).source.setAsleep(false);
       entries.get(i).events =
           waits.events(i) | (waits.events(entries.size() + i) & PollSet.READABLE);
     }

@@ -5,7 +5,7 @@ package io.quorate.ovs.port;
  * wake-up if the next frame comes soon. If it does not, or its sender needs the same processor, the
  * time is lost; so each spin in vain doubles the number of sleeps before the next try.
  */
-final class SpinPolicy {
+public final class SpinPolicy {
 
   /** About the time in which a host on the same machine answers. */
   static final long SPIN_NS = 50_000;
@@ -16,7 +16,7 @@ final class SpinPolicy {
   private int skipsLeft;
 
   /** Asked once each time that the loop falls idle. */
-  boolean shouldSpin() {
+  public boolean shouldSpin() {
     if (skipsLeft == 0) {
       return true;
     }
@@ -24,7 +24,7 @@ final class SpinPolicy {
     return false;
   }
 
-  void spun(boolean foundWork) {
+  public void spun(boolean foundWork) {
     skipsLeft = foundWork ? 0 : skips;
     skips = foundWork ? skips / 2 : Math.min(SKIPS_MAX, 2 * skips + 1);
   }

@@ -180,7 +180,7 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
     for (LiveInstance instance : instances.all()) {
       checkDisk(instance);
     }
-    long fastNs = fastPath == null ? Long.MAX_VALUE : fastPath.turn();
+    long fastNs = fastPath == null ? Long.MAX_VALUE : fastPath.turn(isEnding);
     instances.pump();
     frames.flush();
     instances.sync();

@@ -75,7 +75,7 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
     return LONG.compareAndSet(memory, (long) GATE, from, to);
   }
 
-  /** A run takes microseconds, on another processor. */
+  /** A run takes microseconds, unless a real-time kernel has preempted it. */
   @Override
   public void awaitRun() {
     Thread.onSpinWait();
@@ -98,7 +98,7 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
    * Tells the program whether an entry must wake the process, which costs an interrupt. A run that
    * has not heard of the sleep is waited for, so that poll(2) finds its entry.
    */
-  public void sleep(boolean isAsleep) {
+  public void setAsleep(boolean isAsleep) {
     LONG.setVolatile(memory, (long) IS_ASLEEP, isAsleep ? 1L : 0L);
     while (isAsleep && (long) LONG.getVolatile(memory, (long) GATE) == BUSY) {
       awaitRun();

@@ -156,7 +156,9 @@ final class LiveRunTest {
       assertFine(result);
       assertThat(live.fabric().switches())
           .as("sealed messages have shared frames")
-          .anyMatch(each -> standing.processes.status(each.name()).framesSaved() > 0);
+          .anySatisfy(
+              each ->
+                  assertThat(standing.processes.status(each.name()).framesSaved()).isPositive());
       assertThat(standing.processes.status("S3").framesRefusedByKey()).isZero();
       assertThat(standing.processes.status("S1").framesRefusedByKey()).isPositive();
       assertThat(standing.processes.status("S1").framesAuthenticated()).isPositive();
