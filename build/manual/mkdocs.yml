@@ -76,6 +76,7 @@ nav:
       - internals/host-a-replica.md
       - internals/openflow.md
       - internals/raw-ports.md
+      - internals/fast-path.md
       - internals/controller-simulator.md
       - internals/testing.md
       - internals/extending.md
