@@ -102,6 +102,9 @@ INLINE u32 crc_bytes(struct shared *s, u32 crc, u8 *bytes, u64 count) {
   for (; at + 8 <= count; at += 8) {
     crc = crc_word(s, crc, *(u64 *)(bytes + at));
     OPAQUE(at);
+    if (at + 16 > VALUE_MAX) {
+      return 0; /* Never, but the verifier of Linux 6.1 needs a constant bound. */
+    }
   }
   u64 rest = *(u64 *)(bytes + at);
 #pragma nounroll
@@ -153,16 +156,16 @@ INLINE int is_next_of_session(struct shared *s, struct message *in) {
 INLINE int send(void *frame, struct shared *s, u64 receiver) {
   void *journal;
   MAP(journal, 2);
-  u64 in_bytes = TAGGED + HEADER + value_bytes(&s->entry.message);
-  u64 out_bytes = UNTAGGED + HEADER + value_bytes(&s->answer.message);
-  if (xdp_adjust_tail(frame, out_bytes - in_bytes)) {
+  struct message *in = &s->entry.message, *out = &s->answer.message;
+  if (xdp_adjust_tail(frame, UNTAGGED + be16(out->length) - TAGGED - be16(in->length))) {
     return XDP_PASS;
   }
   s->entry.to = s->answer.to = s->receivers[receiver % RECEIVERS_MAX];
-  s->entry.crc = s->answer.message.crc;
+  s->entry.crc = out->crc;
   u64 wake = s->is_asleep && (s->is_urgent || s->slot % WAKE_SLOTS == 0) ? FORCE_WAKEUP : NO_WAKEUP;
-  if (xdp_store_bytes(frame, 0, s->answer.start, out_bytes)
-      || ringbuf_output(journal, &s->entry, offsetof(struct entry, start) + in_bytes, wake)) {
+  if (xdp_store_bytes(frame, 0, s->answer.start, UNTAGGED + HEADER + value_bytes(out))
+      || ringbuf_output(journal, &s->entry, offsetof(struct entry, message.value) + value_bytes(in),
+                        wake)) {
     return XDP_ABORTED; /* Neither can fail: the journal has room for all slots below the end. */
   }
   s->copies = receiver + 1;
