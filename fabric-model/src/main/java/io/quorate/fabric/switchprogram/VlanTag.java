@@ -1,6 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
-import java.util.Arrays;
+import io.quorate.fabric.packet.Ethernet;
 
 /** The tag by which a detoured frame is known: 802.1Q, behind the two addresses. */
 public final class VlanTag {
@@ -21,18 +21,10 @@ public final class VlanTag {
   }
 
   public static byte[] untagged(byte[] frame) {
-    byte[] bare = Arrays.copyOf(frame, frame.length - TAG_BYTES);
-    System.arraycopy(frame, TAG_AT + TAG_BYTES, bare, TAG_AT, bare.length - TAG_AT);
-    return bare;
+    return Ethernet.popTag(frame);
   }
 
   public static byte[] tagged(byte[] frame, int vlan) {
-    byte[] tagged = Arrays.copyOf(frame, frame.length + TAG_BYTES);
-    System.arraycopy(frame, TAG_AT, tagged, TAG_AT + TAG_BYTES, frame.length - TAG_AT);
-    tagged[TAG_AT] = (byte) TYPE_HIGH;
-    tagged[TAG_AT + 1] = TYPE_LOW;
-    tagged[TAG_AT + 2] = (byte) (vlan >>> 8);
-    tagged[TAG_AT + 3] = (byte) vlan;
-    return tagged;
+    return Ethernet.pushTag(frame, Ethernet.TYPE_VLAN, vlan);
   }
 }
