@@ -96,9 +96,7 @@ public final class FastPath {
     }
   }
 
-  /**
-   * The last follower's vote comes about when the next request does, and must not shut that out.
-   */
+  /** The last vote tends to arrive together with the next request, which needs the gate open. */
   private boolean isSpareVote(byte[] frame) {
     return isOpen
         && Ethernet.type(frame) == EtherType.LEARN.code()

@@ -16,9 +16,7 @@ final class LiveFastPath implements FastPath.Driver, PortLoop.Source {
   /** A follower on the same machine votes sooner. For any other, the process sends the copies. */
   private static final long HOLD_NS = 25_000;
 
-  /**
-   * After requests have overlapped, the leader takes all for so long, so that they share frames.
-   */
+  /** How long the gate stays shut after requests have overlapped, so that they share frames. */
   private static final long REST_NS = 2_000_000;
 
   /** About a dozen entries gather before a busy loop repeats those that are not urgent. */
@@ -33,7 +31,7 @@ final class LiveFastPath implements FastPath.Driver, PortLoop.Source {
   /** Ticks that were slept through follow the journal, and must not make up an election timeout. */
   private final long sleepNsMax;
 
-  /** A wait for a vote pays or not, like a spin: the first follower may be distant, or dead. */
+  /** Backs off from waiting for the first vote, whose follower may be distant or dead. */
   private final SpinPolicy holds = new SpinPolicy();
 
   private boolean awaitsVote;

@@ -2,7 +2,7 @@
  * A cache of flow tables in the kernel, in front of Open vSwitch's userspace datapath. {@link
  * io.quorate.ovs.xdp.XdpCache} loads the {@code CacheProgram} onto a switch's ports. {@code
  * CacheEntries} derives its entries from the tables by following frames through them with a {@code
- * TableWalk}. A frame without an entry goes to the switch. Nothing here knows Paxos.
+ * TableWalk}. A frame without an entry goes to the switch. The cache knows nothing of Paxos.
  *
  * <ul>
  *   <li><b>Entries are derived</b> from the tables as the switch reports them. An entry stands for
@@ -24,6 +24,8 @@
  *   <li>Frames with one entry stay in order. They can overtake frames that wait for the switch,
  *       which includes their own predecessors at the moment when the cache opens.
  * </ul>
+ *
+ * <p>{@code KernelProgram} loads the other XDP program, that of {@code fabric.fastpath}.
  *
  * <p>Internal: may change in any version.
  */

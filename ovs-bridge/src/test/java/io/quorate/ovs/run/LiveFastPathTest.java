@@ -42,7 +42,7 @@ final class LiveFastPathTest {
   }
 
   @Test
-  void itGoesOnAfterAHandOverAndAPauseAndEndsWithItsProcess() throws IOException {
+  void aRunWithAHandOverAndAPauseIsRightAndTheProgramEndsWithItsProcess() throws IOException {
     try (TestFabric fabric = TestFabric.killable(VOLATILE, LinkMode.DIRECT, "S2")) {
       assumeTrue(fabric.live.datapath() == DatapathKind.XDP, "the fabric has no XDP");
       FaultSchedule faults =
