@@ -49,14 +49,7 @@ final class LoadGenerator implements AutoCloseable {
    * Measurements of one interval. Latencies are nanoseconds from a request's first transmission;
    * {@code silence} is the longest gap between any two answers.
    */
-  record Figures(
-      long answered,
-      long ns,
-      long cpuNs,
-      long repeats,
-      long refusals,
-      Histogram latencies,
-      long silence) {}
+  record Figures(long answered, long ns, long cpuNs, Histogram latencies, long silence) {}
 
   private static final class Session {
     final int host;
@@ -86,8 +79,6 @@ final class LoadGenerator implements AutoCloseable {
   private Pace pace = Pace.NONE;
   private int active;
   private long answered;
-  private long repeats;
-  private long refusals;
   private long beganNs;
   private long beganCpuNs;
   private long lastNs;
@@ -161,7 +152,7 @@ final class LoadGenerator implements AutoCloseable {
           long now = System.nanoTime();
           long cpu = threadCpuNs() - beganCpuNs;
           long quiet = Math.max(silence, now - lastNs);
-          out[0] = new Figures(answered, now - beganNs, cpu, repeats, refusals, latencies, quiet);
+          out[0] = new Figures(answered, now - beganNs, cpu, latencies, quiet);
           reset(now);
         });
     return out[0];
@@ -180,8 +171,6 @@ final class LoadGenerator implements AutoCloseable {
 
   private void reset(long now) {
     answered = 0;
-    repeats = 0;
-    refusals = 0;
     silence = 0;
     lastNs = now;
     beganNs = now;
@@ -225,7 +214,6 @@ final class LoadGenerator implements AutoCloseable {
       Session session = sessions.get(i);
       if (session.waits) {
         if (now - session.sentNs >= pace.timeoutNs()) {
-          repeats++;
           send(session, now);
         }
       } else if (session.askNs <= now) {
@@ -259,12 +247,8 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   private void taken(MemorySegment memory, long offset, int length, long timestampNs) {
-    switch (codec.answer(FrameHandler.copy(memory, offset, length))) {
-      case Message.Reply reply -> answered(reply.result());
-      case Message.Refusal _ -> refusals++;
-      case null, default -> {
-        // Not for a client.
-      }
+    if (codec.answer(FrameHandler.copy(memory, offset, length)) instanceof Message.Reply reply) {
+      answered(reply.result());
     }
   }
 

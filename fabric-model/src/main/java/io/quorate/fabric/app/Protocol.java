@@ -13,7 +13,6 @@ import io.quorate.fabric.server.MemcachedService;
 import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.machine.StateMachine;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** The built-in UDP protocols between clients and service hosts. */
@@ -103,9 +102,5 @@ public enum Protocol implements Application {
 
   static Optional<Protocol> named(String text) {
     return Arrays.stream(values()).filter(each -> each.text.equals(text)).findFirst();
-  }
-
-  static List<String> texts() {
-    return Arrays.stream(values()).map(Protocol::text).toList();
   }
 }

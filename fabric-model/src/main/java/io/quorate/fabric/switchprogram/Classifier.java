@@ -33,10 +33,6 @@ public final class Classifier {
     this.services = indexOfGroup.size();
   }
 
-  public int services() {
-    return services;
-  }
-
   /**
    * Returns the index of the frame's service. An unrelated frame gets 0, and the first service's
    * programs reject it.

@@ -73,15 +73,6 @@ public final class FlowsFile {
     return tallies;
   }
 
-  /**
-   * Reads a run's file, taking the switch names from the run's fabric.
-   *
-   * @throws BadFile if either file is missing or malformed
-   */
-  public static List<SwitchTally> read(Path run) {
-    return read(run, Comparison.switchNames(Comparison.fabric(run)));
-  }
-
   private static CountedFlow entry(RunLine line) {
     try {
       return CountedFlow.parse(line.text());

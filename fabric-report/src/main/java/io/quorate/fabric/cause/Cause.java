@@ -1,6 +1,5 @@
 package io.quorate.fabric.cause;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,13 +63,8 @@ public record Cause(
   /**
    * Returns the cause of a run's failure, or null if it did not fail.
    *
-   * @throws io.quorate.fabric.file.BadFile if it is not a run directory, or a file is damaged
+   * @throws io.quorate.fabric.file.BadFile if a file is damaged
    */
-  public static @Nullable Cause of(Path directory) {
-    return of(SavedRun.open(directory));
-  }
-
-  /** As {@link #of(Path)}, for a run that is already open. */
   public static @Nullable Cause of(SavedRun run) {
     if (!run.violations().isEmpty()) {
       return ViolationCause.of(run, run.violations().getFirst());

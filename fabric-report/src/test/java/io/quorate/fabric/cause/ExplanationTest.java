@@ -68,7 +68,7 @@ final class ExplanationTest {
             "0.000006 s  B crashes.",
             "0.000007 s  B restarts.",
             "0.000900 s  B receives Put x from A; it delivers slot 7 = no-op.");
-    Cause cause = Objects.requireNonNull(Cause.of(run));
+    Cause cause = Objects.requireNonNull(Cause.of(SavedRun.open(run)));
     assertThat(cause.slot()).isEqualTo(7);
     assertThat(cause.events()).containsExactly(2, 3, 4, 5, 6, 8, 10, 11, 12, 13);
   }
@@ -239,7 +239,7 @@ final class ExplanationTest {
   void aRunThatPassedHasNoCause() throws IOException {
     write("summary.json", "{'outcome':'fine'}");
 
-    assertThat(Cause.of(run)).isNull();
+    assertThat(Cause.of(SavedRun.open(run))).isNull();
     assertThat(CauseText.of(run).lines())
         .containsExactly("The run passed, so there is nothing to explain.");
   }

@@ -1,6 +1,5 @@
 package io.quorate.fabric.network;
 
-import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.Tap;
 import java.util.function.Supplier;
@@ -15,10 +14,4 @@ record ArrivalTap(Supplier<@Nullable Tap> current) implements Tap {
       tap.delivered(lane, frame, alterations);
     }
   }
-
-  @Override
-  public void sent(Lane lane, byte[] frame) {}
-
-  @Override
-  public void dropped(Lane lane, byte[] frame, DropReason reason) {}
 }

@@ -1,6 +1,5 @@
 package io.quorate.fabric.network;
 
-import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
@@ -84,10 +83,4 @@ final class FloodCheck implements Tap {
     streaks.put(direction, new Streak(rounds, nowNs, false));
     return rounds;
   }
-
-  @Override
-  public void sent(Lane lane, byte[] frame) {}
-
-  @Override
-  public void dropped(Lane lane, byte[] frame, DropReason reason) {}
 }

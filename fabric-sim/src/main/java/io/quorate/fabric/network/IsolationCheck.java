@@ -3,7 +3,6 @@ package io.quorate.fabric.network;
 import io.quorate.fabric.apps.L3App;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.flow.PacketText;
-import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
@@ -93,10 +92,4 @@ final class IsolationCheck implements Tap {
         "a frame of %s reached %s in VLAN %d: %s"
             .formatted(from, to, packet.vlan(), PacketText.of(frame)));
   }
-
-  @Override
-  public void sent(Lane lane, byte[] frame) {}
-
-  @Override
-  public void dropped(Lane lane, byte[] frame, DropReason reason) {}
 }

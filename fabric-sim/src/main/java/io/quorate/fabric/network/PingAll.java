@@ -28,11 +28,6 @@ public record PingAll(
     List<Violation> violations,
     List<String> warnings) {
 
-  /** With all links up. */
-  public static PingAll of(Fabric fabric, long seed, List<ReachProbe> probes) {
-    return of(fabric, seed, probes, _ -> {});
-  }
-
   /**
    * With all links up.
    *
@@ -44,11 +39,6 @@ public record PingAll(
   }
 
   /** The link fails after the switches have learned all hosts, so that stale entries show. */
-  public static PingAll withLinkDown(Fabric fabric, long seed, List<ReachProbe> probes, Link link) {
-    return withLinkDown(fabric, seed, probes, link, _ -> {});
-  }
-
-  /** As above, and tells its progress as {@link #of} does. */
   public static PingAll withLinkDown(
       Fabric fabric,
       long seed,

@@ -1,6 +1,5 @@
 package io.quorate.fabric.run;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -46,28 +45,6 @@ public record MemberStep(
     DECIDES_VOTERS,
     /** Several frames go to one member. */
     SENDS_IN_PARTS
-  }
-
-  /** A step without marks. */
-  public MemberStep(
-      int member,
-      Cause cause,
-      String message,
-      boolean wasSynced,
-      boolean saves,
-      List<Integer> receivers,
-      boolean decides,
-      int follows) {
-    this(
-        member,
-        cause,
-        message,
-        wasSynced,
-        saves,
-        receivers,
-        decides,
-        follows,
-        Collections.emptySet());
   }
 
   public boolean sends() {

@@ -110,9 +110,6 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
   }
 
   @Override
-  public void sent(Lane lane, byte[] frame) {}
-
-  @Override
   public void delivered(Lane lane, byte[] frame, int alterations) {
     frame(
         lane.to(), TraceEvent.Kind.RECEIVE, lane.from(), frame, LaneRecorder.describe(alterations));

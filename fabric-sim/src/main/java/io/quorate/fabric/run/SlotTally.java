@@ -9,7 +9,6 @@ final class SlotTally {
   private long slots;
   private long noops;
   private long repeated;
-  private long executed;
   private long batched;
 
   /**
@@ -25,7 +24,6 @@ final class SlotTally {
     batched += delivery.index() == 0 && delivery.last() ? 0 : 1;
     noops += delivery.outcome() == Execution.Outcome.NOOP ? 1 : 0;
     repeated += delivery.outcome() == Execution.Outcome.REPEATED ? 1 : 0;
-    executed += delivery.outcome() == Execution.Outcome.EXECUTED ? 1 : 0;
     return true;
   }
 
@@ -47,10 +45,5 @@ final class SlotTally {
   /** Values that shared a slot with others. */
   long batched() {
     return batched;
-  }
-
-  /** Requests executed. */
-  long executed() {
-    return executed;
   }
 }

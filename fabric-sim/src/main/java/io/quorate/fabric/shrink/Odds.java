@@ -8,11 +8,6 @@ package io.quorate.fabric.shrink;
  */
 public record Odds(int failed, int asked) {
 
-  /** True if at least three quarters failed. */
-  public boolean areHigh() {
-    return asked > 0 && failed * 4 >= asked * 3;
-  }
-
   @Override
   public String toString() {
     return failed + " of " + asked;

@@ -72,44 +72,14 @@ public final class SimulatedFabric {
   private final List<ProtocolReaders> readers = new ArrayList<>();
 
   /**
-   * Builds a fabric whose services, if there are several, are all watched by one.
-   *
-   * @see #SimulatedFabric(Simulator, SeededRandom, Fabric, List)
-   */
-  public SimulatedFabric(
-      Simulator simulator, SeededRandom random, Fabric fabric, SwitchWatcher watcher) {
-    this(simulator, random, fabric, Collections.nCopies(fabric.services().size(), watcher));
-  }
-
-  /**
    * Builds the fabric.
    *
    * @param random the run's generator; every component splits its own from it
    * @param watchers for each service, in their order
-   * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
-   */
-  public SimulatedFabric(
-      Simulator simulator,
-      SeededRandom random,
-      Fabric fabric,
-      List<? extends SwitchWatcher> watchers) {
-    this(
-        simulator,
-        random,
-        fabric,
-        watchers,
-        KeyValueMachine::new,
-        null,
-        SimulatedKeeper.Settings.DEFAULT,
-        null);
-  }
-
-  /**
-   * As above.
-   *
    * @param machines makes the state machines of replicas that have one
    * @param protocols makes what members run in place of replicas; null for Paxos
    * @param apps the controller of the pipeline; null for one that throws when an app fails
+   * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
    */
   public SimulatedFabric(
       Simulator simulator,

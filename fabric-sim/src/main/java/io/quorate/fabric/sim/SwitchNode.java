@@ -9,7 +9,6 @@ import io.quorate.fabric.flow.VxlanPort;
 import io.quorate.fabric.packet.Vxlan;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.switchprogram.Classifier;
-import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Replica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -174,11 +173,6 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   public Pipeline pipeline() {
     return pipeline;
-  }
-
-  /** The programs for the first service. */
-  public SwitchPrograms programs() {
-    return instances.getFirst().programs();
   }
 
   /** The replica of the first service's group, or null. */

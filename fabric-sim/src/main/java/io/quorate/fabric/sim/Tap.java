@@ -9,7 +9,7 @@ import io.quorate.fabric.link.DropReason;
 public interface Tap {
 
   /** The frame left the node; it will be delivered, or dropped when the carrier is lost. */
-  void sent(Lane lane, byte[] frame);
+  default void sent(Lane lane, byte[] frame) {}
 
   /**
    * The frame is about to be received by the node at the end.
@@ -23,7 +23,7 @@ public interface Tap {
    * The frame was lost: instead of being sent, or, when its carrier was lost in flight, at the time
    * when it would have arrived.
    */
-  void dropped(Lane lane, byte[] frame, DropReason reason);
+  default void dropped(Lane lane, byte[] frame, DropReason reason) {}
 
   /** A tap that passes everything to one tap and then to another. */
   static Tap both(Tap first, Tap second) {

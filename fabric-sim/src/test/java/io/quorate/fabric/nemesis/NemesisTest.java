@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -105,12 +106,18 @@ final class NemesisTest {
 
     List<Sighting> seen =
         Stream.of(
-                new MemberStep(2, MemberStep.Cause.START, "", false, false, List.of(), false, 1),
-                new MemberStep(3, MemberStep.Cause.MESSAGE, "", false, false, List.of(), false, 3),
-                new MemberStep(2, MemberStep.Cause.TIMER, "", false, false, all, false, same),
-                new MemberStep(2, MemberStep.Cause.MESSAGE, "", true, false, all, false, same),
-                new MemberStep(2, MemberStep.Cause.MESSAGE, "", false, true, List.of(), false, 2),
-                new MemberStep(2, MemberStep.Cause.TIMER, "", false, false, all, false, same))
+                new MemberStep(
+                    2, MemberStep.Cause.START, "", false, false, List.of(), false, 1, Set.of()),
+                new MemberStep(
+                    3, MemberStep.Cause.MESSAGE, "", false, false, List.of(), false, 3, Set.of()),
+                new MemberStep(
+                    2, MemberStep.Cause.TIMER, "", false, false, all, false, same, Set.of()),
+                new MemberStep(
+                    2, MemberStep.Cause.MESSAGE, "", true, false, all, false, same, Set.of()),
+                new MemberStep(
+                    2, MemberStep.Cause.MESSAGE, "", false, true, List.of(), false, 2, Set.of()),
+                new MemberStep(
+                    2, MemberStep.Cause.TIMER, "", false, false, all, false, same, Set.of()))
             .map(roles::see)
             .toList();
 
@@ -127,9 +134,9 @@ final class NemesisTest {
     List<Integer> all = List.of(1, 3);
     int same = MemberStep.UNCHANGED;
     MemberStep timeout =
-        new MemberStep(2, MemberStep.Cause.TIMER, "", false, false, all, false, same);
+        new MemberStep(2, MemberStep.Cause.TIMER, "", false, false, all, false, same, Set.of());
     MemberStep answer =
-        new MemberStep(2, MemberStep.Cause.MESSAGE, "", true, false, all, false, same);
+        new MemberStep(2, MemberStep.Cause.MESSAGE, "", true, false, all, false, same, Set.of());
 
     List<Sighting> seen = Stream.of(timeout, answer, answer, timeout).map(roles::see).toList();
 

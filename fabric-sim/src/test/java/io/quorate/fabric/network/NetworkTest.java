@@ -44,7 +44,7 @@ final class NetworkTest {
             .hosts("S3", "b")
             .build();
 
-    assertThat(PingAll.of(ring, 1, ReachProbe.all(ring)).reachability().summary())
+    assertThat(PingAll.of(ring, 1, ReachProbe.all(ring), _ -> {}).reachability().summary())
         .isEqualTo("2 of 2 probes answered");
   }
 

@@ -15,9 +15,11 @@ import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.machine.KeyValueMachine;
 import io.quorate.paxos.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,16 @@ final class RunningFabric implements SwitchWatcher {
 
   RunningFabric(Fabric description) {
     this.description = description;
-    this.fabric = new SimulatedFabric(simulator, new SeededRandom(11), description, this);
+    this.fabric =
+        new SimulatedFabric(
+            simulator,
+            new SeededRandom(11),
+            description,
+            Collections.nCopies(description.services().size(), this),
+            KeyValueMachine::new,
+            null,
+            SimulatedKeeper.Settings.DEFAULT,
+            null);
     this.faults =
         new FaultInjection(
             simulator,

@@ -104,7 +104,7 @@ final class ComparisonTest {
     Path one = run("one", fabric, 1, "");
     Path other = run("other", fabric, 1, "");
     CountedFlow votes =
-        FlowsFile.read(other).stream()
+        FlowsFile.read(other, Comparison.switchNames(Comparison.fabric(other))).stream()
             .filter(each -> each.switchName().equals("S2"))
             .flatMap(each -> each.flows().stream())
             .filter(each -> each.toString().endsWith("actions=run_code:2"))

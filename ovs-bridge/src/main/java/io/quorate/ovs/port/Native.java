@@ -20,7 +20,6 @@ final class Native {
   static final ValueLayout.OfShort SHORT = ValueLayout.JAVA_SHORT;
 
   static final int EPERM = 1;
-  static final int ENOENT = 2;
   static final int EINTR = 4;
   static final int ENXIO = 6;
   static final int EAGAIN = 11;

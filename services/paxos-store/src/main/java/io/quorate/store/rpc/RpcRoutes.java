@@ -42,12 +42,8 @@ public final class RpcRoutes implements HttpServer.Handler {
    * Starts without routes; all must be added before the first request.
    *
    * @param admission sees each call first, and may throw the status that refuses it
+   * @param backlogs for replies that are read from a state which may be compacted
    */
-  public RpcRoutes(Consumer<RpcCall> admission) {
-    this(admission, new Backlogs(() -> 0, _ -> true));
-  }
-
-  /** As above, for replies that are read from a state which may be compacted. */
   public RpcRoutes(Consumer<RpcCall> admission, Backlogs backlogs) {
     this.admission = admission;
     this.backlogs = backlogs;
