@@ -1,5 +1,6 @@
 package io.quorate.check.history;
 
+import io.quorate.check.collect.Hashing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +33,7 @@ final class CallTable {
     calls.add(call);
     cells[cell] = (long) hash << Integer.SIZE | calls.size();
     if (2 * calls.size() > cells.length) {
-      grow();
+      cells = Hashing.rehashed(cells, 2 * cells.length);
     }
     return calls.size() - 1;
   }
@@ -43,20 +44,6 @@ final class CallTable {
 
   private static int hashIn(long cell) {
     return (int) (cell >>> Integer.SIZE);
-  }
-
-  private void grow() {
-    long[] old = cells;
-    cells = new long[2 * old.length];
-    for (long entry : old) {
-      if (entry != 0) {
-        int cell = hashIn(entry) & (cells.length - 1);
-        while (cells[cell] != 0) {
-          cell = (cell + 1) & (cells.length - 1);
-        }
-        cells[cell] = entry;
-      }
-    }
   }
 
   private static long mix(long scattered, long hash) {

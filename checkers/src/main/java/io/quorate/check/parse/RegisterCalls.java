@@ -2,6 +2,7 @@ package io.quorate.check.parse;
 
 import static io.quorate.check.parse.LineForms.NONE;
 
+import io.quorate.check.collect.Hashing;
 import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.HistoryBuilder;
@@ -101,18 +102,8 @@ final class RegisterCalls {
   }
 
   private void grow(int length) {
-    long[] old = cells;
-    cells = new long[length];
+    cells = Hashing.rehashed(cells, length);
     calls.ensureCapacity(length / 2);
-    for (long entry : old) {
-      if (entry != 0) {
-        int cell = (int) (entry >>> Integer.SIZE) & (cells.length - 1);
-        while (cells[cell] != 0) {
-          cell = (cell + 1) & (cells.length - 1);
-        }
-        cells[cell] = entry;
-      }
-    }
   }
 
   /** The calls by their numbers. */

@@ -183,96 +183,39 @@ public record Workload(
   /** Returns a copy with the same request mix but different concurrency and timing. */
   public Workload withPace(
       int processes, int reading, int keyCount, long think, long timeout, long timeoutMax) {
-    return new Workload(
-        protocol,
-        processes,
-        keyCount,
-        readPercent,
-        reading,
-        askers,
-        requests,
-        puts,
-        appends,
-        compares,
-        deletes,
-        think,
-        timeout,
-        timeoutMax,
-        sharing,
-        valueBytes,
-        listed);
+    Map<String, Long> settings = settings();
+    settings.put("clients", (long) processes);
+    settings.put("readers", (long) reading);
+    settings.put("keys", (long) keyCount);
+    settings.put("think", think);
+    settings.put("timeout", timeout);
+    settings.put("timeout-max", timeoutMax);
+    return of(protocol, settings, listed);
   }
 
   /** Returns a copy with this many processes per session. */
   public Workload withSharing(int processes) {
-    return new Workload(
-        protocol,
-        processesPerClient,
-        keys,
-        readPercent,
-        readers,
-        askers,
-        requests,
-        puts,
-        appends,
-        compares,
-        deletes,
-        thinkNs,
-        timeoutNs,
-        timeoutMaxNs,
-        processes,
-        valueBytes,
-        listed);
+    Map<String, Long> settings = settings();
+    settings.put("sharing", (long) processes);
+    return of(protocol, settings, listed);
   }
 
   /** Returns a copy with this minimum value length and no appends. */
   public Workload withLongValues(int bytes) {
-    return new Workload(
-        protocol,
-        processesPerClient,
-        keys,
-        readPercent,
-        readers,
-        askers,
-        requests,
-        puts,
-        0,
-        compares,
-        deletes,
-        thinkNs,
-        timeoutNs,
-        timeoutMaxNs,
-        sharing,
-        bytes,
-        listed);
+    Map<String, Long> settings = settings();
+    settings.put("appends", 0L);
+    settings.put("bytes", (long) bytes);
+    return of(protocol, settings, listed);
   }
 
   /** Returns a copy with the same settings in another protocol. */
   public Workload withProtocol(Protocol other) {
-    Workload copy = of(other, settings());
-    return listed == null ? copy : copy.listing(listed);
+    return of(other, settings(), listed);
   }
 
   /** Returns a copy whose clients send exactly these requests. */
   public Workload listing(List<ListedRequest> list) {
-    return new Workload(
-        protocol,
-        processesPerClient,
-        keys,
-        readPercent,
-        readers,
-        askers,
-        requests,
-        puts,
-        appends,
-        compares,
-        deletes,
-        thinkNs,
-        timeoutNs,
-        timeoutMaxNs,
-        sharing,
-        valueBytes,
-        list);
+    return of(protocol, settings(), list);
   }
 
   private static void require(long value, long min, long max, String setting) {
@@ -323,7 +266,7 @@ public record Workload(
       settings.put("timeout-max", Math.min(TIME_NS_MAX, 8 * settings.getOrDefault("timeout", 0L)));
     }
     try {
-      return of(protocol, settings);
+      return of(protocol, settings, null);
     } catch (IllegalArgumentException e) {
       throw bad(
           text, String.valueOf(e.getMessage()), "docs/files/workload.md explains the settings");
@@ -353,7 +296,8 @@ public record Workload(
     return Long.parseLong(value);
   }
 
-  private static Workload of(Protocol protocol, Map<String, Long> settings) {
+  private static Workload of(
+      Protocol protocol, Map<String, Long> settings, @Nullable List<ListedRequest> listed) {
     return new Workload(
         protocol,
         count(settings, "clients"),
@@ -370,7 +314,8 @@ public record Workload(
         settings.getOrDefault("timeout", 0L),
         settings.getOrDefault("timeout-max", 0L),
         count(settings, "sharing"),
-        count(settings, "bytes"));
+        count(settings, "bytes"),
+        listed);
   }
 
   private static int count(Map<String, Long> settings, String name) {

@@ -1,6 +1,9 @@
 package io.quorate.fabric.client;
 
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Reads;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
@@ -114,23 +117,27 @@ public final class ClientProcesses {
   }
 
   /**
-   * Creates clients that speak the native protocol. The workload sets how many share a session.
-   *
-   * @param group id of the Paxos group
-   * @param readsTakeSlots false to send reads as READ messages, which bypass the log
-   * @see #udp
+   * Creates the clients of a fabric's service: as {@link #udp} does if it gets packets, and
+   * otherwise with the native protocol, where the workload sets how many share a session.
    */
-  public static ClientProcesses sessions(
+  public static ClientProcesses of(
       Agenda agenda,
       SeededRandom random,
       ClientHost host,
-      int group,
-      boolean readsTakeSlots,
+      Fabric serviceFabric,
       Application application,
       Workload workload,
       Records records,
       int firstProcess,
       int firstNumber) {
+    Service service = serviceFabric.service();
+    if (service.delivery() == Service.Delivery.PACKETS) {
+      ServiceAddress address = new ServiceAddress(service.ipv4(), service.udpPort());
+      return udp(
+          agenda, random, host, address, application, workload, records, firstProcess, firstNumber);
+    }
+    int group = serviceFabric.group().id();
+    boolean readsTakeSlots = serviceFabric.group().reads().path() == Reads.Path.LOG;
     Map<Long, SharedSession> shared = new LinkedHashMap<>();
     boolean allTakeSlots = readsTakeSlots || !application.hasQuestions();
     return new ClientProcesses(

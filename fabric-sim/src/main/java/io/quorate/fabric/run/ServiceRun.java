@@ -2,7 +2,6 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Reads;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
@@ -124,32 +123,16 @@ final class ServiceRun {
   private ClientProcesses client(SeededRandom random, HostNode host, int firstNumber) {
     ClientProcesses.Records records =
         new ClientProcesses.Records(history, context.latencies, context.requests);
-    Service service = serviceFabric.service();
-    return switch (service.delivery()) {
-      case PACKETS ->
-          ClientProcesses.udp(
-              context.simulator,
-              random,
-              host,
-              new ClientProcesses.ServiceAddress(service.ipv4(), service.udpPort()),
-              context.scenario.application(),
-              context.scenario.workload(),
-              records,
-              processes,
-              firstNumber);
-      case STATE_MACHINE ->
-          ClientProcesses.sessions(
-              context.simulator,
-              random,
-              host,
-              group(),
-              serviceFabric.group().reads().path() == Reads.Path.LOG,
-              context.scenario.application(),
-              context.scenario.workload(),
-              records,
-              processes,
-              firstNumber);
-    };
+    return ClientProcesses.of(
+        context.simulator,
+        random,
+        host,
+        serviceFabric,
+        context.scenario.application(),
+        context.scenario.workload(),
+        records,
+        processes,
+        firstNumber);
   }
 
   private void violated(String invariant, String what) {

@@ -106,13 +106,7 @@ final class Amplifier {
   }
 
   private Scenario under(Workload workload, long durationNs) {
-    return new Scenario(
-        scenario.fabric(),
-        workload,
-        scenario.faults(),
-        scenario.seed(),
-        durationNs,
-        scenario.application());
+    return SimplerTimes.lasting(scenario.with(workload), durationNs);
   }
 
   /** Multiplies a count of the workload by {@code times} and the duration by {@code longer}. */

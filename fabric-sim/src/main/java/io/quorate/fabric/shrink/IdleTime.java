@@ -52,13 +52,9 @@ final class IdleTime {
             .toList();
     List<TimedFault> faults =
         scenario.faults().faults().stream().map(each -> moved(each, moved)).toList();
-    return new Scenario(
-        scenario.fabric(),
-        scenario.workload().listing(requests),
-        FaultSchedule.inOrder(faults),
-        scenario.seed(),
-        moved.applyAsLong(scenario.durationNs()),
-        scenario.application());
+    return SimplerTimes.lasting(
+        scenario.with(scenario.workload().listing(requests)).with(FaultSchedule.inOrder(faults)),
+        moved.applyAsLong(scenario.durationNs()));
   }
 
   private static TimedFault moved(TimedFault timed, LongUnaryOperator moved) {

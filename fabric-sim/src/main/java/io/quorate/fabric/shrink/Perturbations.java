@@ -47,10 +47,10 @@ final class Perturbations {
   List<Scenario> of(Scenario scenario) {
     List<Scenario> all = new ArrayList<>();
     for (int i = 0; i < seeds; i++) {
-      all.add(with(scenario, scenario.fabric(), seed + i));
+      all.add(reseeded(scenario, seed + i));
     }
     for (int i = seeds; i < count; i++) {
-      all.add(with(scenario, withLongerElections(scenario.fabric()), seed + i - seeds));
+      all.add(reseeded(scenario.with(withLongerElections(scenario.fabric())), seed + i - seeds));
     }
     return all;
   }
@@ -68,18 +68,12 @@ final class Perturbations {
   /** The scenario with {@code count} unused seeds. */
   static Stream<Scenario> manySeeds(Scenario scenario, int count) {
     long first = scenario.seed() + 1_000;
-    return LongStream.range(first, first + count)
-        .mapToObj(seed -> with(scenario, scenario.fabric(), seed));
+    return LongStream.range(first, first + count).mapToObj(seed -> reseeded(scenario, seed));
   }
 
-  private static Scenario with(Scenario scenario, Fabric fabric, long seed) {
+  static Scenario reseeded(Scenario now, long seed) {
     return new Scenario(
-        fabric,
-        scenario.workload(),
-        scenario.faults(),
-        seed,
-        scenario.durationNs(),
-        scenario.application());
+        now.fabric(), now.workload(), now.faults(), seed, now.durationNs(), now.application());
   }
 
   /** The fabric with election time-outs a tenth longer, rounded up. */

@@ -34,13 +34,7 @@ final class SingleTactics {
         return;
       }
       Scenario calm =
-          new Scenario(
-              original.fabric(),
-              original.workload(),
-              FaultSchedule.NONE,
-              original.seed() + i,
-              original.durationNs(),
-              original.application());
+          Perturbations.reseeded(original.with(FaultSchedule.NONE), original.seed() + i);
       Scenario aimed = Nemesis.aim(calm, 1, coverage);
       failures += faults(aimed) < faults(search.best()) && search.acceptIfFailing(aimed) ? 1 : 0;
     }

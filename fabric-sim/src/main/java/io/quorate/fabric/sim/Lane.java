@@ -6,6 +6,7 @@ import io.quorate.fabric.link.Impairment;
 import io.quorate.fabric.link.Medium;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.time.EventTarget;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -264,11 +265,7 @@ public final class Lane implements EventTarget, Medium.Arrivals {
   }
 
   public long dropped() {
-    long sum = 0;
-    for (long count : dropped) {
-      sum += count;
-    }
-    return sum;
+    return Arrays.stream(dropped).sum();
   }
 
   /** Copies on their way: always sent + duplicated - delivered - dropped. */

@@ -1,6 +1,8 @@
 package io.quorate.fabric.swarm;
 
+import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -30,18 +32,12 @@ final class FaultRandom {
   /** Switches to the start of a named stream. */
   void turnTo(String stream) {
     // How a string is hashed is specified.
-    state = seed ^ mix(GOLDEN_GAMMA * stream.hashCode());
+    state = seed ^ SeededRandom.mix(GOLDEN_GAMMA * stream.hashCode());
   }
 
   private long next() {
     state += GOLDEN_GAMMA;
-    return mix(state);
-  }
-
-  private static long mix(long z) {
-    long x = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-    x = (x ^ (x >>> 27)) * 0x94d049bb133111ebL;
-    return x ^ (x >>> 31);
+    return SeededRandom.mix(state);
   }
 
   /**
@@ -78,10 +74,7 @@ final class FaultRandom {
   <T> List<T> shuffled(List<T> items) {
     List<T> order = new ArrayList<>(items);
     for (int i = order.size() - 1; i > 0; i--) {
-      int j = below(i + 1);
-      T item = order.get(i);
-      order.set(i, order.get(j));
-      order.set(j, item);
+      Collections.swap(order, i, below(i + 1));
     }
     return order;
   }

@@ -5,8 +5,6 @@ import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.Reads;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.random.SeededRandom;
@@ -67,33 +65,17 @@ final class HostClients {
     histories.add(history);
     ClientProcesses.Records records =
         new ClientProcesses.Records(history, latencies, TraceLog.NONE);
-    Service service = serviceFabric.service();
     ClientProcesses client =
-        switch (service.delivery()) {
-          case PACKETS ->
-              ClientProcesses.udp(
-                  agenda,
-                  random,
-                  host,
-                  new ClientProcesses.ServiceAddress(service.ipv4(), service.udpPort()),
-                  config.application(),
-                  config.workload(),
-                  records,
-                  firstProcess,
-                  firstNumber);
-          case STATE_MACHINE ->
-              ClientProcesses.sessions(
-                  agenda,
-                  random,
-                  host,
-                  serviceFabric.group().id(),
-                  serviceFabric.group().reads().path() == Reads.Path.LOG,
-                  config.application(),
-                  config.workload(),
-                  records,
-                  firstProcess,
-                  firstNumber);
-        };
+        ClientProcesses.of(
+            agenda,
+            random,
+            host,
+            serviceFabric,
+            config.application(),
+            config.workload(),
+            records,
+            firstProcess,
+            firstNumber);
     client.measureTimeouts();
     return client;
   }

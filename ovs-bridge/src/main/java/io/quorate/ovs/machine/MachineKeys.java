@@ -1,8 +1,9 @@
 package io.quorate.ovs.machine;
 
+import static io.quorate.net.tls.PemFiles.der;
+
 import io.quorate.fabric.machines.Machines;
 import io.quorate.trunk.config.TlsConfig;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -90,20 +90,6 @@ public record MachineKeys(Path directory) {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java lacks " + ALGORITHM, e);
     }
-  }
-
-  /** A value of at most 255 bytes, in the distinguished encoding (X.690, section 10). */
-  private static byte[] der(int tag, byte[]... parts) {
-    int length = Stream.of(parts).mapToInt(each -> each.length).sum();
-    assert length <= 0xff : length;
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.write(tag);
-    if (length > 0x7f) {
-      out.write(0x81);
-    }
-    out.write(length);
-    Stream.of(parts).forEach(out::writeBytes);
-    return out.toByteArray();
   }
 
   private static byte[] ascii(String text) {

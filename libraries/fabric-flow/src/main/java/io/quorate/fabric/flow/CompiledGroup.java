@@ -69,16 +69,16 @@ final class CompiledGroup {
     long hash = 0;
     for (Field field : hashFields) {
       Bits128 value = key.wide(field);
-      hash = mix(hash ^ value.low());
+      hash = HashFields.mix(hash ^ value.low());
       if (field.isWide()) {
-        hash = mix(hash ^ value.high());
+        hash = HashFields.mix(hash ^ value.high());
       }
     }
     int best = -1;
     long bestScore = -1;
     for (int i = 0; i < actions.length; i++) {
       int weight = group.buckets().get(i).weight();
-      long score = (mix(hash + i) >>> 48) * weight;
+      long score = (HashFields.mix(hash + i) >>> 48) * weight;
       if (weight > 0 && score > bestScore && isLive(i, datapath)) {
         best = i;
         bestScore = score;
@@ -90,11 +90,5 @@ final class CompiledGroup {
   private boolean isLive(int bucket, Datapath datapath) {
     int port = watchPorts[bucket];
     return port == Ports.NONE || datapath.isLive(port);
-  }
-
-  private static long mix(long bits) {
-    long mixed = (bits ^ bits >>> 30) * 0xbf58_476d_1ce4_e5b9L;
-    mixed = (mixed ^ mixed >>> 27) * 0x94d0_49bb_1331_11ebL;
-    return mixed ^ mixed >>> 31;
   }
 }

@@ -120,7 +120,7 @@ final class LearnSyntax {
     }
   }
 
-  private static void checkWidth(KeyValue item, Subfield from, Subfield to) {
+  static void checkWidth(KeyValue item, Subfield from, Subfield to) {
     if (from.bits() != to.bits()) {
       throw new FlowSyntaxException(
           "'"

@@ -145,16 +145,7 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
     Subfield from = subfield(parts[0]);
     Subfield to = subfield(parts[1]);
     writable(parts[1]);
-    if (from.bits() != to.bits()) {
-      throw new FlowSyntaxException(
-          "'"
-              + item.text()
-              + "': source and destination differ in width ("
-              + from.bits()
-              + " and "
-              + to.bits()
-              + " bits)");
-    }
+    LearnSyntax.checkWidth(item, from, to);
     return new Action.Move(from, to);
   }
 

@@ -89,7 +89,8 @@ public final class PemFiles {
     return der(SEQUENCE, VERSION_0, algorithm, der(OCTET_STRING, bare.getFirst()));
   }
 
-  private static byte[] der(int tag, byte[]... parts) {
+  /** A value in the distinguished encoding (X.690, section 10). */
+  public static byte[] der(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     Stream.of(parts).forEach(content::writeBytes);
     int length = content.size();
