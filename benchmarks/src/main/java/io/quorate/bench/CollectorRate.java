@@ -1,6 +1,7 @@
 package io.quorate.bench;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -18,7 +19,6 @@ import io.quorate.ovs.sampling.CollectorSocket;
 import io.quorate.ovs.sampling.ExportSocket;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,14 +112,9 @@ public final class CollectorRate {
       String idle = ":%04X 00000000:0000 07 00000000:00000000".formatted(at.port());
       Wait.until(
           "the collector does not run, or lost datagrams: raise net.core.rmem_max",
-          () -> {
-            try {
-              return Files.readAllLines(Path.of("/proc/net/udp")).stream()
-                  .anyMatch(line -> line.contains(idle) && line.strip().endsWith(" 0"));
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+          () ->
+              UncheckedIo.get(() -> Files.readAllLines(Path.of("/proc/net/udp"))).stream()
+                  .anyMatch(line -> line.contains(idle) && line.strip().endsWith(" 0")));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.check.command.CannotCheck;
 import io.quorate.check.command.CheckResult;
 import io.quorate.check.command.CheckSettings;
 import io.quorate.check.command.HistoryCheck;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.file.BadFile;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -170,11 +170,7 @@ final class CheckVerb implements Callable<Integer> {
   }
 
   private static boolean isSame(Path file, Path other) {
-    try {
-      return Files.exists(other) && Files.isSameFile(file, other);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.exists(other) && Files.isSameFile(file, other));
   }
 
   private void writePage(Path file, CheckResult result) {

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,10 +139,7 @@ final class HistoryFiles {
     if (!visited.add(directory.toRealPath())) {
       return;
     }
-    List<Path> content;
-    try (Stream<Path> all = Files.list(directory)) {
-      content = all.sorted().toList();
-    }
+    List<Path> content = FileTrees.list(directory).stream().sorted().toList();
     List<Path> recorded = recorded(content);
     found.addAll(recorded);
     boolean inRun = belowRun || !recorded.isEmpty() || isRun(directory);

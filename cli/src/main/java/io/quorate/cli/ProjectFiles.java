@@ -1,6 +1,8 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.TextFile;
@@ -12,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
@@ -120,15 +121,11 @@ final class ProjectFiles {
   private void adviseOn(String name, String folder) {
     List<String> known = new ArrayList<>();
     if (home != null && Files.isDirectory(home.resolve(folder))) {
-      try (Stream<Path> files = Files.list(home.resolve(folder))) {
-        files
-            .map(file -> String.valueOf(file.getFileName()))
-            .filter(file -> file.endsWith(SUFFIX))
-            .map(file -> file.substring(0, file.length() - SUFFIX.length()))
-            .forEach(known::add);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      UncheckedIo.get(() -> FileTrees.list(home.resolve(folder))).stream()
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(file -> file.endsWith(SUFFIX))
+          .map(file -> file.substring(0, file.length() - SUFFIX.length()))
+          .forEach(known::add);
     }
     String bare = name.replaceFirst("^" + folder, "").replaceFirst("\\" + SUFFIX + "$", "");
     Nearest.of(bare, known)

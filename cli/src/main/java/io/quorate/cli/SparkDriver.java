@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.campaign.RemoteSoak;
@@ -58,11 +59,7 @@ final class SparkDriver implements AutoCloseable {
           "the Spark driver is not built",
           "start the program with the quorate script");
     }
-    try {
-      return new SparkDriver(console, master, jar);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> new SparkDriver(console, master, jar));
   }
 
   private static List<String> command(String master, String jar) {

@@ -1,6 +1,7 @@
 package io.quorate.testkit;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
@@ -10,8 +11,6 @@ import io.quorate.fabric.trace.TimelineReader;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import io.quorate.testkit.origin.TestMethod;
 import io.quorate.testkit.origin.TrialOrigin;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,15 +67,12 @@ final class SavedRuns {
       return List.of();
     }
     Pattern own = Pattern.compile(Pattern.quote(name) + "--?\\d+(" + SHRUNK + ")?");
-    try (Stream<Path> runs = Files.list(trial.directory)) {
-      return runs.filter(run -> own.matcher(String.valueOf(run.getFileName())).matches())
-          .sorted(
-              Comparator.comparing((Path run) -> !run.toString().endsWith(SHRUNK))
-                  .thenComparing(Comparator.naturalOrder()))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> FileTrees.list(trial.directory)).stream()
+        .filter(run -> own.matcher(String.valueOf(run.getFileName())).matches())
+        .sorted(
+            Comparator.comparing((Path run) -> !run.toString().endsWith(SHRUNK))
+                .thenComparing(Comparator.naturalOrder()))
+        .toList();
   }
 
   /** A default name can pass to another trial, for example when one case of a test runs alone. */
@@ -119,11 +115,7 @@ final class SavedRuns {
                 event.timeNs() / 1_000 + "us " + node + event.kind().word() + " " + event.text());
           }
         });
-    try {
-      Files.write(run.resolve(TEXT_TIMELINE), lines);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.write(run.resolve(TEXT_TIMELINE), lines));
   }
 
   /** Deletes a run directory before it is saved again. Other directories are left alone. */
@@ -131,10 +123,6 @@ final class SavedRuns {
     if (RUN_FILES.stream().map(run::resolve).noneMatch(Files::exists)) {
       return;
     }
-    try {
-      FileTrees.delete(run);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> FileTrees.delete(run));
   }
 }

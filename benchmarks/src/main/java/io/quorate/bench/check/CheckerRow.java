@@ -1,17 +1,16 @@
 package io.quorate.bench.check;
 
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.check.BusyClients.Shape;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,11 +114,11 @@ public enum CheckerRow {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(CheckerRow::isEtcdLog).sorted().map(HistoryReader::read).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> FileTrees.list(folder)).stream()
+        .filter(CheckerRow::isEtcdLog)
+        .sorted()
+        .map(HistoryReader::read)
+        .toList();
   }
 
   private static boolean isEtcdLog(Path file) {

@@ -1,5 +1,6 @@
 package io.quorate.bench.control;
 
+import io.quorate.base.disk.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** What some processes use of the machine. */
 final class DaemonUsage {
@@ -26,14 +26,12 @@ final class DaemonUsage {
 
   long processorNs() throws IOException {
     for (long pid : pids) {
-      try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
-        for (Path thread : threads.toList()) {
-          try {
-            String figures = Files.readString(thread.resolve("schedstat"));
-            threadNs.put(thread, Long.parseLong(figures.substring(0, figures.indexOf(' '))));
-          } catch (IOException _) {
-            // It has ended.
-          }
+      for (Path thread : FileTrees.list(Path.of("/proc/" + pid + "/task"))) {
+        try {
+          String figures = Files.readString(thread.resolve("schedstat"));
+          threadNs.put(thread, Long.parseLong(figures.substring(0, figures.indexOf(' '))));
+        } catch (IOException _) {
+          // It has ended.
         }
       }
     }

@@ -1,6 +1,7 @@
 package io.quorate.bench.live;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.ovs.topology.Wait;
@@ -192,11 +193,8 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private Path write(String fabric) {
-    try {
-      return Files.writeString(Files.createTempFile(folder, "fabric", ".yaml"), fabric);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> Files.writeString(Files.createTempFile(folder, "fabric", ".yaml"), fabric));
   }
 
   @Override

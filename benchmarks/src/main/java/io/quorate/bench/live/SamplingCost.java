@@ -1,5 +1,6 @@
 package io.quorate.bench.live;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.Command;
 import io.quorate.bench.Samples;
 import io.quorate.fabric.export.DatagramDecoder;
@@ -17,7 +18,6 @@ import io.quorate.ovs.topology.PortType;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -102,11 +102,7 @@ public final class SamplingCost {
   }
 
   private static DatagramChannel open() {
-    try {
-      return DatagramChannel.open(StandardProtocolFamily.INET);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> DatagramChannel.open(StandardProtocolFamily.INET));
   }
 
   private void round(Samples rates, Runnable collect) throws IOException {
@@ -181,10 +177,6 @@ public final class SamplingCost {
   }
 
   private String proc(String file) {
-    try {
-      return Files.readString(Path.of("/proc/" + pid, file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.readString(Path.of("/proc/" + pid, file)));
   }
 }

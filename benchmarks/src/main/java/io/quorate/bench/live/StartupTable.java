@@ -1,5 +1,6 @@
 package io.quorate.bench.live;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.bench.Command;
 import io.quorate.bench.Samples;
 import io.quorate.check.history.EventType;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** Measures how long {@code quorate live up} takes, and the answers in a run's first seconds. */
 public final class StartupTable {
@@ -40,10 +40,8 @@ public final class StartupTable {
       var _ =
           Command.run(
               quorate + " live run " + fabric + " --duration " + SECONDS + "s --out " + run);
-      try (Stream<Path> files = Files.list(run)) {
-        for (Path each : files.filter(StartupTable::isHistory).toList()) {
-          count(HistoryReader.read(each), figures);
-        }
+      for (Path each : FileTrees.list(run).stream().filter(StartupTable::isHistory).toList()) {
+        count(HistoryReader.read(each), figures);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

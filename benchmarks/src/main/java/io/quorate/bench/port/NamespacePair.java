@@ -1,8 +1,7 @@
 package io.quorate.bench.port;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.Command;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,11 +25,7 @@ final class NamespacePair implements AutoCloseable {
     right = name + "b";
     middle = name + "s";
     this.switched = switched;
-    try {
-      folder = Files.createTempDirectory("quorate-ports");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    folder = UncheckedIo.get(() -> Files.createTempDirectory("quorate-ports"));
     String path = folder.toString();
     environment = Map.of("OVS_RUNDIR", path, "OVS_LOGDIR", path, "OVS_DBDIR", path);
   }

@@ -1,5 +1,6 @@
 package io.quorate.bench.sim;
 
+import io.quorate.base.disk.UncheckedIo;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,11 +30,10 @@ final class WorkerProcess implements AutoCloseable {
     command.addAll(
         List.of(
             "-Dquorate.root=" + THIS_CHECKOUT, "-cp", classPath(checkout), Worker.class.getName()));
-    try {
-      process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    process =
+        UncheckedIo.get(
+            () ->
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
   }
 
   /** Versions differ in their modules, so this takes all that the checkout has built. */

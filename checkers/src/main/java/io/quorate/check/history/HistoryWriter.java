@@ -1,7 +1,7 @@
 package io.quorate.check.history;
 
 import io.quorate.base.disk.AtomicFile;
-import java.io.IOException;
+import io.quorate.base.disk.UncheckedIo;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -32,10 +32,6 @@ public final class HistoryWriter {
 
   /** Writes JSON objects, one per line; does not close {@code out}. */
   public static void writeJsonLines(History history, Writer out) {
-    try {
-      JsonWriter.write(history, out);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> JsonWriter.write(history, out));
   }
 }

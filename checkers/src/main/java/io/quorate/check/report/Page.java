@@ -3,6 +3,7 @@ package io.quorate.check.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -125,13 +126,8 @@ public final class Page {
 
   private static String d3Version() {
     Properties pom = new Properties();
-    try {
-      pom.load(
-          new StringReader(
-              resource(Page.class, "/META-INF/maven/org.webjars.npm/d3/pom.properties")));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = resource(Page.class, "/META-INF/maven/org.webjars.npm/d3/pom.properties");
+    UncheckedIo.run(() -> pom.load(new StringReader(text)));
     return pom.getProperty("version");
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.tally;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
@@ -36,11 +37,8 @@ public final class SlotsFile implements SlotLog, AutoCloseable {
 
   /** Creates the file, which must not exist. */
   public static SlotsFile create(Path file) {
-    try {
-      return new SlotsFile(Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> new SlotsFile(Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW)));
   }
 
   @Override
@@ -86,11 +84,7 @@ public final class SlotsFile implements SlotLog, AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(out::close);
   }
 
   record Line(String group, long slot, String value) {}

@@ -1,7 +1,7 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.text.Printable;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -94,13 +94,8 @@ public final class PcapngWriter implements AutoCloseable {
    * @throws UncheckedIOException when it exists or cannot be created
    */
   public static PcapngWriter create(Path file, String comment) {
-    try {
-      return new PcapngWriter(
-          Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-          comment);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new PcapngWriter(
+        UncheckedIo.get(() -> Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), comment);
   }
 
   /**
@@ -250,21 +245,13 @@ public final class PcapngWriter implements AutoCloseable {
   }
 
   public void flush() {
-    try {
-      out.write(buffer.array(), 0, buffer.position());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> out.write(buffer.array(), 0, buffer.position()));
     buffer.clear();
   }
 
   @Override
   public void close() {
     flush();
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(out::close);
   }
 }

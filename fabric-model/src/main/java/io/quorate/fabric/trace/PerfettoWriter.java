@@ -1,9 +1,9 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.trace.TraceEvent.Kind;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -197,10 +197,6 @@ public final class PerfettoWriter {
   }
 
   private void append(String text) {
-    try {
-      out.append(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> out.append(text));
   }
 }

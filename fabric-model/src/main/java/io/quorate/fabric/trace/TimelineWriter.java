@@ -1,5 +1,6 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.text.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,11 +30,8 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
    * @throws UncheckedIOException when it exists or cannot be created
    */
   public static TimelineWriter create(Path file) {
-    try {
-      return new TimelineWriter(Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> new TimelineWriter(Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW)));
   }
 
   @Override
@@ -80,10 +78,6 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(out::close);
   }
 }

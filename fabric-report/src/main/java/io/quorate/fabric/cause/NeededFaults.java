@@ -1,11 +1,10 @@
 package io.quorate.fabric.cause;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -51,11 +50,8 @@ public record NeededFaults(List<String> faults, int among, boolean isMinimal) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("format", FORMAT);
     document.putAll(fields());
-    try {
-      Files.writeString(directory.resolve(FILE), JsonText.write(document) + "\n");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(
+        () -> Files.writeString(directory.resolve(FILE), JsonText.write(document) + "\n"));
   }
 
   Map<String, Object> fields() {

@@ -1,11 +1,11 @@
 package io.quorate.ovs.agent;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.machines.Machine;
 import io.quorate.fabric.machines.Machines;
 import io.quorate.fabric.machines.Part;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -105,12 +105,8 @@ final class TunnelProbe implements AutoCloseable {
   /** Frees the port for the tunnels. */
   @Override
   public synchronized void close() {
-    try {
-      if (listener != null) {
-        listener.close();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (listener != null) {
+      UncheckedIo.run(listener::close);
     }
     listener = null;
   }

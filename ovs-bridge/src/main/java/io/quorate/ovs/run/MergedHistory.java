@@ -1,11 +1,10 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.check.history.HistoryRecorder;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,11 +52,7 @@ final class MergedHistory {
 
   /** The file of a client that asked nothing is empty. */
   private static boolean hasEvents(Path file) {
-    try {
-      return Files.size(file) > 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.size(file) > 0);
   }
 
   private static void record(HistoryRecorder merged, FaultMark fault, long originNs) {

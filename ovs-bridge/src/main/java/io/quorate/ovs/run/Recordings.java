@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.check.history.History;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
@@ -76,10 +77,8 @@ final class Recordings {
     Path to = Files.createDirectories(kept.in(directory));
     Path from = kept.in(live.runDirectory());
     if (Files.isDirectory(from)) {
-      try (Stream<Path> files = Files.list(from)) {
-        for (Path each : files.toList()) {
-          Files.copy(each, to.resolve(each.getFileName()));
-        }
+      for (Path each : FileTrees.list(from)) {
+        Files.copy(each, to.resolve(each.getFileName()));
       }
     }
   }

@@ -1,9 +1,9 @@
 package io.quorate.ovs.sampling;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.export.Endpoint;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.function.Consumer;
@@ -44,12 +44,8 @@ public final class ExportSocket implements DatagramSink, AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      if (channel != null) {
-        channel.close();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (channel != null) {
+      UncheckedIo.run(channel::close);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.HostFiles;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * {@link HostFiles} in a directory. Nothing is synced, because a power failure takes the hosts down
@@ -75,11 +75,8 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   public List<String> names() {
     return attempt(
         "",
-        () -> {
-          try (Stream<Path> files = Files.list(directory)) {
-            return files.map(each -> each.getFileName().toString()).toList();
-          }
-        });
+        () ->
+            FileTrees.list(directory).stream().map(each -> each.getFileName().toString()).toList());
   }
 
   @Override

@@ -15,7 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The files of a switch process in the run directory:
@@ -133,13 +132,11 @@ public final class SwitchFiles {
     if (!Files.isDirectory(own())) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(own())) {
-      return files
-          .map(each -> LATER.matcher(each.getFileName().toString()))
-          .filter(Matcher::matches)
-          .map(each -> Integer.parseInt(each.group(1)))
-          .toList();
-    }
+    return FileTrees.list(own()).stream()
+        .map(each -> LATER.matcher(each.getFileName().toString()))
+        .filter(Matcher::matches)
+        .map(each -> Integer.parseInt(each.group(1)))
+        .toList();
   }
 
   public Path control() {

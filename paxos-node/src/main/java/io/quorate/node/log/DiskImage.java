@@ -1,9 +1,9 @@
 package io.quorate.node.log;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,11 +114,7 @@ public final class DiskImage implements Disk {
 
   @Override
   public byte[] read(long from, long to) {
-    try {
-      return segments.read(from, to);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> segments.read(from, to));
   }
 
   /** Does nothing: a torn end stays in the files. */

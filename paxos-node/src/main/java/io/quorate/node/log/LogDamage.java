@@ -1,5 +1,6 @@
 package io.quorate.node.log;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
@@ -14,7 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /**
  * Damages the files of a closed log, for fault injection. Methods throw {@link BadFile} if the log
@@ -84,7 +84,7 @@ public final class LogDamage {
   /** Deletes the log. */
   public void delete() {
     try {
-      for (Path each : Files.isDirectory(folder) ? files(folder) : List.<Path>of()) {
+      for (Path each : Files.isDirectory(folder) ? FileTrees.list(folder) : List.<Path>of()) {
         Files.delete(each);
       }
       Files.deleteIfExists(folder);
@@ -96,10 +96,10 @@ public final class LogDamage {
   /** Restores the copy made by {@link #lose} or {@link #keep}. */
   public void putBack(Path kept) {
     try {
-      for (Path each : files(folder)) {
+      for (Path each : FileTrees.list(folder)) {
         Files.delete(each);
       }
-      for (Path each : files(kept)) {
+      for (Path each : FileTrees.list(kept)) {
         Files.move(each, folder.resolve(each.getFileName()));
       }
       Files.delete(kept);
@@ -110,14 +110,8 @@ public final class LogDamage {
 
   private void copy(Path kept) throws IOException {
     Files.createDirectories(kept);
-    for (Path each : files(folder)) {
+    for (Path each : FileTrees.list(folder)) {
       Files.copy(each, kept.resolve(each.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-    }
-  }
-
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.toList();
     }
   }
 

@@ -17,7 +17,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,11 +196,9 @@ final class LogFolder {
    * @throws BadFile if one is damaged or missing
    */
   Segments segments(long start) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        if (UNFINISHED.matcher(file.getFileName().toString()).matches()) {
-          Files.delete(file);
-        }
+    for (Path file : FileTrees.list(folder)) {
+      if (UNFINISHED.matcher(file.getFileName().toString()).matches()) {
+        Files.delete(file);
       }
     }
     for (Path file : segmentFiles()) {
@@ -256,9 +253,7 @@ final class LogFolder {
   }
 
   private List<Path> segmentFiles() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(each -> base(each) >= 0).sorted().toList();
-    }
+    return FileTrees.list(folder).stream().filter(each -> base(each) >= 0).sorted().toList();
   }
 
   private static long base(Path file) {

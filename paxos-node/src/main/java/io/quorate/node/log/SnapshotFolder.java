@@ -1,6 +1,7 @@
 package io.quorate.node.log;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Snapshot files in a folder: written under a temporary name, synced, and then renamed. */
 final class SnapshotFolder implements SnapshotFiles {
@@ -53,14 +53,12 @@ final class SnapshotFolder implements SnapshotFiles {
 
   @Override
   public List<String> names() throws IOException {
-    try (Stream<Path> files = Files.list(folder.path())) {
-      return files
-          .map(each -> each.getFileName().toString())
-          .filter(each -> each.endsWith(SUFFIX))
-          .map(each -> each.substring(0, each.length() - SUFFIX.length()))
-          .sorted()
-          .toList();
-    }
+    return FileTrees.list(folder.path()).stream()
+        .map(each -> each.getFileName().toString())
+        .filter(each -> each.endsWith(SUFFIX))
+        .map(each -> each.substring(0, each.length() - SUFFIX.length()))
+        .sorted()
+        .toList();
   }
 
   @Override

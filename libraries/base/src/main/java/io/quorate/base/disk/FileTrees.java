@@ -13,6 +13,13 @@ import java.util.stream.Stream;
 public final class FileTrees {
   private FileTrees() {}
 
+  /** The entries of a directory, in the order of {@link Files#list}. */
+  public static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+
   public static void delete(Path root) throws IOException {
     deleteExcept(root, List.of());
   }

@@ -5,8 +5,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.quorate.base.disk.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -88,11 +88,7 @@ public final class ListeningSocket implements AutoCloseable {
       SocketAddress address = channel.localAddress();
       var _ = channel.close().awaitUninterruptibly();
       if (address instanceof UnixDomainSocketAddress unix) {
-        try {
-          Files.deleteIfExists(unix.getPath());
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> Files.deleteIfExists(unix.getPath()));
       }
     }
     var _ = accepted.close();
