@@ -127,16 +127,9 @@ public final class CollectorRate {
   public static void main(String[] args) throws IOException {
     CollectorRate benchmark = new CollectorRate();
     Path folder = Files.createTempDirectory("quorate-sfcapd");
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> java = Command.java(Ours.class, List.of("-XX:+UseSerialGC", "-Xmn8m"));
     Samples rates = new Samples();
-    try (Daemon ours =
-            Daemon.start(
-                java,
-                "-XX:+UseSerialGC",
-                "-Xmn8m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ours.class.getName());
+    try (Daemon ours = Daemon.start(java.toArray(String[]::new));
         Daemon peer =
             Daemon.start(
                 "sfcapd", "-B", "4194304", "-b", "127.0.0.1", "-w", folder.toString(), "-p")) {

@@ -1,19 +1,22 @@
 package io.quorate.bench;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Programs that are run and waited for. */
+/** Starts, signals and waits for the programs of a benchmark. */
 public final class Command {
 
   private Command() {}
@@ -26,48 +29,61 @@ public final class Command {
   public static String run(String words, Map<String, String> environment) {
     ProcessBuilder builder = new ProcessBuilder(words.split(" ")).redirectErrorStream(true);
     builder.environment().putAll(environment);
-    try {
-      Process process = builder.start();
-      String text = output(process);
-      if (process.exitValue() != 0) {
-        throw new IllegalStateException(words + ": " + text);
-      }
-      return text;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    Process process = UncheckedIo.get(builder::start);
+    String text = output(process);
+    if (process.exitValue() != 0) {
+      throw new IllegalStateException(words + ": " + text);
     }
+    return text;
   }
 
   /** Starts it in a network namespace, on one core, with the highest ordinary priority. */
   public static Process start(
       String namespace, int core, List<String> program, List<String> arguments) {
     String where = "ip netns exec " + namespace + " nice -n -20 taskset -c " + core;
-    return launch(where, program, arguments);
+    return start(Redirect.DISCARD, List.of(where.split(" ")), program, arguments);
   }
 
-  public static Process start(String namespace, List<String> program, List<String> arguments) {
-    return launch("ip netns exec " + namespace, program, arguments);
+  /** Starts a program behind a launcher such as {@code taskset}, which may be empty. */
+  public static Process start(
+      Redirect errors, List<String> launcher, List<String> program, List<String> arguments) {
+    List<String> command = Stream.of(launcher, program, arguments).flatMap(List::stream).toList();
+    return UncheckedIo.get(new ProcessBuilder(command).redirectError(errors)::start);
   }
 
-  private static Process launch(String where, List<String> program, List<String> arguments) {
-    List<String> command = new ArrayList<>(List.of(where.split(" ")));
-    command.addAll(program);
-    command.addAll(arguments);
-    try {
-      return new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** The command for a new JVM with this one's class path. */
+  public static List<String> java(Class<?> main, List<String> options) {
+    return java(main, options, System.getProperty("java.class.path"));
+  }
+
+  public static List<String> java(Class<?> main, List<String> options, String classPath) {
+    List<String> command = new ArrayList<>(options);
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-cp", classPath, main.getName()));
+    return command;
+  }
+
+  /** Sends a signal, such as STOP, to each process. */
+  public static void signal(String name, Stream<Long> pids) {
+    String all = pids.map(pid -> " " + pid).collect(Collectors.joining());
+    if (!all.isEmpty()) {
+      run("kill -" + name + all);
+    }
+  }
+
+  /** Distinct TCP ports of the loopback interface, for programs to listen on. */
+  public static List<Integer> freePorts(int count) throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      List<Integer> all = count > 1 ? freePorts(count - 1) : new ArrayList<>();
+      all.add(socket.getLocalPort());
+      return all;
     }
   }
 
   public static String output(Process process) {
-    try {
-      byte[] bytes = process.getInputStream().readAllBytes();
-      process.onExit().join();
-      return new String(bytes, StandardCharsets.UTF_8).strip();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    byte[] bytes = UncheckedIo.get(process.getInputStream()::readAllBytes);
+    process.onExit().join();
+    return new String(bytes, StandardCharsets.UTF_8).strip();
   }
 
   /** The numbers that a program prints on one line, divided by a unit. */

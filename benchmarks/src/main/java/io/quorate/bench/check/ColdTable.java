@@ -1,13 +1,13 @@
 package io.quorate.bench.check;
 
+import io.quorate.bench.Command;
 import io.quorate.bench.Samples;
 import io.quorate.bench.check.ColdVerdict.Row;
 import io.quorate.check.history.HistoryWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,7 +21,7 @@ public final class ColdTable {
   private ColdTable() {}
 
   /** Arguments: the number of rounds and, optionally, the names of rows. */
-  public static void main(String[] args) throws IOException, InterruptedException {
+  public static void main(String[] args) throws IOException {
     int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 3;
     List<Row> rows =
         args.length > 1
@@ -50,22 +50,11 @@ public final class ColdTable {
         "lines only, s");
   }
 
-  private static double seconds(String mode, String input)
-      throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(FLAGS);
-    command.addAll(
-        List.of(
-            "-cp",
-            System.getProperty("java.class.path"),
-            ColdVerdict.class.getName(),
-            mode,
-            input));
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
+  private static double seconds(String mode, String input) {
+    List<String> java = Command.java(ColdVerdict.class, FLAGS);
+    Process process = Command.start(Redirect.INHERIT, List.of(), java, List.of(mode, input));
+    String output = Command.output(process);
+    if (process.exitValue() != 0) {
       throw new IllegalStateException(mode + " " + input + " failed");
     }
     return Double.parseDouble(output.lines().toList().getLast());

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ final class Members implements AutoCloseable {
 
   private final Kind kind;
   private final Path folder;
-  private final List<Integer> ports = freePorts(2 * COUNT);
+  private final List<Integer> ports = Command.freePorts(2 * COUNT);
   private final List<Process> processes = new ArrayList<>();
 
   Members(Kind kind) throws IOException {
@@ -44,14 +43,6 @@ final class Members implements AutoCloseable {
     this.folder =
         Files.createTempDirectory(
             Path.of(System.getProperty("bench.folder", "benchmarks/target")), "members-");
-  }
-
-  private static List<Integer> freePorts(int count) throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      List<Integer> all = count > 1 ? freePorts(count - 1) : new ArrayList<>();
-      all.add(socket.getLocalPort());
-      return all;
-    }
   }
 
   Kind kind() {
@@ -130,8 +121,7 @@ final class Members implements AutoCloseable {
 
   /** Stops or continues all processes, so that they take no time from the other system. */
   void setPaused(boolean isPaused) {
-    String pids = processes.stream().map(each -> " " + each.pid()).collect(Collectors.joining());
-    Command.run("kill -" + (isPaused ? "STOP" : "CONT") + pids);
+    Command.signal(isPaused ? "STOP" : "CONT", processes.stream().map(Process::pid));
   }
 
   long processorNs() {

@@ -22,7 +22,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -117,10 +116,7 @@ final class Testbed implements AutoCloseable {
   }
 
   private void signalAll(String signal) {
-    List<String> pids = live.processes().stream().map(each -> Long.toString(each.pid())).toList();
-    if (!pids.isEmpty()) {
-      Command.run("kill -" + signal + " " + String.join(" ", pids));
-    }
+    Command.signal(signal, live.processes().stream().map(each -> each.pid()));
   }
 
   /** Moves leadership to the initial leader, so that requests take the same path in every run. */

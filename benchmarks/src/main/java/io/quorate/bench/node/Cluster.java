@@ -1,10 +1,9 @@
 package io.quorate.bench.node;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.bench.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -12,9 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Three members of one contender, each in its own JVM. Load always enters at member 1. */
 final class Cluster implements AutoCloseable {
@@ -40,43 +37,28 @@ final class Cluster implements AutoCloseable {
     Files.write(folder.resolve("syncs"), new byte[Long.BYTES]);
     Path source = Path.of(System.getProperty("quorate.root", "."), "benchmarks/peers/synccount.c");
     run("gcc", "-O2", "-shared", "-fPIC", "-o", folder + "/synccount.so", source.toString());
-    List<String> ports = freePorts();
+    List<String> ports = Command.freePorts(3).stream().map(String::valueOf).toList();
     for (int id = 1; id <= 3; id++) {
       members.add(start(id, ports, heapMib));
     }
   }
 
-  private static List<String> freePorts() throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket a = new ServerSocket(0, 1, loopback);
-        ServerSocket b = new ServerSocket(0, 1, loopback);
-        ServerSocket c = new ServerSocket(0, 1, loopback)) {
-      return Stream.of(a, b, c).map(each -> String.valueOf(each.getLocalPort())).toList();
-    }
-  }
-
   private Process start(int id, List<String> ports, int heapMib) throws IOException {
     Path data = Files.createDirectory(folder.resolve("member" + id));
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xms" + heapMib + "m",
-                "-Xmx" + heapMib + "m",
-                "-Xmn256m",
-                "-XX:+UseParallelGC",
-                "--sun-misc-unsafe-memory-access=allow",
-                "--enable-native-access=ALL-UNNAMED",
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
-                "-Djava.io.tmpdir=" + folder,
-                "-cp",
-                System.getProperty("java.class.path"),
-                MemberMain.class.getName(),
-                contender.name(),
-                String.valueOf(id),
-                data.toString(),
-                sharedMemory.toString()));
+    List<String> options =
+        List.of(
+            "-Xms" + heapMib + "m",
+            "-Xmx" + heapMib + "m",
+            "-Xmn256m",
+            "-XX:+UseParallelGC",
+            "--sun-misc-unsafe-memory-access=allow",
+            "--enable-native-access=ALL-UNNAMED",
+            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+            "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+            "-Djava.io.tmpdir=" + folder);
+    List<String> command = new ArrayList<>(Command.java(MemberMain.class, options));
+    command.addAll(
+        List.of(contender.name(), String.valueOf(id), data.toString(), sharedMemory.toString()));
     command.addAll(ports);
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -182,20 +164,16 @@ final class Cluster implements AutoCloseable {
     return members.get(id - 1).info().totalCpuDuration().orElseThrow();
   }
 
-  void pause(int... ids) throws IOException, InterruptedException {
+  void pause(int... ids) {
     signal("STOP", ids);
   }
 
-  void resume(int... ids) throws IOException, InterruptedException {
+  void resume(int... ids) {
     signal("CONT", ids);
   }
 
-  private void signal(String name, int... ids) throws IOException, InterruptedException {
-    String pids =
-        IntStream.of(ids)
-            .mapToObj(id -> " " + members.get(id - 1).pid())
-            .collect(Collectors.joining());
-    run("sh", "-c", "kill -" + name + pids);
+  private void signal(String name, int... ids) {
+    Command.signal(name, IntStream.of(ids).mapToObj(id -> members.get(id - 1).pid()));
   }
 
   private static void run(String... command) throws IOException, InterruptedException {

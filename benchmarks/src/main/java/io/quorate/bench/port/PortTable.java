@@ -35,16 +35,9 @@ public final class PortTable {
   private PortTable(Path peer) {
     this.peer = List.of(peer.toString());
     switched = switchedIfPossible();
-    ours =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xms256m",
-            "-Xmx256m",
-            "-XX:+UseSerialGC",
-            "--enable-native-access=ALL-UNNAMED",
-            "-cp",
-            System.getProperty("java.class.path"),
-            PortPeer.class.getName());
+    List<String> options =
+        List.of("-Xms256m", "-Xmx256m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED");
+    ours = Command.java(PortPeer.class, options);
   }
 
   /** Arguments: the number of rounds, the C program. */

@@ -1,9 +1,10 @@
 package io.quorate.bench.sim;
 
-import io.quorate.base.disk.UncheckedIo;
+import io.quorate.bench.Command;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,16 +25,10 @@ final class WorkerProcess implements AutoCloseable {
    * @param options of the JVM
    */
   WorkerProcess(Path checkout, List<String> launcher, List<String> options) {
-    List<String> command = new ArrayList<>(launcher);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(options);
-    command.addAll(
-        List.of(
-            "-Dquorate.root=" + THIS_CHECKOUT, "-cp", classPath(checkout), Worker.class.getName()));
-    process =
-        UncheckedIo.get(
-            () ->
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+    List<String> all = new ArrayList<>(options);
+    all.add("-Dquorate.root=" + THIS_CHECKOUT);
+    List<String> java = Command.java(Worker.class, all, classPath(checkout));
+    process = Command.start(Redirect.INHERIT, launcher, java, List.of());
   }
 
   /** Versions differ in their modules, so this takes all that the checkout has built. */
