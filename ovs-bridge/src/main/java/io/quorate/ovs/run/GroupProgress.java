@@ -134,14 +134,15 @@ final class GroupProgress {
         .toList();
   }
 
-  /** See {@link HostVerdict#of}; servers may end from {@code endNs} on. */
+  /** See {@link HostVerdict#of}. */
   HostVerdict hostVerdict(int serviceIndex, List<TimedFault> faults, long originNs, long endNs) {
     return HostVerdict.of(
         fabric.perService().get(serviceIndex),
         hosts(serviceIndex),
-        processes.notes(serviceIndex).withoutRestartsFrom(endNs),
+        processes.notes(serviceIndex),
         faults,
-        originNs);
+        originNs,
+        endNs);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.quorate.ovs.switchprocess.HostNotes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * What the switches say of one service's hosts at the end of a run.
@@ -25,23 +26,30 @@ public record HostVerdict(List<HostStatus> hosts, HostNotes notes, List<String> 
     violations = List.copyOf(violations);
   }
 
-  /** {@code faults} are those that were injected or seen, with the times at which they began. */
+  /**
+   * {@code faults} are those that were injected or seen, with the times at which they began. From
+   * {@code endNs} on servers may end, and a restart is reported only if a fault caused it.
+   */
   static HostVerdict of(
       Fabric service,
       List<HostStatus> hosts,
       HostNotes notes,
       List<TimedFault> faults,
-      long originNs) {
+      long originNs,
+      long endNs) {
+    Predicate<HostNotes.Event> isExplained =
+        event -> faults.stream().anyMatch(each -> explains(service, each, event));
     List<HostNotes.Event> events =
-        notes.events().stream()
-            .map(
-                each ->
-                    new HostNotes.Event(
-                        each.timeNs() - originNs, each.kind(), each.host(), each.text()))
+        notes.retimed(timeNs -> timeNs - originNs).events().stream()
+            .filter(
+                isExplained.or(
+                    each ->
+                        each.kind() != HostEvent.Kind.RESTARTED
+                            || originNs + each.timeNs() < endNs))
             .toList();
     Map<String, String> unexplained = new LinkedHashMap<>();
     for (HostNotes.Event event : events) {
-      if (event.isFinding() && faults.stream().noneMatch(each -> explains(service, each, event))) {
+      if (event.isFinding() && !isExplained.test(event)) {
         unexplained.putIfAbsent(event.kind() + " " + event.host(), event.text());
       }
     }

@@ -256,7 +256,8 @@ public final class MachineRun implements AutoCloseable {
         progress.hosts(serviceIndex),
         notes,
         faults,
-        originNs);
+        originNs,
+        Long.MAX_VALUE);
   }
 
   /** Ends the faults and the clients on all machines. Any thread may call. */

@@ -92,15 +92,6 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
         counts);
   }
 
-  /** Leaves out the servers that ended from this time on. */
-  public HostNotes withoutRestartsFrom(long timeNs) {
-    return new HostNotes(
-        events.stream()
-            .filter(each -> each.kind() != HostEvent.Kind.RESTARTED || each.timeNs() < timeNs)
-            .toList(),
-        counts);
-  }
-
   /** Adds the counts of the other notes to these, and merges the events. */
   public HostNotes plus(HostNotes other) {
     Map<String, Long> sum = new TreeMap<>(counts);

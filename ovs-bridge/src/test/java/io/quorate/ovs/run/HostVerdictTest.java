@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.ovs.switchprocess.HostNotes;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,8 +50,34 @@ final class HostVerdictTest {
 
     HostVerdict verdict =
         HostVerdict.of(
-            FABRIC, List.of(), new HostNotes(List.of(event), Map.of()), faults.faults(), ORIGIN_NS);
+            FABRIC,
+            List.of(),
+            new HostNotes(List.of(event), Map.of()),
+            faults.faults(),
+            ORIGIN_NS,
+            Long.MAX_VALUE);
 
     assertThat(verdict.violations()).isEqualTo(isViolation ? List.of("its text") : List.of());
+  }
+
+  @Test
+  void aRestartAfterTheEndOfTheRunIsReportedOnlyIfAFaultCausedIt() {
+    List<HostNotes.Event> restarts =
+        Stream.of("h1", "h2")
+            .map(host -> new HostNotes.Event(ORIGIN_NS + 30, HostEvent.Kind.RESTARTED, host, ""))
+            .toList();
+    TimedFault late = new TimedFault(20, 0, new Fault.HostReboot("h2"));
+
+    HostVerdict verdict =
+        HostVerdict.of(
+            FABRIC,
+            List.of(),
+            new HostNotes(restarts, Map.of()),
+            List.of(late),
+            ORIGIN_NS,
+            ORIGIN_NS + 10);
+
+    assertThat(verdict.notes().events()).map(HostNotes.Event::host).containsExactly("h2");
+    assertThat(verdict.violations()).isEmpty();
   }
 }
