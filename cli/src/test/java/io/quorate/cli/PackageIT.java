@@ -258,6 +258,11 @@ final class PackageIT {
 
     try (Browser browser = new Browser(temp.resolve("profile"))) {
       browser.load(site.resolve("test/runs.html").toUri().toString());
+      // The theme can lose its index if a query arrives before it is ready.
+      while (!browser.text(".md-search-result__meta").contains("Type to start")) {
+        assertThat(browser.complaints()).isEmpty();
+        Thread.sleep(100);
+      }
       browser.evaluate(
           "const field = document.forms.search.query; field.focus(); field.value = 'memcached'");
       String found = "[...document.querySelectorAll('.md-search-result a')].join(' ')";

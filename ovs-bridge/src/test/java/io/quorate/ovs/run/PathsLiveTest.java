@@ -16,7 +16,6 @@ import io.quorate.ovs.topology.Scratch;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +35,7 @@ final class PathsLiveTest {
       FaultSchedule wipe =
           new FaultSchedule(List.of(new TimedFault(500_000_000, 0, new Fault.FlowWipe("east"))));
 
-      LiveResult result = campus.run(Duration.ofSeconds(2), wipe, "kv");
+      LiveResult result = campus.run(Asked.MOST, wipe, "kv:requests=100");
 
       LiveRunTest.assertFine(result);
       assertThat(result.figures()).containsEntry("expect", "holds");

@@ -46,6 +46,7 @@ final class FileDiskTest {
       recording.dump(file);
     }
     assertThat(RecordingFile.readAllEvents(file))
+        .filteredOn(each -> each.getEventType().getName().equals("io.quorate.LogSync"))
         .extracting(each -> each.getLong("size"))
         .contains(77L);
   }
