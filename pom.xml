@@ -620,6 +620,8 @@
               <skip>${format.skip}</skip>
               <executable>java</executable>
               <arguments>
+                <argument>@${project.basedir}/build/late-compiler</argument>
+                <argument>-XX:+UseParallelGC</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>

@@ -223,6 +223,7 @@
             <configuration>
               <executable>java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/../build/ClassVersions.java</argument>
                 <argument>${project.build.directory}/quorate.jar</argument>
                 <argument>io.quorate.cli.Start</argument>
