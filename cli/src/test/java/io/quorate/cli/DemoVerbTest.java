@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,12 +16,17 @@ final class DemoVerbTest {
 
   private static final List<String> JVM = List.of("-XX:+UseSerialGC");
 
-  @TempDir private Path temp = Path.of("");
+  @TempDir private static Path temp = Path.of("");
+  private static Invocation demo;
+
+  @BeforeAll
+  static void runDemo() throws IOException, InterruptedException {
+    demo = Invocation.inFreshJvm(temp, JVM, "demo");
+  }
 
   @Test
   @Tag("long")
   void itsCommandRepeatsIt() throws IOException, InterruptedException {
-    Invocation demo = Invocation.inFreshJvm(temp, JVM, "demo");
     Invocation replay = Invocation.inFreshJvm(temp, JVM, demo.command("run it again"));
 
     assertThat(replay.exitCode()).as(replay.err()).isZero();
@@ -28,9 +34,7 @@ final class DemoVerbTest {
   }
 
   @Test
-  void itElectsLeadersInTheStormAndLosesNothing() throws IOException, InterruptedException {
-    Invocation demo = Invocation.inFreshJvm(temp, JVM, "demo");
-
+  void itElectsLeadersInTheStormAndLosesNothing() {
     assertThat(demo.exitCode()).as(demo.out() + demo.err()).isZero();
     assertThat(demo.field("elections")).matches("[1-9]\\d* won; 1\\d faults");
     assertThat(demo.field("operations")).endsWith(" 0 answered twice");

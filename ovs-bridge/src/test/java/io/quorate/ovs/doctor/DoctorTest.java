@@ -253,31 +253,33 @@ final class DoctorTest {
   }
 
   @Test
+  void anUnrestrictedProcessLacksNothing() throws IOException, InterruptedException {
+    assertThat(Examination.under("env"))
+        .doesNotContain("tun-missing", "capabilities", "native-access", "socket-buffers");
+  }
+
+  @Test
   void noTun() throws IOException, InterruptedException {
     assertThat(
             Examination.under(
                 "unshare", "-m", "sh", "-c", "mount -t tmpfs none /dev/net && exec \"$@\"", "sh"))
         .contains("tun-missing");
-    assertThat(Examination.under("env")).doesNotContain("tun-missing");
   }
 
   @Test
   void noCapabilities() throws IOException, InterruptedException {
     assertThat(Examination.under("setpriv", "--bounding-set", "-net_raw", "--inh-caps", "-net_raw"))
         .contains("capabilities");
-    assertThat(Examination.under("env")).doesNotContain("capabilities");
   }
 
   @Test
   void noNativeAccess() throws IOException, InterruptedException {
     assertThat(Examination.run(List.of("env"), List.of())).contains("native-access");
-    assertThat(Examination.under("env")).doesNotContain("native-access");
   }
 
   @Test
   void anotherNetworkNamespace() throws IOException, InterruptedException {
     assertThat(Examination.under("unshare", "-n")).contains("socket-buffers");
-    assertThat(Examination.under("env")).doesNotContain("socket-buffers");
   }
 
   @Test
