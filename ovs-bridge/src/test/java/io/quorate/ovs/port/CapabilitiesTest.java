@@ -77,10 +77,8 @@ final class CapabilitiesTest {
   /** The probe's classes, where an ordinary user may read them. */
   private static Process start(Wire wire, Path folder, Path file) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes/io/quorate/ovs/port"));
-    for (Class<?> part : List.of(RawPort.class, Ways.class)) {
-      Path from =
-          Path.of(part.getProtectionDomain().getCodeSource().getLocation().getPath())
-              .resolve("io/quorate/ovs/port");
+    for (String part : List.of("classes", "test-classes")) {
+      Path from = Path.of("target", part, "io/quorate/ovs/port");
       try (var files = Files.list(from)) {
         for (Path each : files.toList()) {
           Files.copy(

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachListener;
 import io.quorate.ovs.topology.AttachOptions;
@@ -218,11 +219,7 @@ final class AttachTest {
   }
 
   private List<String> command() {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-XX:+UseSerialGC", "-cp"));
-    command.add(System.getProperty("java.class.path"));
-    command.add(AttachTest.class.getName());
+    List<String> command = JavaCommand.quick(AttachTest.class, "-Xmx512m");
     command.add(directory().toString());
     command.add(mininet.ovsDirectory().toString());
     return command;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.ovs.Live;
+import io.quorate.ovs.process.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -51,16 +53,11 @@ final class KilledUpTest {
   }
 
   private Process builder(String step) throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "--enable-native-access=ALL-UNNAMED",
-            "-Dquorate.root=" + System.getProperty("quorate.root", ".."),
-            "-cp",
-            System.getProperty("java.class.path"),
-            Builder.class.getName(),
-            scratch.root().toString(),
-            step)
+    List<String> command =
+        JavaCommand.quick(
+            Builder.class, "-Dquorate.root=" + System.getProperty("quorate.root", ".."));
+    command.addAll(List.of(scratch.root().toString(), step));
+    return new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(new File("/dev/null"))
         .start();
