@@ -103,7 +103,8 @@ final class ControlPageTest {
   }
 
   private static void seeAsMember(Browser browser) throws IOException {
-    browser.evaluate("sessionStorage.setItem('token', 'for-the-shop'); location.reload()");
+    browser.evaluate("sessionStorage.setItem('token', 'for-the-shop')");
+    browser.reload();
     await(browser, "#headline", "Ports active: 2 of 2");
     submit(browser, "packet", "10.1.0.6");
     await(browser, "#steps", "to port db");
