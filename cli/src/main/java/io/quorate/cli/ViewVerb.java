@@ -1,6 +1,8 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.fabric.cause.Cause;
+import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.view.RunPage;
 import java.io.IOException;
@@ -59,7 +61,8 @@ final class ViewVerb implements Callable<Integer> {
     Path page = out == null ? run.resolve(RunPage.NAME) : out;
     requireHarmless(page);
     try {
-      RunPage.write(ExplainedRuns.open(run), page, fromNs, RunPage.EVENTS_MAX);
+      SavedRun saved = ExplainedRuns.open(run);
+      RunPage.write(saved, Cause.of(saved), page, fromNs, RunPage.EVENTS_MAX);
     } catch (UncheckedIOException e) {
       throw BadFile.whole(
           page.toString(),

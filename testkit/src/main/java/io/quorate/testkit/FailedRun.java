@@ -2,7 +2,9 @@ package io.quorate.testkit;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.CauseText;
+import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
@@ -114,8 +116,10 @@ final class FailedRun {
   private static String story(Path place) {
     Path page = place.resolve(RunPage.NAME);
     try {
-      List<String> brief = CauseText.of(place).brief(STORY_SENTENCES);
-      RunPage.write(place, page);
+      SavedRun run = SavedRun.open(place);
+      Cause cause = Cause.of(run);
+      List<String> brief = new CauseText(run, cause).brief(STORY_SENTENCES);
+      RunPage.write(run, cause, page, RunPage.ANYWHERE, RunPage.EVENTS_MAX);
       return "Why (quorate explain prints more):\n  %s\nThe run's page is %s"
           .formatted(String.join("\n  ", brief), page.toAbsolutePath());
     } catch (BadFile | UncheckedIOException e) {

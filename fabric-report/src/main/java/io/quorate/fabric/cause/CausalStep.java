@@ -110,7 +110,12 @@ final class CausalStep {
   }
 
   boolean has(Predicate<Occurrence> test) {
-    return events.stream().anyMatch(test);
+    for (Occurrence each : events) {
+      if (test.test(each)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean has(Kind kind) {

@@ -20,9 +20,10 @@ public final class CauseText {
   private final SavedRun run;
   private final @Nullable Cause cause;
 
-  private CauseText(SavedRun run) {
+  /** Takes the result of {@link Cause#of}, for a caller that also needs it for the run's page. */
+  public CauseText(SavedRun run, @Nullable Cause cause) {
     this.run = run;
-    this.cause = Cause.of(run);
+    this.cause = cause;
   }
 
   /**
@@ -36,7 +37,7 @@ public final class CauseText {
 
   /** As {@link #of(Path)}, for a run that is already open. */
   public static CauseText of(SavedRun run) {
-    return new CauseText(run);
+    return new CauseText(run, Cause.of(run));
   }
 
   /** The run's verdict and its cause, as {@code docs/test/explain.md} describes them. */

@@ -63,12 +63,13 @@ public final class RunPage {
 
   /** As above; keeps at most {@code eventsMax} consecutive events, from {@code fromNs} on. */
   public static void write(Path directory, Path file, long fromNs, int eventsMax) {
-    write(SavedRun.open(directory), file, fromNs, eventsMax);
+    SavedRun run = SavedRun.open(directory);
+    write(run, Cause.of(run), file, fromNs, eventsMax);
   }
 
-  /** As above, for a run that is already open. */
-  public static void write(SavedRun run, Path file, long fromNs, int eventsMax) {
-    Cause cause = Cause.of(run);
+  /** As above, for a run that is already open, and the result of {@link Cause#of} for it. */
+  public static void write(
+      SavedRun run, @Nullable Cause cause, Path file, long fromNs, int eventsMax) {
     Page page = new Page(String.valueOf(run.file(".").toAbsolutePath().normalize().getFileName()));
     HistoryPart histories = new HistoryPart(page);
     for (SavedRun.CheckedHistory each : run.histories()) {

@@ -6,6 +6,8 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.sim.Inbox;
 import io.quorate.fabric.sim.Lane;
+import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.sim.Tap;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.switchprogram.PaxosFrame;
@@ -70,12 +72,14 @@ final class LaneWatch implements Tap {
     }
     Arrival arrival = new Arrival(lane, frame.clone(), lane.departedNs());
     String to = names.getOrDefault(Ethernet.destination(frame), "");
-    context.fabric.members(classifier.serviceIndexOf(frame)).stream()
-        .filter(member -> member.name().equals(to) && to.equals(lane.to().name()))
-        .findFirst()
-        .ifPresentOrElse(
-            member -> member.inbox.announce(frame, alterations, arrival),
-            () -> arrival.received(alterations));
+    if (lane.to() instanceof SwitchNode receiver && receiver.name().equals(to)) {
+      SimulatedInstance instance = receiver.instances().get(classifier.serviceIndexOf(frame));
+      if (instance.node() > 0) {
+        instance.inbox.announce(frame, alterations, arrival);
+        return;
+      }
+    }
+    arrival.received(alterations);
   }
 
   /** A frame at the end of its lane, where a fault of messages may still drop or hold it. */
