@@ -34,6 +34,7 @@ final class SimulatedControllerTest {
         - {at: 5s, link-down: C1-back, for: 8s}
         - {at: 13s, pause: C2, for: 8s}
         - {at: 21s, link-down: C3-back, for: 8s}
+        - {at: 2s, crash: C3, for: 2s}
       """;
 
   /** Updates wait in a link that is down, and reach the switches when these have another owner. */
