@@ -12,22 +12,26 @@ import javax.crypto.spec.PBEKeySpec;
 public final class Passwords {
 
   private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
-  private static final int ROUNDS = 200_000;
   private static final int SALT_BYTES = 16;
   private static final int HASH_BYTES = 32;
 
-  private Passwords() {}
+  private final int newRounds;
 
-  public static ByteString hash(String password, RandomGenerator random) {
+  /** New hashes get so many rounds. */
+  public Passwords(int newRounds) {
+    this.newRounds = newRounds;
+  }
+
+  public ByteString hash(String password, RandomGenerator random) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
-    return ByteString.copyFrom(hash(password, ROUNDS, salt));
+    return ByteString.copyFrom(hash(password, newRounds, salt));
   }
 
   /** Takes as long for an empty hash, which nothing matches, so as not to reveal who exists. */
-  public static boolean matches(String password, ByteString stored) {
+  public boolean matches(String password, ByteString stored) {
     byte[] salt = new byte[SALT_BYTES];
-    int rounds = ROUNDS;
+    int rounds = newRounds;
     if (!stored.isEmpty()) {
       ByteBuffer fields = stored.asReadOnlyByteBuffer();
       rounds = fields.getInt();

@@ -39,6 +39,7 @@ final class AuthService {
 
   private static final Duration TOKEN_LIFETIME = Duration.ofHours(24);
   private static final int TOKEN_KEY_BYTES = 32;
+  private static final int PASSWORD_ROUNDS = 200_000;
   private static final EmptyRequest NOTHING = EmptyRequest.getDefaultInstance();
   private static final UserRequest USER = UserRequest.getDefaultInstance();
   private static final RoleRequest ROLE = RoleRequest.getDefaultInstance();
@@ -52,6 +53,10 @@ final class AuthService {
 
   private final Backend backend;
   private final Executor hashing;
+
+  /** The property is for tests that log in often. */
+  private final Passwords passwords =
+      new Passwords(Integer.getInteger("quorate.test.passwordRounds", PASSWORD_ROUNDS));
 
   /**
    * Serves one member.
@@ -152,10 +157,10 @@ final class AuthService {
         .apply(from, request.toBuilder().clearOptions().build());
   }
 
-  private static User hashed(UserRequest request) {
+  private User hashed(UserRequest request) {
     User.Builder user = User.newBuilder().setName(request.getName());
     if (!request.getOptions().getNoPassword()) {
-      user.setPasswordHash(Passwords.hash(request.getPassword(), new SecureRandom()));
+      user.setPasswordHash(passwords.hash(request.getPassword(), new SecureRandom()));
     }
     return user.build();
   }
@@ -188,7 +193,7 @@ final class AuthService {
   private TokenResponse token(Access access, UserRequest request) {
     User user = access.user(request.getName());
     ByteString hash = user == null ? ByteString.EMPTY : user.getPasswordHash();
-    if (!Passwords.matches(request.getPassword(), hash) || user == null) {
+    if (!passwords.matches(request.getPassword(), hash) || user == null) {
       throw EtcdError.AUTH_FAILED.exception();
     }
     long expiresAt = Instant.now().plus(TOKEN_LIFETIME).getEpochSecond();
