@@ -118,7 +118,9 @@ class TutorialTest {
         new ProcessBuilder(
             "/bin/bash",
             "-c",
-            "\"$0\" -XX:TieredStopAtLevel=1 -Dstdout.encoding=UTF-8 io.quorate.cli.Main " + command,
+            "\"$0\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dstdout.encoding=UTF-8"
+                + " io.quorate.cli.Main "
+                + command,
             Path.of(System.getProperty("java.home"), "bin", "java").toString());
     shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
     shell.environment().put("BROWSER", "true");

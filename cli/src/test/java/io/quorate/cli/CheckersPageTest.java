@@ -30,7 +30,7 @@ final class CheckersPageTest {
       Invocation call =
           Invocation.inFreshJvm(
               Invocation.ROOT,
-              List.of("-Dstdout.encoding=UTF-8", "-XX:TieredStopAtLevel=1"),
+              List.of("-Dstdout.encoding=UTF-8", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
               words(transcript.getFirst()));
 
       assertThat(call.exitCode()).as(call.err()).isIn(ExitCode.FINE, ExitCode.VIOLATION);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class DemoVerbTest {
 
-  private static final List<String> JVM = List.of("-XX:+UseSerialGC");
+  private static final List<String> JVM = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
   @TempDir private static Path temp = Path.of("");
   private static Invocation demo;

@@ -302,6 +302,7 @@ final class RunVerbTest {
     command.addAll(
         List.of(
             "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
             "-ea:io.quorate...",
             "-cp",
             System.getProperty("java.class.path")));

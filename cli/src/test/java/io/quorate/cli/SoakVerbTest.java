@@ -130,6 +130,8 @@ final class SoakVerbTest {
     Process soak =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-ea:io.quorate...",
                 "-cp",
                 System.getProperty("java.class.path"),

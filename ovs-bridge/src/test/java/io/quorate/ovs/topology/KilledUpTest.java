@@ -53,9 +53,8 @@ final class KilledUpTest {
   }
 
   private Process builder(String step) throws IOException {
-    List<String> command =
-        JavaCommand.quick(
-            Builder.class, "-Dquorate.root=" + System.getProperty("quorate.root", ".."));
+    List<String> command = JavaCommand.quick(Builder.class, "-Xmx512m");
+    command.add(1, "-Dquorate.root=" + System.getProperty("quorate.root", ".."));
     command.addAll(List.of(scratch.root().toString(), step));
     return new ProcessBuilder(command)
         .redirectErrorStream(true)
