@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class BlocksTest {
 
-  private static final Path SOURCE = Path.of("src/main/java/com/example/Blocks.java");
+  private static final Path SOURCE =
+      Path.of(
+          System.getProperty("quorate.root", ".."),
+          "examples/src/main/java/com/example/Blocks.java");
 
   private final HttpClient client = HttpClient.newHttpClient();
   private String endpoint = "";
