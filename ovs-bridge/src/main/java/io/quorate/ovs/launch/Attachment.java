@@ -61,9 +61,9 @@ public final class Attachment implements AutoCloseable {
     }
     processes.startServers();
     processes.startNewSwitches();
-    Wait.until("no leader has been elected", this::isLed);
+    Wait.until("no leader has been elected", this::becomesLed);
     transferLeadershipTo(attached.fabric().group().leader());
-    Wait.until("no leader has been elected after the hand-over", this::isLed);
+    Wait.until("no leader has been elected after the hand-over", this::becomesLed);
     options.write(attached.runDirectory());
   }
 
@@ -104,8 +104,8 @@ public final class Attachment implements AutoCloseable {
     }
   }
 
-  private boolean isLed() {
-    return isRunning() && processes.isLed();
+  private boolean becomesLed() {
+    return isRunning() && processes.becomesLed();
   }
 
   private boolean isRunning() {

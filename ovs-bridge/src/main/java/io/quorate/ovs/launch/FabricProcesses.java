@@ -18,7 +18,6 @@ import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
-import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.Bootstrap;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +99,7 @@ public final class FabricProcesses implements SwitchProcesses {
     controller.awaitSynced();
     startServers();
     startNewSwitches();
-    Wait.until("no leader has been elected", this::isLed);
+    awaitLeaders();
     options.write(live.runDirectory());
   }
 
@@ -145,7 +144,7 @@ public final class FabricProcesses implements SwitchProcesses {
   /** Restarts them from their logs and waits for leaders. */
   void startSwitchesAgain() {
     startAllSwitches();
-    Wait.until("no leader has been elected", this::isLed);
+    awaitLeaders();
   }
 
   /**

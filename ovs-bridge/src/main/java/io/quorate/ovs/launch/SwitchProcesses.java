@@ -9,6 +9,8 @@ import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -60,10 +62,7 @@ public interface SwitchProcesses {
    */
   default List<String> describe() {
     Map<String, ProcessStatus> statuses = answering();
-    List<String> lines = new ArrayList<>();
-    fabric()
-        .switches()
-        .forEach(each -> lines.add(each.name() + ": " + describe(statuses.get(each.name()))));
+    List<String> lines = new ArrayList<>(describeSwitches(statuses));
     for (int serviceIndex = 0; serviceIndex < fabric().services().size(); serviceIndex++) {
       HostNotes notes = notes(serviceIndex);
       lines.addAll(notes.describe(FabricProcesses.hosts(statuses.values(), serviceIndex)));
@@ -79,6 +78,40 @@ public interface SwitchProcesses {
         : status.instances().stream()
             .map(InstanceStatus::describe)
             .collect(Collectors.joining(" "));
+  }
+
+  private List<String> describeSwitches(Map<String, ProcessStatus> statuses) {
+    return fabric().switches().stream()
+        .map(each -> each.name() + ": " + describe(statuses.get(each.name())))
+        .toList();
+  }
+
+  /** Waits until {@link #isLed}. After 30 seconds it throws, with the state of each switch. */
+  default void awaitLeaders() {
+    if (!Wait.atMost(Duration.ofSeconds(30), this::becomesLed)) {
+      throw new TopologyException(
+          "no leader has been elected (%s); see the logs in the run directory"
+              .formatted(String.join("; ", describeSwitches(answering()))));
+    }
+  }
+
+  /**
+   * Waits a second for {@link #isLed}. Otherwise it asks the leaders for a heartbeat, and returns
+   * false. A member stops trusting a leader whose JOIN arrives after its first heartbeat, and in
+   * some fabrics the next heartbeat is minutes away.
+   */
+  default boolean becomesLed() {
+    if (Wait.atMost(Duration.ofSeconds(1), this::isLed)) {
+      return true;
+    }
+    for (Switch each : fabric().switches()) {
+      try {
+        tell(each.name(), new SwitchRequest.Heartbeat());
+      } catch (TopologyException startingOrOlder) {
+        // The caller goes on waiting, and reports if that is in vain.
+      }
+    }
+    return false;
   }
 
   /** True if every group has a leader that all members trust and all switches' flows point to. */

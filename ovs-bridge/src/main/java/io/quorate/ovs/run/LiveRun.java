@@ -16,7 +16,6 @@ import io.quorate.ovs.sampling.LiveSampling;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +110,7 @@ public final class LiveRun {
       RunFaults faults = new RunFaults(live, processes, scenario.seed(), links::apply, logger);
       faults.controller().start();
       faults.controller().awaitSynced();
-      Wait.until("no leader has been elected", processes::isLed);
+      processes.awaitLeaders();
       return new LiveRun(live, scenario, directory, logger, faults).run(budget, sampling);
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);

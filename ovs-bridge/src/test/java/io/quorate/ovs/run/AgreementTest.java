@@ -3,8 +3,13 @@ package io.quorate.ovs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.flow.Action;
+import io.quorate.fabric.link.LinkPorts;
+import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
@@ -12,11 +17,20 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.tally.Comparison;
 import io.quorate.fabric.tally.Counting;
 import io.quorate.ovs.Live;
+import io.quorate.ovs.openflow.OpenFlowSwitch;
+import io.quorate.ovs.openflow.SwitchAction;
+import io.quorate.ovs.record.Input;
+import io.quorate.ovs.record.InputLogReader;
 import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.Wait;
+import io.quorate.paxos.wire.EtherType;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Live(openVSwitch = true)
 final class AgreementTest {
 
+  private static final String CALM = "calm/wan-three.yaml";
   private static final Duration DURATION = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int REQUESTS = 150;
   private static final String WORKLOAD =
       "kv:clients=1,askers=1,requests=" + REQUESTS + ",think=5ms,timeout=10s";
@@ -45,7 +61,7 @@ final class AgreementTest {
 
   @Test
   void whereNoHeartbeatIsSentEveryEntryCountsTheSame() throws IOException {
-    Comparison found = compare("calm/wan-three.yaml");
+    Comparison found = compare(CALM);
 
     assertThat(found.differences()).isEmpty();
     assertThat(found.beatsEqual()).as("not one heartbeat in either").isTrue();
@@ -71,6 +87,52 @@ final class AgreementTest {
     assertThat(found.slots()).isEqualTo(REQUESTS);
   }
 
+  /** On a busy machine the leader repeats its JOIN, and its first heartbeat can overtake that. */
+  @Test
+  void aLateJoinOfTheLeaderNeitherBlocksTheRunNorChangesItsCounts() throws IOException {
+    try (TestFabric standing = new TestFabric(CALM, LinkMode.EMULATED);
+        OpenFlowSwitch s2 = standing.live.dial("S2", PATIENCE)) {
+      Path inputs = RunFile.INPUTS.in(standing.live.runDirectory()).resolve("S3-0-1.inputs");
+      Fabric fabric = standing.live.fabric();
+      Link link =
+          fabric.links().stream()
+              .filter(each -> each.name().equals("S2-S3"))
+              .findAny()
+              .orElseThrow();
+      int port = new LinkPorts(fabric).port(link, "S2");
+      List<SwitchAction> toS3 = SwitchAction.of(List.of(new Action.Output(port)));
+      s2.awaitConnected();
+      Wait.until(PATIENCE, "S3 records no JOIN", () -> joinOfNodeOne(inputs).length > 0);
+      s2.packetOut(joinOfNodeOne(inputs), FlowPlan.PAXOS_PORT, toS3);
+      Wait.until(
+          PATIENCE,
+          "S3 keeps its leader",
+          () -> standing.processes.status("S3").instance(0).trusts() == 0);
+
+      Comparison found = compare(standing);
+
+      assertThat(found.differences()).isEmpty();
+      assertThat(found.beatsEqual()).isTrue();
+    }
+  }
+
+  /** Empty until the recording has one. */
+  private static byte[] joinOfNodeOne(Path recording) {
+    // The end of the source address, and the EtherType.
+    int wanted = (1 << Short.SIZE) | EtherType.JOIN.code();
+    if (InputLogReader.isBegun(recording)) {
+      try (InputLogReader reader = InputLogReader.open(recording)) {
+        for (Input input = reader.next(); input != null; input = reader.next()) {
+          if (input instanceof Input.Arrived(_, _, byte[] frame)
+              && ByteBuffer.wrap(frame).getInt(10) == wanted) {
+            return frame;
+          }
+        }
+      }
+    }
+    return new byte[0];
+  }
+
   private String patient(String shipped) throws IOException {
     String text = Files.readString(TestFabric.SHIPPED.resolve(shipped));
     String patient =
@@ -82,21 +144,25 @@ final class AgreementTest {
 
   private Comparison compare(String fabric) throws IOException {
     try (TestFabric standing = new TestFabric(fabric, LinkMode.EMULATED)) {
-      LiveResult live = standing.run(DURATION, FaultSchedule.NONE, WORKLOAD);
-      assertThat(live.outcome()).isEqualTo(RunOutcome.FINE);
-      Path simulated = directory.resolve("simulated");
-      Scenario scenario =
-          new Scenario(
-              standing.live.fabric(),
-              Workload.parse(WORKLOAD),
-              FaultSchedule.NONE,
-              standing.lastSeed(),
-              DURATION.toNanos());
-      try (RunDirectory run = RunDirectory.create(simulated, scenario)) {
-        run.finish(
-            Run.execute(scenario, run.outputs(), status -> {}, Budget.of(Duration.ofSeconds(60))));
-      }
-      return Comparison.of(simulated, standing.lastRun());
+      return compare(standing);
     }
+  }
+
+  private Comparison compare(TestFabric standing) throws IOException {
+    LiveResult live = standing.run(DURATION, FaultSchedule.NONE, WORKLOAD);
+    assertThat(live.outcome()).isEqualTo(RunOutcome.FINE);
+    Path simulated = directory.resolve("simulated");
+    Scenario scenario =
+        new Scenario(
+            standing.live.fabric(),
+            Workload.parse(WORKLOAD),
+            FaultSchedule.NONE,
+            standing.lastSeed(),
+            DURATION.toNanos());
+    try (RunDirectory run = RunDirectory.create(simulated, scenario)) {
+      run.finish(
+          Run.execute(scenario, run.outputs(), status -> {}, Budget.of(Duration.ofSeconds(60))));
+    }
+    return Comparison.of(simulated, standing.lastRun());
   }
 }
