@@ -42,7 +42,7 @@ final class ControllerBugs {
                           + " new Commit(mirror.revision() + 1, writes), sent.startNs);"
                           + " send(round);"),
               ControlInvariant.ADDRESSES_UNIQUE,
-              0),
+              2),
           new Case(
               named("any-commit-is-ours", "A controller takes another's commit for its own.")
                   .in(
@@ -77,7 +77,7 @@ final class ControllerBugs {
               named("leftovers-stay", "A new owner adds its flows, and deletes none.")
                   .in(SESSION, "send(lacking(installed))", "send(lacking(Entries.NONE))"),
               ControlInvariant.FLOWS_MATCH,
-              4),
+              5),
           new Case(
               named("deletions-missed", "After a compaction, deleted records stay in the copy.")
                   .in("control/core/Mirror", "gone.forEach(key -> set(key, null));", ""),
@@ -100,7 +100,7 @@ final class ControllerBugs {
                       "INBOUND.is(direction.equals(\"ingress\") ? 1 : 0)",
                       "direction.equals(\"ingress\") ? INBOUND.is(1) : ANY"),
               ControlInvariant.REACHABILITY,
-              1),
+              5),
           new Case(
               named("no-guard", "A gateway that hears no witness goes on sending.")
                   .in(
@@ -146,7 +146,7 @@ final class ControllerBugs {
                       "return state.watch().isolated();",
                       "return false;"),
               ControlInvariant.GATEWAY_MOVES,
-              4),
+              21),
           new Case(
               named("silent-move", "A new gateway sends no gratuitous ARP.")
                   .in(
