@@ -60,9 +60,11 @@ final class StoreProcesses implements AutoCloseable {
         folder,
         founders,
         settings,
-        // Only a single member leaves a core for the compiler that makes password hashes fast.
         List.of(
-            "-Xmx384m", "-XX:TieredStopAtLevel=" + (founders == 1 ? 4 : 1), "-XX:+UseSerialGC"));
+            "-Xmx384m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-Dquorate.test.passwordRounds=100"));
   }
 
   /** As above, with other options for Java. */
