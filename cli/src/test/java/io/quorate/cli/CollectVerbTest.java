@@ -75,17 +75,8 @@ final class CollectVerbTest {
     Path log = directory.resolve("log");
     Process process =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "collect",
-                "--listen",
-                "127.0.0.1:0",
-                "--interval",
-                "50ms")
+                Invocation.javaCommand(
+                    Invocation.BRIEF, "collect", "--listen", "127.0.0.1:0", "--interval", "50ms"))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();

@@ -14,20 +14,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class DemoVerbTest {
 
-  private static final List<String> JVM = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
-
   @TempDir private static Path temp = Path.of("");
   private static Invocation demo;
 
   @BeforeAll
   static void runDemo() throws IOException, InterruptedException {
-    demo = Invocation.inFreshJvm(temp, JVM, "demo");
+    demo = Invocation.inFreshJvm(temp, Invocation.BRIEF, "demo");
   }
 
   @Test
   @Tag("long")
   void itsCommandRepeatsIt() throws IOException, InterruptedException {
-    Invocation replay = Invocation.inFreshJvm(temp, JVM, demo.command("run it again"));
+    Invocation replay = Invocation.inFreshJvm(temp, Invocation.BRIEF, demo.command("run it again"));
 
     assertThat(replay.exitCode()).as(replay.err()).isZero();
     assertThat(replay.field("digest")).isEqualTo(demo.field("digest"));

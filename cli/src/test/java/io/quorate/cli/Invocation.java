@@ -18,6 +18,9 @@ record Invocation(int exitCode, String out, String err) {
 
   static final Path ROOT = Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath();
 
+  /** Options for a JVM that ends before the optimizing compiler would pay. */
+  static final List<String> BRIEF = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
   /** In this process, as a user in the project's directory. */
   static Invocation of(Object... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -30,6 +33,11 @@ record Invocation(int exitCode, String out, String err) {
   /** In a JVM of its own, with nothing but the class path; {@code options} are the JVM's. */
   static Invocation inFreshJvm(Path directory, List<String> options, Object... args)
       throws IOException, InterruptedException {
+    return of(directory, javaCommand(options, args));
+  }
+
+  /** The command of {@link #inFreshJvm}, for a test that watches or signals the process. */
+  static List<String> javaCommand(List<String> options, Object... args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("@" + ROOT.resolve("build/late-compiler").toAbsolutePath());
@@ -37,7 +45,7 @@ record Invocation(int exitCode, String out, String err) {
     command.addAll(List.of("-ea:io.quorate...", "-cp", System.getProperty("java.class.path")));
     command.add(Main.class.getName());
     command.addAll(List.of(words(args)));
-    return of(directory, command);
+    return command;
   }
 
   /** Any command. */

@@ -297,20 +297,7 @@ final class RunVerbTest {
 
   /** A process of its own, in the test's directory. */
   private Process fresh(Object... args) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-ea:io.quorate...",
-            "-cp",
-            System.getProperty("java.class.path")));
-    command.add(Main.class.getName());
-    for (Object arg : args) {
-      command.add(arg.toString());
-    }
-    return new ProcessBuilder(command)
+    return new ProcessBuilder(Invocation.javaCommand(Invocation.BRIEF, args))
         .directory(temp.toFile())
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .start();

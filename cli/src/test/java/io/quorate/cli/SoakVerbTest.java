@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,24 +128,17 @@ final class SoakVerbTest {
 
   @Test
   void anInterruptedCampaignPrintsItsReport() throws Exception {
-    Process soak =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-ea:io.quorate...",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "-Dquorate.terminal=true",
-                Main.class.getName(),
-                "soak",
-                Invocation.ROOT.resolve("fabrics/wan-three.yaml").toString(),
-                "--seeds",
-                "0..1000000",
-                "--duration",
-                "10ms")
-            .directory(temp.toFile())
-            .start();
+    List<String> command =
+        Invocation.javaCommand(
+            Invocation.BRIEF,
+            "soak",
+            Invocation.ROOT.resolve("fabrics/wan-three.yaml"),
+            "--seeds",
+            "0..1000000",
+            "--duration",
+            "10ms");
+    command.add(1, "-Dquorate.terminal=true");
+    Process soak = new ProcessBuilder(command).directory(temp.toFile()).start();
     assertThat(soak.errorReader().read()).as("progress").isNotNegative();
 
     // Of the process itself, which leaves its output open.

@@ -10,7 +10,6 @@ import io.quorate.store.StoreConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,12 +136,7 @@ final class StoreVerbTest {
         new FutureTask<>(
             () ->
                 Invocation.inFreshJvm(
-                    folder,
-                    List.of("-XX:TieredStopAtLevel=1"),
-                    "store",
-                    "a.yaml",
-                    "--duration",
-                    "5min"));
+                    folder, Invocation.BRIEF, "store", "a.yaml", "--duration", "5min"));
     Thread.startVirtualThread(process);
     while (!process.isDone() && !call("node status @a.yaml").out().contains("leader    1")) {
       Thread.sleep(50);
