@@ -4,6 +4,8 @@ import static io.quorate.testkit.Exploration.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.cause.Cause;
+import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.view.RunPage;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
@@ -57,7 +59,9 @@ final class ExplorationTest {
 
     Path run =
         runs.resolve("ExplorationTest.aViolationIsAShortestRunThatViewAndExplainTake-explored");
-    RunPage.write(run, runs.resolve("view.html"));
+    SavedRun opened = SavedRun.open(run);
+    RunPage.write(
+        opened, Cause.of(opened), runs.resolve("view.html"), RunPage.ANYWHERE, RunPage.EVENTS_MAX);
     assertThat(runs.resolve("view.html")).isNotEmptyFile();
     assertThat(run.resolve("timeline.jsonl")).content().contains("VIOLATION consistent");
   }

@@ -7,6 +7,8 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.cause.Cause;
+import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
@@ -87,7 +89,8 @@ final class RunPageTest {
 
   private static Browser open(Path run, String fragment) {
     Path page = run.resolve(RunPage.NAME);
-    RunPage.write(run, page);
+    SavedRun saved = SavedRun.open(run);
+    RunPage.write(saved, Cause.of(saved), page, RunPage.ANYWHERE, RunPage.EVENTS_MAX);
     browser().open(page.toUri() + fragment);
     return browser();
   }
@@ -176,7 +179,8 @@ final class RunPageTest {
   @Test
   void aRunThatIsTooLongSaysWhatIsLeftOutAndKeepsItsOverview() {
     Path file = temp.resolve("short.html");
-    RunPage.write(crashed, file, 150 * MS, 400);
+    SavedRun saved = SavedRun.open(crashed);
+    RunPage.write(saved, Cause.of(saved), file, 150 * MS, 400);
     browser().open(file);
     browser().press("0");
 

@@ -52,22 +52,13 @@ public final class RunPage {
   private RunPage() {}
 
   /**
-   * Writes the page, replacing the file atomically.
+   * Writes the page, replacing the file atomically. It keeps at most {@code eventsMax} consecutive
+   * events, from {@code fromNs} on.
    *
-   * @throws io.quorate.fabric.file.BadFile if it is not a run directory, or a file in it is damaged
+   * @param cause the result of {@link Cause#of} for the run
+   * @throws io.quorate.fabric.file.BadFile if a file of the run is damaged
    * @throws java.io.UncheckedIOException if the page cannot be written
    */
-  public static void write(Path directory, Path file) {
-    write(directory, file, ANYWHERE, EVENTS_MAX);
-  }
-
-  /** As above; keeps at most {@code eventsMax} consecutive events, from {@code fromNs} on. */
-  public static void write(Path directory, Path file, long fromNs, int eventsMax) {
-    SavedRun run = SavedRun.open(directory);
-    write(run, Cause.of(run), file, fromNs, eventsMax);
-  }
-
-  /** As above, for a run that is already open, and the result of {@link Cause#of} for it. */
   public static void write(
       SavedRun run, @Nullable Cause cause, Path file, long fromNs, int eventsMax) {
     Page page = new Page(String.valueOf(run.file(".").toAbsolutePath().normalize().getFileName()));
