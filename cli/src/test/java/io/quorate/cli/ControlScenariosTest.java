@@ -146,11 +146,17 @@ final class ControlScenariosTest extends TwoTenantLab {
     traffic.assertReaches(former.host().namespace(), "10.1.0.11");
 
     try (SteadyPing ping = traffic.steadyPing(usurper.host().namespace(), "10.1.0.11")) {
-      s2.run("ovs-vsctl del-port " + former.host().device());
+      s2.run("ovs-vsctl clear interface %s external_ids".formatted(former.host().device()));
+      Wait.until("the port stays active", () -> !api.isActive(former.port()));
       api.call("DELETE", "ports/" + former.port(), "");
       api.awaitInstalled();
       ping.assertNoLoss();
     }
+
+    // Here the userspace datapath may lose a tunnelled packet, even though no flow changes.
+    s2.run("ovs-vsctl del-port " + former.host().device());
+    api.awaitInstalled();
+    traffic.assertReaches(usurper.host().namespace(), "10.1.0.11");
   }
 
   @Test
