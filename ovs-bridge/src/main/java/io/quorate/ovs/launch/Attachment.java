@@ -61,9 +61,9 @@ public final class Attachment implements AutoCloseable {
     }
     processes.startServers();
     processes.startNewSwitches();
-    Wait.until("no leader has been elected", this::becomesLed);
+    Wait.until("no leader has been elected", this::tryAwaitLeaders);
     transferLeadershipTo(attached.fabric().group().leader());
-    Wait.until("no leader has been elected after the hand-over", this::becomesLed);
+    Wait.until("no leader has been elected after the hand-over", this::tryAwaitLeaders);
     options.write(attached.runDirectory());
   }
 
@@ -104,8 +104,8 @@ public final class Attachment implements AutoCloseable {
     }
   }
 
-  private boolean becomesLed() {
-    return isRunning() && processes.becomesLed();
+  private boolean tryAwaitLeaders() {
+    return isRunning() && processes.tryAwaitLeaders();
   }
 
   private boolean isRunning() {

@@ -86,27 +86,35 @@ public interface SwitchProcesses {
         .toList();
   }
 
-  /** Waits until {@link #isLed}. After 30 seconds it throws, with the state of each switch. */
+  /** Waits until {@link #isLed}, or throws with the state of each switch. */
   default void awaitLeaders() {
-    if (!Wait.atMost(Duration.ofSeconds(30), this::becomesLed)) {
+    if (!Wait.atMost(Duration.ofSeconds(30), this::tryAwaitLeaders)) {
+      Map<String, ProcessStatus> statuses = answering();
+      List<String> states = new ArrayList<>(describeSwitches(statuses));
+      statuses.forEach(
+          (name, status) -> {
+            if (!status.flowsPointed()) {
+              states.add("the flows of " + name + " are not up to date");
+            }
+          });
       throw new TopologyException(
           "no leader has been elected (%s); see the logs in the run directory"
-              .formatted(String.join("; ", describeSwitches(answering()))));
+              .formatted(String.join("; ", states)));
     }
   }
 
   /**
-   * Waits a second for {@link #isLed}. Otherwise it asks the leaders for a heartbeat, and returns
-   * false. A member stops trusting a leader whose JOIN arrives after its first heartbeat, and in
-   * some fabrics the next heartbeat is minutes away.
+   * Waits a second for {@link #isLed}. Otherwise it asks each group's first leader for a heartbeat,
+   * and returns false. A member stops trusting a leader whose JOIN arrives after its first
+   * heartbeat, and in some fabrics the next heartbeat is minutes away.
    */
-  default boolean becomesLed() {
+  default boolean tryAwaitLeaders() {
     if (Wait.atMost(Duration.ofSeconds(1), this::isLed)) {
       return true;
     }
-    for (Switch each : fabric().switches()) {
+    for (var service : fabric().services()) {
       try {
-        tell(each.name(), new SwitchRequest.Heartbeat());
+        tell(service.group().leader(), new SwitchRequest.Heartbeat());
       } catch (TopologyException startingOrOlder) {
         // The caller goes on waiting, and reports if that is in vain.
       }

@@ -136,7 +136,10 @@ final class LiveInstances {
     instances.forEach(instance -> instance.logic().linkChanged(peer, up));
   }
 
-  /** A leader sends a heartbeat at once to a member whose link is reported to be up. */
+  /**
+   * Tells each leader that its links have come up, which it answers with heartbeats. Recordings
+   * hold these events like those of real links.
+   */
   void sendHeartbeats() {
     for (LiveInstance instance : instances) {
       Replica leader = leader(instance);

@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,11 +104,16 @@ final class AgreementTest {
       List<SwitchAction> toS3 = SwitchAction.of(List.of(new Action.Output(port)));
       s2.awaitConnected();
       Wait.until(PATIENCE, "S3 records no JOIN", () -> joinOfNodeOne(inputs).length > 0);
-      s2.packetOut(joinOfNodeOne(inputs), FlowPlan.PAXOS_PORT, toS3);
+      BooleanSupplier trustsNobody =
+          () -> standing.processes.status("S3").instance(0).trusts() == 0;
       Wait.until(
           PATIENCE,
           "S3 keeps its leader",
-          () -> standing.processes.status("S3").instance(0).trusts() == 0);
+          () -> {
+            // Repeated, since a heartbeat of the start may still be on its way.
+            s2.packetOut(joinOfNodeOne(inputs), FlowPlan.PAXOS_PORT, toS3);
+            return Wait.atMost(Duration.ofSeconds(5), trustsNobody);
+          });
 
       Comparison found = compare(standing);
 
