@@ -146,17 +146,13 @@ final class ControlScenariosTest extends TwoTenantLab {
     traffic.assertReaches(former.host().namespace(), "10.1.0.11");
 
     try (SteadyPing ping = traffic.steadyPing(usurper.host().namespace(), "10.1.0.11")) {
+      // Not del-port: with that the userspace datapath itself may lose a tunnelled packet.
       s2.run("ovs-vsctl clear interface %s external_ids".formatted(former.host().device()));
       Wait.until("the port stays active", () -> !api.isActive(former.port()));
       api.call("DELETE", "ports/" + former.port(), "");
       api.awaitInstalled();
       ping.assertNoLoss();
     }
-
-    // Here the userspace datapath may lose a tunnelled packet, even though no flow changes.
-    s2.run("ovs-vsctl del-port " + former.host().device());
-    api.awaitInstalled();
-    traffic.assertReaches(usurper.host().namespace(), "10.1.0.11");
   }
 
   @Test

@@ -21,7 +21,7 @@ final class UsersProgramsTest {
   private static final Path ROOT =
       Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath();
   private static final Path FIRST_RELEASE =
-      Path.of("src/test/resources/first-release").toAbsolutePath();
+      ROOT.resolve("fabric-sim/src/test/resources/first-release");
 
   private final Path folder;
 

@@ -26,7 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SimulatedControllerTest {
   private static final int SEEDS = Integer.getInteger("seeds", 3);
 
-  /** For the first seed: what so few drawn schedules may miss. */
+  /**
+   * For the first seed: what so few drawn schedules may miss. The crash leaves a request
+   * unanswered.
+   */
   private static final String LONG_FAULTS =
       """
       faults:
