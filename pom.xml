@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>build/fixtures</module>
     <module>paxos-core</module>
     <module>checkers</module>
     <module>paxos-node</module>
@@ -42,7 +43,6 @@
     <module>services/controller-redis</module>
     <module>services/controller-zookeeper</module>
     <module>build/bom</module>
-    <module>build/fixtures</module>
   </modules>
 
   <!--
@@ -402,15 +402,6 @@
   </dependencies>
 
   <build>
-    <!-- The tests of every module include build/src/test, so that paxos-core needs no other module. -->
-    <testResources>
-      <testResource>
-        <directory>${project.basedir}/src/test/resources</directory>
-      </testResource>
-      <testResource>
-        <directory>${quorate.root}/build/src/test/resources</directory>
-      </testResource>
-    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -517,6 +508,10 @@
               <!-- Surefire's own defaults would skip these without a word. -->
               <include>**/*Properties.java</include>
             </includes>
+            <!-- For FewerTries in paxos-core and base, which depend on no module, so that Maven can build either alone. -->
+            <additionalClasspathElements>
+              <additionalClasspathElement>${quorate.root}/build/fixtures/target/classes</additionalClasspathElement>
+            </additionalClasspathElements>
             <systemPropertyVariables>
               <quorate.root>${quorate.root}</quorate.root>
               <!-- Each JVM's own: two that write one file spoil it. -->
@@ -560,17 +555,6 @@
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.testSourceDirectory}</root>
-                <root>${quorate.root}/build/src/test/java</root>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
 
       <plugin>

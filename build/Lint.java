@@ -52,10 +52,8 @@ public final class Lint {
             module + "/target/classes",
             module + "/target/test-classes",
             Files.readString(classPath));
-    // The fixtures' tests are those that every module compiles.
-    Path tests = module.endsWith("fixtures") ? module.getParent() : module;
     return isClean(module.resolve("src/main/java"), path)
-        & isClean(tests.resolve("src/test/java"), path);
+        & isClean(module.resolve("src/test/java"), path);
   }
 
   private static boolean isClean(Path sources, String classPath) throws IOException {

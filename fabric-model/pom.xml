@@ -111,6 +111,12 @@
       <dependencies>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>fixtures</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>fabric-flow</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -103,6 +103,12 @@
       <dependencies>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>fixtures</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>fabric-model</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;

@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.node.commands.Batch;
 import io.quorate.node.commands.Command;
 import io.quorate.node.commands.ReplicatedState;

@@ -4,7 +4,7 @@ import static io.quorate.node.Journal.bytes;
 import static io.quorate.node.Journal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

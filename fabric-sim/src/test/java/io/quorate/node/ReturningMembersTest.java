@@ -3,7 +3,7 @@ package io.quorate.node;
 import static io.quorate.node.VirtualCluster.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.node.peers.NodeFrame;
 import java.time.Duration;
 import java.util.List;

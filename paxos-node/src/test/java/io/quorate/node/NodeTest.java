@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;

@@ -3,7 +3,7 @@ package io.quorate.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.testkit.example.ChainReplication;
 import java.nio.file.Path;
 import java.time.Duration;

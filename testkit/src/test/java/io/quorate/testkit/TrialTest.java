@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fixture.Rounds;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.spi.ServiceModel;

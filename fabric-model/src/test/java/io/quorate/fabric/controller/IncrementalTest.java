@@ -3,7 +3,6 @@ package io.quorate.fabric.controller;
 import static io.quorate.fabric.controller.TestNetwork.campusWithApp;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
@@ -22,6 +21,7 @@ import io.quorate.fabric.switchapp.Reaction;
 import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
+import io.quorate.fixture.Rounds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

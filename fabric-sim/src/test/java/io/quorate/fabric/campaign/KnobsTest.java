@@ -2,7 +2,6 @@ package io.quorate.fabric.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
@@ -10,6 +9,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fixture.Rounds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -5,7 +5,6 @@ import static io.quorate.fabric.network.NetworkRunTest.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -24,6 +23,7 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.sim.HostCount;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
+import io.quorate.fixture.Rounds;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;
 import org.junit.jupiter.api.Test;

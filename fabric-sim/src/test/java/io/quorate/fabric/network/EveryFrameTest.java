@@ -4,7 +4,6 @@ import static io.quorate.fabric.network.Campus.MS;
 import static io.quorate.fabric.network.NetworkRunTest.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -21,6 +20,7 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.sim.HostCount;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.switchapp.FabricView;
+import io.quorate.fixture.Rounds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

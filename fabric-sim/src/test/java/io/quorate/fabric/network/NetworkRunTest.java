@@ -3,7 +3,6 @@ package io.quorate.fabric.network;
 import static io.quorate.fabric.network.Campus.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
@@ -17,6 +16,7 @@ import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fixture.Rounds;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

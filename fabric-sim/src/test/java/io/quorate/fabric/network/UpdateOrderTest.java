@@ -3,7 +3,6 @@ package io.quorate.fabric.network;
 import static io.quorate.fabric.network.Campus.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
@@ -15,6 +14,7 @@ import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.SwitchNode;
+import io.quorate.fixture.Rounds;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,11 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fixture.Rounds;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

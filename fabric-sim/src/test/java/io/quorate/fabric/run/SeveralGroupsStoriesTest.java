@@ -3,9 +3,9 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fixture.Rounds;
 import org.junit.jupiter.api.Test;
 
 /** Two services on one fabric, each ordered by its own Paxos group, and judged by itself. */

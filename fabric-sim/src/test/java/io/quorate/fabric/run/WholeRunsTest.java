@@ -4,7 +4,6 @@ import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.build.Rounds;
 import io.quorate.check.Checker;
 import io.quorate.check.Engine;
 import io.quorate.check.history.Event;
@@ -18,6 +17,7 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TimelineWriter;
+import io.quorate.fixture.Rounds;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package io.quorate.fabric.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.TestFabrics;
@@ -12,6 +11,7 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fixture.Rounds;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
 import java.util.List;

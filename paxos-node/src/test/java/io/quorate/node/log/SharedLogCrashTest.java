@@ -5,7 +5,7 @@ import static io.quorate.node.log.SharedLogTest.replay;
 import static io.quorate.node.log.SharedLogTest.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.paxos.store.StoreRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

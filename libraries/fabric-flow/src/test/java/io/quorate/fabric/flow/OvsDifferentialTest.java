@@ -2,7 +2,7 @@ package io.quorate.fabric.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

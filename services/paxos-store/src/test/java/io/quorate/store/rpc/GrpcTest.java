@@ -30,7 +30,7 @@ import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrame;
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.store.proto.LeaseId;
 import io.quorate.store.proto.RangeRequest;
 import io.quorate.store.proto.RangeResponse;

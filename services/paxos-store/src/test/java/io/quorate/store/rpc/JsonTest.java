@@ -3,7 +3,7 @@ package io.quorate.store.rpc;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

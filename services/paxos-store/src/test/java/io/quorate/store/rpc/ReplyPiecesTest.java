@@ -8,7 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.quorate.build.Rounds;
+import io.quorate.fixture.Rounds;
 import io.quorate.store.proto.KeyValue;
 import io.quorate.store.proto.PutResponse;
 import io.quorate.store.proto.RangeResponse;
