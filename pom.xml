@@ -6,7 +6,7 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>In-network Paxos for the JVM: one core in property tests, in a simulated fabric and on the wire.</description>
@@ -85,6 +85,11 @@
                            the JUnit platform runs Jupiter and jqwik alike.
   -->
   <properties>
+    <!-- Quorate's version. The manual and examples/starter spell it too, which LibrariesTest checks. -->
+    <revision>0.5.0</revision>
+    <!-- What the releases 0.1 to 0.4 called themselves, and the projects written for them name. -->
+    <former.revision>0.1.0-SNAPSHOT</former.revision>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -418,6 +423,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -622,6 +634,44 @@
           </execution>
         </executions>
       </plugin>
+
+      <!-- Maven 3 would install a POM with the version's property unresolved, which no other project can read. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>install</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <!-- Maven's own execution would come before the flattening, which only this phase pays for. -->
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>current-version</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -638,7 +688,7 @@
         <excludedGroups/>
       </properties>
     </profile>
-    <!-- Beside each library its sources and Javadoc; build/install uses it. -->
+    <!-- Beside each library its sources, its Javadoc and its former version; build/install uses it. -->
     <profile>
       <id>libraries</id>
       <properties>
@@ -683,6 +733,51 @@
                 <goals>
                   <goal>jar</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- A POM for the former version, which leads to the current one. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>former-version</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <resources>
+                    <resource>
+                      <directory>${quorate.root}/build/former-version</directory>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                  <outputDirectory>${project.build.directory}/former-version</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>former-version</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/former-version/for-${project.packaging}.xml</file>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${former.revision}</version>
+                  <packaging>pom</packaging>
+                  <extension>pom</extension>
+                  <generatePom>false</generatePom>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>fabric-model</artifactId>
   <name>Quorate: fabric-model</name>
@@ -82,8 +82,6 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>io.quorate.fabric</Automatic-Module-Name>
-              <!-- Run directories record it, also those that the test kit writes. -->
-              <Implementation-Version>${project.version}</Implementation-Version>
             </manifestEntries>
           </archive>
         </configuration>

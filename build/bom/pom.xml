@@ -3,20 +3,16 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-
-  <!-- No parent: whoever imports this would get the versions of all that our build uses, too. -->
-  <groupId>io.quorate</groupId>
+  <parent>
+    <groupId>io.quorate</groupId>
+    <artifactId>quorate</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
   <artifactId>bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Quorate: bom</name>
   <description>The libraries' versions, for programs that use several: to be imported.</description>
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
-    </license>
-  </licenses>
 
   <dependencyManagement>
     <dependencies>
@@ -105,10 +101,18 @@
 
   <build>
     <plugins>
+      <!-- Installed without the parent: whoever imports the BOM would get the versions of all that our build uses, too. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <version>3.2.0</version>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <flattenMode>bom</flattenMode>
+          <pomElements>
+            <dependencies>remove</dependencies>
+            <properties>remove</properties>
+            <profiles>remove</profiles>
+          </pomElements>
+        </configuration>
       </plugin>
     </plugins>
   </build>

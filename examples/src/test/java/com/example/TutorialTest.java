@@ -60,7 +60,10 @@ class TutorialTest {
     assertThat(starter).contains(blocks("xml").getFirst().indent(4));
     assertThat(found("^      +<version>(.*?)</version>", starter))
         .isNotEmpty()
-        .allSatisfy(version -> assertThat(build).contains("version>" + version + "</"));
+        .allSatisfy(
+            version ->
+                assertThat(build)
+                    .containsAnyOf("version>" + version + "</", "<revision>" + version + "</"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,7 @@ final class LibrariesTest {
           "benchmarks");
 
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
+  private static final Pattern REVISION = Pattern.compile("<revision>(.*?)</revision>");
   private static final Pattern DEPENDENCY =
       Pattern.compile(
           "<dependency>.*?<artifactId>(.*?)</artifactId>.*?</dependency>", Pattern.DOTALL);
@@ -69,22 +71,33 @@ final class LibrariesTest {
   void aPageSaysHowToGetThem() throws IOException {
     String page = read(ROOT.resolve("docs/start/libraries.md"));
 
-    for (String file : List.of("README.md", "docs/start/libraries.md", "docs/built-on/nodes.md")) {
-      assertThat(found(VERSION, file)).isNotEmpty().isSubsetOf(found(VERSION, "pom.xml").toList());
-    }
     assertThat(libraries()).allSatisfy(each -> assertThat(page).contains("| `" + each + "` |"));
   }
 
   @Test
-  void allHaveOneVersion() throws IOException {
-    String version = found(VERSION, "pom.xml").findFirst().orElseThrow();
-
+  void noModuleSpellsTheVersion() {
     for (String module : found(MODULE, "pom.xml").toList()) {
       assertThat(found(VERSION, module + "/pom.xml"))
           .as(module)
           .isNotEmpty()
-          .allMatch(each -> each.equals(version) || each.equals("${project.version}"));
+          .isSubsetOf("${revision}", "${project.version}");
     }
+  }
+
+  @Test
+  void theManualAndTheStarterNameTheVersionOfTheBuild() throws IOException {
+    String version = found(REVISION, "pom.xml").findFirst().orElseThrow();
+    List<String> files = new ArrayList<>(List.of("README.md", "examples/starter/pom.xml"));
+    try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
+      pages
+          .map(each -> ROOT.relativize(each).toString())
+          .filter(each -> each.endsWith(".md"))
+          .forEach(files::add);
+    }
+
+    assertThat(files.stream().flatMap(each -> found(VERSION, each)))
+        .hasSizeGreaterThan(5)
+        .containsOnly(version);
   }
 
   @ParameterizedTest
