@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixture.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +28,9 @@ abstract class BesideMininet {
   void machine() {
     boolean able =
         System.getProperty("user.name").equals("root")
-            && Stream.of(
-                    "/dev/net/tun", "/usr/sbin/ovs-vswitchd", "/usr/bin/mn", "/usr/bin/memcached")
-                .map(Path::of)
-                .allMatch(Files::exists);
+            && Files.exists(Path.of("/dev/net/tun"))
+            && Stream.of("ovs-vswitchd", "mn", "memcached")
+                .allMatch(each -> Programs.find(each).isPresent());
     if (System.getProperty("quorate.live", "").equals("required")) {
       assertThat(able)
           .as("root, /dev/net/tun, Open vSwitch, Mininet and memcached are here")

@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import static io.quorate.cli.SampleHistories.STALE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixture.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ final class CheckPageTest {
   @Test
   void aPageReplacesNothingButARegularFile() throws IOException, InterruptedException {
     Path fifo = temp.resolve("fifo");
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/mkfifo")), "a FIFO needs mkfifo");
+    Programs.assumeOnPath("mkfifo");
     assertThat(Invocation.of(temp, List.of("mkfifo", fifo.toString())).exitCode()).isZero();
     Path link = Files.createSymbolicLink(temp.resolve("link.html"), fifo);
     refused(fifo, "is not a regular file");

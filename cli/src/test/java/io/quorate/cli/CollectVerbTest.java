@@ -9,8 +9,8 @@ import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.sampling.SampleCapture;
 import io.quorate.fabric.sampling.SamplerResults;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.sampling.CollectorSocket;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ final class CollectVerbTest {
     try (CollectorSocket socket = CollectorSocket.bind(new Endpoint("127.0.0.1", 0))) {
       Invocation run = run(socket.local());
       Collector collector = new Collector(Collector.Grouping.SAMPLER);
-      int datagrams = socket.poll(collector.decoder(), 30_000);
+      int datagrams = socket.poll(collector.decoder(), Patience.LIMIT_MS);
       long samples = SamplerResults.of(collector, "service", 64, 0).samples();
       assertThat(samples).isPositive();
       assertThat(run.field("sampler"))
@@ -81,14 +81,14 @@ final class CollectVerbTest {
             .redirectOutput(log.toFile())
             .start();
     try {
-      Wait.until("it does not listen", () -> SflowToolsTest.text(log).contains("last "));
+      Patience.until("it does not listen", () -> SflowToolsTest.text(log).contains("last "));
       run(
           new Endpoint(
               "127.0.0.1",
               Integer.parseInt(
                   Files.readString(log)
                       .replaceFirst("(?s).*listening on 127.0.0.1:(\\d+).*", "$1"))));
-      Wait.until("no flow is printed", () -> SflowToolsTest.text(log).contains(":7000"));
+      Patience.until("no flow is printed", () -> SflowToolsTest.text(log).contains(":7000"));
     } finally {
       process.destroy();
       process.onExit().join();

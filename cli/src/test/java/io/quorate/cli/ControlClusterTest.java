@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonObject;
 import io.quorate.cli.LabTraffic.SteadyPing;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.lab.LabHost;
@@ -11,14 +12,12 @@ import io.quorate.ovs.lab.LabSwitch;
 import io.quorate.ovs.lab.SwitchLab;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.topology.ProcessPriority;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -221,8 +220,7 @@ final class ControlClusterTest {
 
   /** Waits until all three switches are up, each with an owner that passes the test. */
   private void awaitSwitches(String controller, Predicate<String> owner) {
-    Wait.until(
-        Duration.ofMinutes(2),
+    Patience.until(
         controller + " does not see three switches up",
         () ->
             attempt(controller, "switches").stream()
@@ -244,7 +242,7 @@ final class ControlClusterTest {
   }
 
   private void assertServes(String namespace, String target, String page) {
-    Wait.until(
+    Patience.until(
         target + " does not serve " + namespace, () -> curl(namespace, target, 5).equals(page));
   }
 
@@ -300,13 +298,12 @@ final class ControlClusterTest {
         Socket client =
             LabTraffic.in(at("client"), () -> new Socket(SwitchLab.OUTSIDE_ADDRESS, 7000));
         Socket server = listening.accept()) {
-      client.setSoTimeout(30_000);
+      client.setSoTimeout(Patience.LIMIT_MS);
       for (String victim : List.of("m1", "c1", "m2", "c2", "m3")) {
         Objects.requireNonNull(processes.get(victim)).destroyForcibly().onExit().join();
         String survivor = victim.equals("c1") ? "c2" : "c1";
         awaitSwitches(survivor, owner -> !owner.equals(victim));
-        Wait.until(
-            Duration.ofMinutes(2),
+        Patience.until(
             "nothing is installed without " + victim,
             () -> attempt(survivor, "installed?timeout=5").isPresent());
 

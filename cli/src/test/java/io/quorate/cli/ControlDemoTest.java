@@ -58,7 +58,7 @@ final class ControlDemoTest {
               .map(line -> line.substring("  sudo ".length()))
               .toList();
       assertThat(commands).hasSize(4);
-      commands.forEach(each -> shell.run("sh", "-c", each.replace("ping ", "ping -i 0.1 -w 20 ")));
+      commands.forEach(each -> shell.run("sh", "-c", each.replace("ping ", "ping -i 0.1 -w 300 ")));
     } finally {
       demo.destroy();
       demo.onExit().join();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.base.json.JsonObject;
 import io.quorate.cli.DemoTenants.Guest;
 import io.quorate.cli.LabTraffic.SteadyPing;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.lab.LabSwitch;
 import io.quorate.ovs.lab.SwitchLab;
-import io.quorate.ovs.topology.Wait;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ final class ControlGatewaysTest extends TwoTenantLab {
     Guest guest = bootAwayFrom(former, "underlay", "10.1.0.41");
     setUnderlay(former, false);
     try {
-      Wait.until("it is not isolated", () -> shown(former).text("status").equals("ISOLATED"));
+      Patience.until("it is not isolated", () -> shown(former).text("status").equals("ISOLATED"));
       traffic.assertReaches(guest.host().namespace(), SwitchLab.OUTSIDE_ADDRESS);
       assertThat(gateway()).isNotEqualTo(former);
     } finally {
@@ -97,7 +97,7 @@ final class ControlGatewaysTest extends TwoTenantLab {
         traffic.steadyPing(guest.host().namespace(), SwitchLab.OUTSIDE_ADDRESS)) {
       loseController(held);
       try {
-        Wait.until("it is not lost", () -> shown(held).text("status").equals("LOST"));
+        Patience.until("it is not lost", () -> shown(held).text("status").equals("LOST"));
         api.awaitInstalled();
         assertThat(gateway()).isEqualTo(held);
         ping.assertNoLoss();
@@ -117,7 +117,8 @@ final class ControlGatewaysTest extends TwoTenantLab {
     loseController(former);
     setUnderlay(former, false);
     try {
-      Wait.until("the outside hears of no move", () -> !placeOutside(mac).equals(former.name()));
+      Patience.until(
+          "the outside hears of no move", () -> !placeOutside(mac).equals(former.name()));
       traffic.assertReaches(far.host().namespace(), SwitchLab.OUTSIDE_ADDRESS);
       setUnderlay(former, true);
       traffic.assertReaches(near.host().namespace(), "10.1.0.44");

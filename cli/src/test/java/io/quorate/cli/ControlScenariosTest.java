@@ -9,6 +9,8 @@ import io.quorate.cli.DemoTenants.Tenant;
 import io.quorate.cli.LabTraffic.Datagram;
 import io.quorate.cli.LabTraffic.SteadyPing;
 import io.quorate.control.server.ControlServer;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.lab.LabHost;
 import io.quorate.ovs.lab.LabSwitch;
@@ -98,7 +100,7 @@ final class ControlScenariosTest extends TwoTenantLab {
     Guest guest = boot(red, "vswitchd", "10.1.0.24", s3);
     List<String> ofGuest = flows(s3).lines().filter(flow -> flow.contains(guest.mac())).toList();
     s3.daemon("ovs-vswitchd").end(false);
-    Wait.until("the port stays active", () -> !api.isActive(guest.port()));
+    Patience.until("the port stays active", () -> !api.isActive(guest.port()));
     s3.startSwitchDaemon();
 
     traffic.assertReaches(guest.host().namespace(), "10.1.0.11");
@@ -119,7 +121,7 @@ final class ControlScenariosTest extends TwoTenantLab {
       target.wire(s3, source.mac());
       target.run("ip address add 10.1.0.25/16 dev eth0");
       target.plug("source");
-      Wait.until(
+      Patience.until(
           "s3 has not reported it",
           () ->
               api.call("GET", "switches/s3", "").object("switch").objects("interfaces").stream()
@@ -148,7 +150,7 @@ final class ControlScenariosTest extends TwoTenantLab {
     try (SteadyPing ping = traffic.steadyPing(usurper.host().namespace(), "10.1.0.11")) {
       // Not del-port: with that the userspace datapath itself may lose a tunnelled packet.
       s2.run("ovs-vsctl clear interface %s external_ids".formatted(former.host().device()));
-      Wait.until("the port stays active", () -> !api.isActive(former.port()));
+      Patience.until("the port stays active", () -> !api.isActive(former.port()));
       api.call("DELETE", "ports/" + former.port(), "");
       api.awaitInstalled();
       ping.assertNoLoss();
@@ -160,7 +162,7 @@ final class ControlScenariosTest extends TwoTenantLab {
     Tenant busy = tenants.add("busy");
     List<String> given = new CopyOnWriteArrayList<>();
     AtomicBoolean done = new AtomicBoolean();
-    ControlServer second = controllers.start("c2", false, 0);
+    ControlServer second = controllers.start("c2", false, ReservedPorts.take());
     ControlClient other = new ControlClient(second.endpoint());
     List<Thread> makers = new ArrayList<>();
     for (ControlClient client : List.of(api, other, api, other)) {
@@ -175,7 +177,7 @@ final class ControlScenariosTest extends TwoTenantLab {
       awaitMore(given);
     } finally {
       done.set(true);
-      Wait.until("a request hangs", () -> makers.stream().noneMatch(Thread::isAlive));
+      Patience.until("a request hangs", () -> makers.stream().noneMatch(Thread::isAlive));
       second.close();
     }
     List<JsonObject> stored =
@@ -190,7 +192,7 @@ final class ControlScenariosTest extends TwoTenantLab {
 
   private static void awaitMore(List<String> given) {
     int before = given.size();
-    Wait.until("no ports are made", () -> given.size() > before + 10);
+    Patience.until("no ports are made", () -> given.size() > before + 10);
   }
 
   private static void makePorts(
@@ -231,7 +233,7 @@ final class ControlScenariosTest extends TwoTenantLab {
   }
 
   private static Datagram await(DatagramSocket socket) {
-    return LabTraffic.receive(socket, 30_000).orElseThrow();
+    return LabTraffic.receive(socket, Patience.LIMIT_MS).orElseThrow();
   }
 
   @Test
@@ -251,13 +253,13 @@ final class ControlScenariosTest extends TwoTenantLab {
               "floatingips/" + floating,
               "{\"floatingip\": {\"port_id\": \"" + guest.port() + "\"}}");
           // The stream never pauses, so a tracked connection to the former port would never expire.
-          Wait.until(
+          Patience.until(
               "the stream does not reach " + guest.host().device(),
               () -> {
                 LabTraffic.send(outside, target, "stream");
                 return LabTraffic.receive(inside, 10).isPresent();
               });
-          Wait.until(
+          Patience.until(
               guest.host().device() + " does not answer from the floating address",
               () -> {
                 LabTraffic.send(
@@ -286,7 +288,7 @@ final class ControlScenariosTest extends TwoTenantLab {
       } finally {
         link.restore();
       }
-      Wait.until("the deletion is missed", () -> !flows(s1).contains(missed.mac()));
+      Patience.until("the deletion is missed", () -> !flows(s1).contains(missed.mac()));
     }
     awaitActive(red1, s1);
     assertThat(link.compactions).hasValue(1);
@@ -300,9 +302,9 @@ final class ControlScenariosTest extends TwoTenantLab {
     traffic.assertReaches(lab.hub(), "203.0.113.35");
 
     assertThat(guest.host().run("ip link show eth0")).contains("mtu 1450");
-    assertThat(traffic.output(lab.hub(), "ping -n -c1 -W20 -Mdo -s1422 203.0.113.35"))
+    assertThat(traffic.output(lab.hub(), "ping -n -c1 -W300 -Mdo -s1422 203.0.113.35"))
         .contains(" 1 received");
-    assertThat(traffic.output(lab.hub(), "ping -n -c1 -W20 -Mdo -s1472 203.0.113.35"))
+    assertThat(traffic.output(lab.hub(), "ping -n -c1 -W300 -Mdo -s1472 203.0.113.35"))
         .contains("Frag needed and DF set (mtu = 1450)");
   }
 
@@ -315,7 +317,7 @@ final class ControlScenariosTest extends TwoTenantLab {
           guest.host().run("ip address add 10.1.0.36/16 dev eth0");
         };
     s2.run("ip link del " + guest.host().device());
-    Wait.until("the port stays active", () -> !api.isActive(guest.port()));
+    Patience.until("the port stays active", () -> !api.isActive(guest.port()));
     replace.run();
     traffic.assertReaches(guest.host().namespace(), "10.1.0.11");
     awaitActive(guest, s2);

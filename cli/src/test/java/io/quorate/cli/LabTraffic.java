@@ -3,10 +3,10 @@ package io.quorate.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.lab.SwitchLab;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -78,7 +78,7 @@ record LabTraffic(SwitchLab lab) {
 
   /** Waits for the answer to a ping. */
   void assertReaches(String namespace, String address) {
-    Wait.until(
+    Patience.until(
         namespace + " cannot reach " + address,
         () -> REPLY.matcher(output(namespace, "ping -n -c1 -W1 " + address)).find());
   }
@@ -103,10 +103,11 @@ record LabTraffic(SwitchLab lab) {
     /** Waits for further answers, and requires that all pings before them had exactly one. */
     void assertNoLoss() {
       int before = answered().size();
-      Wait.until("the pings of " + log + " are not answered", () -> answered().size() > before + 5);
+      Patience.until(
+          "the pings of " + log + " are not answered", () -> answered().size() > before + 5);
       // The kernel's datapath lets packets overtake those that wait for ovs-vswitchd.
       List<Integer> sent = IntStream.rangeClosed(1, Collections.max(answered())).boxed().toList();
-      Wait.until("a ping of " + log + " is lost", () -> answered().containsAll(sent));
+      Patience.until("a ping of " + log + " is lost", () -> answered().containsAll(sent));
       assertThat(answered()).as(log.toString()).doesNotHaveDuplicates();
     }
 

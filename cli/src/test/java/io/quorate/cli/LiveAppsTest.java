@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.switchapp.SwitchApp;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +124,7 @@ final class LiveAppsTest {
                 .exit())
         .isZero();
     Path log = running.runDirectory().resolve("logs/controller.log");
-    Wait.until("c1 is not blocked", () -> TextFile.read(log).text().contains("blocked c1"));
+    Patience.until("c1 is not blocked", () -> TextFile.read(log).text().contains("blocked c1"));
     assertThat(Files.readAllLines(log))
         .as("the switch processes leave the app's entries alone")
         .filteredOn(line -> line.contains("WAN0 is synchronised"))

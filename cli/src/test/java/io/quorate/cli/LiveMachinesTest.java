@@ -12,6 +12,7 @@ import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.machines.Machines;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.machine.MachineKeys;
@@ -115,7 +116,7 @@ final class LiveMachinesTest {
       throws Exception {
     nothingIsBuiltOnAnUnderlayThatDropsLongPackets();
     JoinedFabric joined = new JoinedFabric(machines.runDirectory("m1", NAME));
-    Wait.until(PATIENCE, "no leader", joined::isLed);
+    Patience.until("no leader", joined::isLed);
 
     Report report = runDuringFailures(joined);
 
@@ -154,7 +155,7 @@ final class LiveMachinesTest {
     }
     TestMachines.NAMES.forEach(each -> awaitLog(each, each + " runs S"));
     JoinedFabric joined = new JoinedFabric(machines.runDirectory("m3", NAME));
-    Wait.until(PATIENCE, "a link stays down", () -> joined.survey().linksDown().isEmpty());
+    Patience.until("a link stays down", () -> joined.survey().linksDown().isEmpty());
 
     machines.kill("m2");
     machines.shell("ip -n $P-m2 link delete eth1");
@@ -163,7 +164,7 @@ final class LiveMachinesTest {
     assertThat(joined.survey().linksDown()).contains("S1-S2");
     machines.shell(cable);
 
-    Wait.until(PATIENCE, "a link stays down", () -> joined.survey().linksDown().isEmpty());
+    Patience.until("a link stays down", () -> joined.survey().linksDown().isEmpty());
     assertThat(machines.hasEnded("m2")).isFalse();
   }
 
@@ -206,10 +207,8 @@ final class LiveMachinesTest {
           new FutureTask<>(() -> run.execute(scenario, directory, Budget.of(PATIENCE), over::get));
       Thread.ofPlatform().daemon().start(running);
       try {
-        Wait.until(
-            PATIENCE,
-            "the run does not begin",
-            () -> said.contains("the clients begin") || running.isDone());
+        Patience.until(
+            "the run does not begin", () -> said.contains("the clients begin") || running.isDone());
         if (!running.isDone()) {
           assertThat(ask(outside, "set outside 0 0 1\r\n0")).isEqualTo("STORED");
           rebootTheLeader(joined, outside);

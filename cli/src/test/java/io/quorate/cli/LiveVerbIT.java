@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.Live;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 final class LiveVerbIT {
 
   private static final String FABRIC = "wan-three-kv";
-  private static final long STARTED_NS = TimeUnit.SECONDS.toNanos(60);
 
   private Path root = Path.of("");
 
@@ -114,10 +113,7 @@ final class LiveVerbIT {
             .redirectOutput(root.resolve("said").toFile())
             .start();
     Path launch = root.resolve("live/" + FABRIC + "/crew.json");
-    for (long begun = System.nanoTime();
-        !Files.exists(launch) && System.nanoTime() - begun < STARTED_NS; ) {
-      TimeUnit.MILLISECONDS.sleep(50);
-    }
+    var _ = Patience.comesTrue(() -> Files.exists(launch) || !run.isAlive());
     assertThat(launch).as(Files.readString(root.resolve("said"))).exists();
 
     run.destroy();

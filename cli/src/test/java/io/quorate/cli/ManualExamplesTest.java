@@ -2,9 +2,9 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.control.server.ControlConfig;
+import io.quorate.fixture.Programs;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.trunk.config.TrunkConfig;
 import io.quorate.trunk.udp.RelayConfig;
@@ -149,7 +149,7 @@ final class ManualExamplesTest {
   @Tag("slow")
   void theCertificatesOfTheTrunksPageServeATrunkAndAController()
       throws IOException, InterruptedException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "openssl is not installed");
+    Programs.assumeOnPath("openssl");
     String trunks = page("built-on/trunk.md");
     String script = trunks.replaceFirst("(?s).*?\n( {4}openssl .*?)\n\n.*", "$1");
     Invocation made =

@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.node.Group;
 import io.quorate.node.Node;
 import io.quorate.node.NodeConfig;
 import io.quorate.paxos.machine.KeyValueMachine;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,22 +37,7 @@ final class OperationsPageTest {
   private final Map<Integer, Node> nodes = new TreeMap<>();
   private final Map<Integer, Group> groups = new TreeMap<>();
 
-  /** Below the ephemeral range, so that no connection takes the port of a node that is down. */
-  private final int[] ports =
-      new Random()
-          .ints(10_000, 32_000)
-          .distinct()
-          .filter(OperationsPageTest::isFree)
-          .limit(8)
-          .toArray();
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException _) {
-      return false;
-    }
-  }
+  private final int[] ports = IntStream.generate(ReservedPorts::take).limit(8).toArray();
 
   @BeforeEach
   void found() throws IOException {

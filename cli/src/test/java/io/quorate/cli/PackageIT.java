@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fixture.Browser;
+import io.quorate.fixture.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ final class PackageIT {
 
   @Test
   void theDebianPackageRuns() throws IOException, InterruptedException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/dpkg-deb")), "dpkg-deb is not installed");
+    Programs.assumeOnPath("dpkg-deb");
     preventCaches();
     Path root = temp.resolve("root");
     Path deb = file(".deb");
@@ -156,7 +157,7 @@ final class PackageIT {
   /** Python plays systemd, since Java has no datagrams on Unix sockets. */
   @Test
   void theLauncherNamedEtcdStartsAsDebiansUnitDoes() throws IOException, InterruptedException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "python3 is not installed");
+    Programs.assumeOnPath("python3");
     preventCaches();
     Path link =
         Files.createSymbolicLink(

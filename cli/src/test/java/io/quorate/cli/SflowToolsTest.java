@@ -1,22 +1,20 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.collector.Collector;
 import io.quorate.fabric.export.CaptureReader;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.FlowId;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.ovs.sampling.CollectorSocket;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.sampling.ExportSocket;
-import io.quorate.ovs.topology.SystemPrograms;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +33,7 @@ final class SflowToolsTest {
   /** Addresses, ports, packets and bytes, with commas between. */
   private final List<String> expected = new ArrayList<>();
 
-  private int port;
+  private final int port = ReservedPorts.take();
 
   @BeforeEach
   void run() throws IOException {
@@ -81,9 +79,6 @@ final class SflowToolsTest {
       }
     }
     assertThat(expected).hasSizeGreaterThan(3);
-    try (CollectorSocket free = CollectorSocket.bind(new Endpoint("127.0.0.1", 0))) {
-      port = free.local().port();
-    }
   }
 
   @Test
@@ -126,9 +121,9 @@ final class SflowToolsTest {
                 .formatted(port, pipe));
     Process daemon = start("sfacctd", "-f", configuration.toString());
     try {
-      Wait.until("the plugin does not start", () -> Files.exists(pipe));
+      Patience.until("the plugin does not start", () -> Files.exists(pipe));
       send();
-      long deadlineNs = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+      long deadlineNs = System.nanoTime() + Patience.LIMIT.toNanos();
       List<String> found = List.of();
       while (!found.containsAll(expected) && System.nanoTime() < deadlineNs) {
         found =
@@ -157,11 +152,8 @@ final class SflowToolsTest {
   }
 
   private Process start(String program, String... arguments) throws IOException {
-    var path = SystemPrograms.ofThisProcess().find(program);
-    assumeTrue(
-        path.isPresent(), program + " is not installed (Debian packages nfdump-sflow and pmacct)");
-    return new ProcessBuilder(
-            Stream.concat(Stream.of(path.orElseThrow().toString()), Stream.of(arguments)).toList())
+    String path = Programs.require(program, "nfdump-sflow or pmacct");
+    return new ProcessBuilder(Stream.concat(Stream.of(path), Stream.of(arguments)).toList())
         .redirectErrorStream(true)
         .redirectOutput(directory.resolve("log").toFile())
         .start();
@@ -169,7 +161,7 @@ final class SflowToolsTest {
 
   /** Repeats the signal, which a daemon misses if it comes just before a blocking read. */
   private static void stop(Process daemon) throws InterruptedException {
-    for (int tries = 0; tries < 30 && daemon.isAlive(); tries++) {
+    for (int tries = 0; tries < Patience.LIMIT.toSeconds() && daemon.isAlive(); tries++) {
       daemon.destroy();
       daemon.waitFor(1, TimeUnit.SECONDS);
     }
@@ -200,7 +192,7 @@ final class SflowToolsTest {
 
   private void awaitEmptyQueue() {
     String idle = ":%04X 00000000:0000 07 00000000:00000000".formatted(port);
-    Wait.until("the daemon does not read", () -> text(Path.of("/proc/net/udp")).contains(idle));
+    Patience.until("the daemon does not read", () -> text(Path.of("/proc/net/udp")).contains(idle));
   }
 
   static String text(Path file) {

@@ -3,10 +3,9 @@ package io.quorate.cli;
 import static io.quorate.cli.MergeVerbTest.timeless;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,10 +53,7 @@ final class SparkIT {
   @Timeout(900)
   void aKilledWorkerLosesNoSeedAndAFailureComesBackAsARun()
       throws IOException, InterruptedException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = ReservedPorts.take();
     String url = "spark://" + LOOPBACK + ":" + port;
     assertThat(soak("absent", "--seeds", "0", "--spark", url).waitFor())
         .isEqualTo(ExitCode.BAD_INPUT);

@@ -1,13 +1,12 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,10 +28,7 @@ final class StoreImportTest {
 
   @BeforeEach
   void needPrograms() {
-    assumeTrue(
-        Stream.of("etcd", "etcdctl", "openssl")
-            .allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
-        "needs etcd-server, etcd-client and openssl");
+    Programs.assumeOnPath("etcd", "etcdctl", "openssl");
   }
 
   @AfterEach
@@ -41,9 +37,7 @@ final class StoreImportTest {
   }
 
   private void startEtcd(String scheme, String options, String clientOptions) throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      endpoint = scheme + "://127.0.0.1:" + socket.getLocalPort();
-    }
+    endpoint = scheme + "://" + ReservedPorts.takeAddress();
     String line =
         "exec etcd --data-dir etcd --heartbeat-interval 10 --election-timeout 100 --listen-peer-urls http://127.0.0.1:0 --listen-client-urls %1$s --advertise-client-urls %1$s %2$s >etcd.log 2>&1"
             .formatted(endpoint, options);

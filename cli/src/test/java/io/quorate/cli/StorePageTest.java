@@ -2,9 +2,9 @@ package io.quorate.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.quorate.fixture.Programs;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.StoreTransaction;
@@ -95,10 +95,7 @@ final class StorePageTest {
   @Test
   @Tag("slow")
   void theCommandsWork() throws Exception {
-    assumeTrue(
-        Stream.of("etcdctl", "curl")
-            .allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
-        "needs etcd-client and curl");
+    Programs.assumeOnPath("etcdctl", "curl");
     for (int id = 1; id <= 3; id++) {
       Files.writeString(
           folder.resolve("abc".charAt(id - 1) + ".yaml"),

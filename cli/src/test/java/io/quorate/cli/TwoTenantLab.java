@@ -7,11 +7,12 @@ import io.quorate.cli.DemoTenants.Guest;
 import io.quorate.cli.DemoTenants.Tenant;
 import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.control.server.ControlServer;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.join.JoinOptions;
 import io.quorate.ovs.lab.LabSwitch;
 import io.quorate.ovs.lab.SwitchLab;
-import io.quorate.ovs.topology.Wait;
 import io.quorate.trunk.config.Address;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,7 +50,7 @@ abstract class TwoTenantLab {
     s3 = lab.switches().get(2);
     traffic = new LabTraffic(lab);
     controllers = new LabControllers(lab);
-    controller = controllers.start("c1", true, 0);
+    controller = controllers.start("c1", true, ReservedPorts.take());
     api = new ControlClient(controller.endpoint());
     controller.ready().join();
     tenants = new DemoTenants(lab, api);
@@ -93,7 +94,7 @@ abstract class TwoTenantLab {
   }
 
   void awaitActive(Guest guest, LabSwitch at) {
-    Wait.until(
+    Patience.until(
         guest.host().device() + " is not active on " + at.name(),
         () -> api.isActive(guest.port()) && port(guest).text("quorate:switch").equals(at.name()));
     api.awaitInstalled();
@@ -101,7 +102,7 @@ abstract class TwoTenantLab {
 
   /** Until then, the guards in the switches' flows may change, and gateways may move. */
   void awaitWitnesses() {
-    Wait.until(
+    Patience.until(
         "a BFD session is not up",
         () ->
             api.call("GET", "switches", "").objects("switches").stream()

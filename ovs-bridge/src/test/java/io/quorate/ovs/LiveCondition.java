@@ -1,5 +1,6 @@
 package io.quorate.ovs;
 
+import io.quorate.fixture.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,13 +62,9 @@ final class LiveCondition implements ExecutionCondition {
   }
 
   private static void needProgram(String name, List<String> missing) {
-    String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
-    for (String folder : path.split(":", -1)) {
-      if (!folder.isEmpty() && Files.isExecutable(Path.of(folder, name))) {
-        return;
-      }
+    if (Programs.find(name).isEmpty()) {
+      missing.add(name + " is missing");
     }
-    missing.add(name + " is missing");
   }
 
   private static boolean mayDoWhatRootMay() {

@@ -1,12 +1,11 @@
 package io.quorate.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -15,8 +14,6 @@ import java.util.function.BooleanSupplier;
 /** Real nodes in this JVM, on loopback ports and with files. */
 final class LoopbackCluster implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   private final Path folder;
   private final Map<Integer, Node> nodes = new TreeMap<>();
 
@@ -24,9 +21,12 @@ final class LoopbackCluster implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** The founders are 1 to 3. Each node takes any free port, and dials the nodes that are open. */
+  /**
+   * The founders are 1 to 3. Each node dials the nodes that are open. It takes a new port, which is
+   * reserved because the others go on dialling it when the node has closed.
+   */
   Node open(int id) {
-    TrunkConfig trunk = TrunkConfig.of(id, new Address("127.0.0.1", 0));
+    TrunkConfig trunk = TrunkConfig.of(id, Address.parse(ReservedPorts.takeAddress()));
     for (int peer = 1; peer <= 3; peer++) {
       Node running = nodes.get(peer);
       if (peer != id) {
@@ -36,7 +36,8 @@ final class LoopbackCluster implements AutoCloseable {
       }
     }
     Node node =
-        Node.open(NodeConfig.of(trunk, folder.resolve("node-" + id)).withRequestTimeout(PATIENCE));
+        Node.open(
+            NodeConfig.of(trunk, folder.resolve("node-" + id)).withRequestTimeout(Patience.LIMIT));
     nodes.put(id, node);
     return node;
   }
@@ -45,12 +46,8 @@ final class LoopbackCluster implements AutoCloseable {
     Objects.requireNonNull(nodes.remove(id)).close();
   }
 
-  static void await(BooleanSupplier condition) throws InterruptedException {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(PATIENCE);
-      Thread.sleep(10);
-    }
+  static void await(BooleanSupplier condition) {
+    Patience.until("the condition did not come true", condition);
   }
 
   @Override

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.fixture.Rounds;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
@@ -76,7 +78,7 @@ final class NodeTest {
     return NodeConfig.of(
             TrunkConfig.of(77, new Address("127.0.0.1", port)), folder.resolve("alone"))
         .withElectionTimeout(Duration.ofMillis(50))
-        .withRequestTimeout(Duration.ofMinutes(1));
+        .withRequestTimeout(Patience.LIMIT);
   }
 
   private static List<Thread> threadsSince(Set<Thread> before) {
@@ -89,10 +91,9 @@ final class NodeTest {
   @Tag("slow")
   void aHundredOpensAndClosesLeaveNoThreadPortOrLock() throws Exception {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
-    int port = 0;
+    int port = ReservedPorts.take();
     for (int start = 0; start < Rounds.of(100); start++) {
       try (Node node = Node.open(alone(port))) {
-        port = node.address().port();
         Group group = node.join("stock", new Journal());
         group.onChange(_ -> {});
         if (start % 10 == 0) {

@@ -3,13 +3,13 @@ package io.quorate.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +66,7 @@ final class NodesPageTest {
   }
 
   private void startThree() throws IOException {
-    List<Integer> ports = freePorts();
+    List<Integer> ports = Stream.generate(ReservedPorts::take).limit(3).toList();
     for (int id = 1; id <= 3; id++) {
       String yaml =
           block("yaml")
@@ -90,15 +90,6 @@ final class NodesPageTest {
                   file.toString())
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start());
-    }
-  }
-
-  private static List<Integer> freePorts() throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket a = new ServerSocket(0, 1, loopback);
-        ServerSocket b = new ServerSocket(0, 1, loopback);
-        ServerSocket c = new ServerSocket(0, 1, loopback)) {
-      return List.of(a.getLocalPort(), b.getLocalPort(), c.getLocalPort());
     }
   }
 

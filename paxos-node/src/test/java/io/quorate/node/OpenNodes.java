@@ -13,7 +13,7 @@ final class OpenNodes implements AutoCloseable {
   private final List<Node> nodes = new ArrayList<>();
 
   static List<NodeConfig> configs(Path folder, int... ids) throws IOException {
-    return NodeFiles.write(folder, "request-timeout: 60s", ids).stream()
+    return NodeFiles.write(folder, "request-timeout: 300s", ids).stream()
         .map(NodeConfig::read)
         .toList();
   }

@@ -4,6 +4,8 @@ import static io.quorate.node.Journal.bytes;
 import static io.quorate.node.Journal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.node.engine.GroupName;
 import io.quorate.node.engine.SystemEnvironment;
 import io.quorate.node.log.PowerSupply;
@@ -31,10 +33,10 @@ final class StuckNodeTest {
   private NodeConfig config(int port) {
     return NodeConfig.of(TrunkConfig.of(1, new Address("127.0.0.1", port)), folder)
         .withElectionTimeout(Duration.ofMillis(50))
-        .withRequestTimeout(Duration.ofMinutes(1));
+        .withRequestTimeout(Patience.LIMIT);
   }
 
-  private static void awaitProblem(Group group, String text) throws InterruptedException {
+  private static void awaitProblem(Group group, String text) {
     LoopbackCluster.await(() -> group.status().problem().orElse("").contains(text));
   }
 
@@ -60,7 +62,7 @@ final class StuckNodeTest {
   @Test
   void aMachineThatIgnoresInterruptsIsReportedAndLeftBehind() throws Exception {
     CompletableFuture<byte[]> result = new CompletableFuture<>();
-    Node node = Node.open(config(0));
+    Node node = Node.open(config(ReservedPorts.take()));
     Group group =
         node.join(
             "stock",
@@ -107,7 +109,7 @@ final class StuckNodeTest {
       LoopbackCluster.await(() -> Files.exists(snapshot));
       Files.delete(folder.resolve("mark"));
       awaitProblem(group, "its file mark was deleted");
-      assertThat(group.propose(bytes("b"))).failsWithin(Duration.ofMinutes(1));
+      assertThat(group.propose(bytes("b"))).failsWithin(Patience.LIMIT);
     }
   }
 }

@@ -6,6 +6,8 @@ import static io.quorate.node.LoopbackCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
@@ -32,7 +34,7 @@ final class WrongAddressesTest {
   }
 
   private Member start(String cluster, int id, @Nullable Member peer) {
-    TrunkConfig trunk = TrunkConfig.of(id, new Address("127.0.0.1", 0));
+    TrunkConfig trunk = TrunkConfig.of(id, Address.parse(ReservedPorts.takeAddress()));
     Address address = peer == null ? null : peer.node().address();
     Node node =
         Node.open(
@@ -40,7 +42,7 @@ final class WrongAddressesTest {
                     trunk.withPeer(new PeerConfig(3 - id, address, trunk.defaults())),
                     folder.resolve(cluster + id))
                 .withElectionTimeout(Duration.ofMillis(250))
-                .withRequestTimeout(Duration.ofSeconds(60)));
+                .withRequestTimeout(Patience.LIMIT));
     opened.add(node);
     return new Member(node, node.join("stock", new Journal()));
   }
@@ -57,8 +59,7 @@ final class WrongAddressesTest {
   }
 
   @Test
-  void aNodeOfAnotherClusterIsRejectedAndTheMemberGetsItsConnectionBack()
-      throws InterruptedException {
+  void aNodeOfAnotherClusterIsRejectedAndTheMemberGetsItsConnectionBack() {
     found("theirs").forEach(each -> each.node().close());
     List<Member> ours = found("ours");
     SimpleMeterRegistry meters = new SimpleMeterRegistry();

@@ -3,21 +3,19 @@ package io.quorate.fabric.server;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 class DnsZoneTest {
 
-  private static final Path DNSMASQ = Path.of("/usr/sbin/dnsmasq");
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
   private final DnsZone zone = new DnsZone();
@@ -71,15 +69,11 @@ class DnsZoneTest {
 
   @Test
   void it_answers_as_dnsmasq_does() throws IOException {
-    Assumptions.assumeTrue(
-        Files.isExecutable(DNSMASQ), "dnsmasq is not installed: apt-get install dnsmasq-base");
-    int port;
-    try (DatagramSocket free = new DatagramSocket(0, HERE)) {
-      port = free.getLocalPort();
-    }
+    String program = Programs.require("dnsmasq", "dnsmasq-base");
+    int port = ReservedPorts.take();
     String command =
         "%s -k -C /dev/null -R -h --pid-file --log-facility=- -z -a %s -p %d %s"
-            .formatted(DNSMASQ, HERE.getHostAddress(), port, DnsZone.DNSMASQ_OPTION);
+            .formatted(program, HERE.getHostAddress(), port, DnsZone.DNSMASQ_OPTION);
     Process dnsmasq =
         new ProcessBuilder(command.split(" "))
             .redirectError(ProcessBuilder.Redirect.DISCARD)

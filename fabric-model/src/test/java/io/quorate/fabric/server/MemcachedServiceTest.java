@@ -3,26 +3,25 @@ package io.quorate.fabric.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MemcachedServiceTest {
 
-  private static final Path MEMCACHED = Path.of("/usr/bin/memcached");
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
   private final MemcachedService service = new MemcachedService();
@@ -139,13 +138,10 @@ class MemcachedServiceTest {
     }
 
     static RealMemcached start() throws IOException {
-      int port;
-      try (DatagramSocket free = new DatagramSocket(0, HERE)) {
-        port = free.getLocalPort();
-      }
+      int port = ReservedPorts.take();
       Process process =
           new ProcessBuilder(
-                  MEMCACHED.toString(),
+                  Programs.require("memcached", "memcached"),
                   "-u",
                   "nobody",
                   "-l",
@@ -186,10 +182,10 @@ class MemcachedServiceTest {
     /** It may need a moment until it listens. */
     void awaitReady() throws IOException {
       socket.setSoTimeout(50);
-      for (int i = 0; i < 1_000; i++) {
+      for (int i = 0; i < Patience.LIMIT_MS / 50; i++) {
         try {
           assertThat(ask("get ready\r\n")).isEqualTo("END\r\n");
-          socket.setSoTimeout(30_000);
+          socket.setSoTimeout(Patience.LIMIT_MS);
           return;
         } catch (SocketTimeoutException notYet) {
           assertThat(process.isAlive()).as("memcached runs").isTrue();
@@ -207,8 +203,6 @@ class MemcachedServiceTest {
 
   @Test
   void it_answers_as_memcached_does() throws IOException {
-    Assumptions.assumeTrue(
-        Files.isExecutable(MEMCACHED), "memcached is not installed: apt-get install memcached");
     try (RealMemcached real = RealMemcached.start()) {
       real.awaitReady();
       for (String command : commands(1, 2_000)) {

@@ -3,13 +3,13 @@ package io.quorate.fabric.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the real tshark; skips the test, saying why, where there is none. */
 final class Tshark {
@@ -32,7 +32,7 @@ final class Tshark {
       throw e;
     }
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(Patience.LIMIT)).isTrue();
     // tshark warns about running as root; that is the machine's affair.
     List<String> complaints =
         Files.readAllLines(err).stream()

@@ -8,6 +8,7 @@ import static io.quorate.trunk.TestTrunks.waitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.trunk.TestTrunks.End;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
@@ -95,7 +96,9 @@ final class PeersTest {
                       }
                       return List.of(InetAddress.getLoopbackAddress());
                     }));
-    End b = trunks.open(2);
+    TrunkConfig fixed =
+        TrunkConfig.of(2, Address.parse(ReservedPorts.takeAddress())).withLimits(PATIENT);
+    End b = trunks.open(fixed);
     b.expectPeer(1);
     a.trunk.putPeer(PeerConfig.of(2, new Address("b.test", b.trunk.address().port())));
     a.assertReaches(b);
@@ -104,7 +107,7 @@ final class PeersTest {
     b.trunk.close();
     waitUntil(() -> a.peer(2).downReason().startsWith("cannot connect"));
     assertThat(a.trunk.send(2, 0, INBOX, new byte[1])).isEqualTo(SendResult.PEER_DOWN);
-    End restarted = trunks.open(TrunkConfig.of(2, b.trunk.address()).withLimits(PATIENT));
+    End restarted = trunks.open(fixed);
     restarted.expectPeer(1);
     a.assertReaches(restarted);
     assertThat(lookups).hasValueGreaterThan(4);
@@ -206,7 +209,7 @@ final class PeersTest {
   void closingLeavesNoThreadAndFreesThePort() {
     End b = trunks.open(2);
     b.expectPeer(4711);
-    Address address = TestTrunks.ANY_PORT;
+    Address address = Address.parse(ReservedPorts.takeAddress());
     for (int i = 0; i < 100; i++) {
       TrunkConfig config =
           TrunkConfig.of(4711, address)
@@ -220,7 +223,6 @@ final class PeersTest {
                     return List.of();
                   })
               .build()) {
-        address = trunk.address();
         if (i % 3 > 0) {
           trunk.start();
         }

@@ -2,6 +2,7 @@ package io.quorate.trunk;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.quorate.fixture.Patience;
 import io.quorate.trunk.wire.FrameHeader;
 import io.quorate.trunk.wire.FrameReader;
 import io.quorate.trunk.wire.FrameType;
@@ -29,7 +30,7 @@ final class ScriptedPeer implements AutoCloseable {
   ScriptedPeer(Socket socket, int id) throws IOException {
     this.socket = socket;
     this.id = id;
-    socket.setSoTimeout(45_000);
+    socket.setSoTimeout(Patience.LIMIT_MS);
   }
 
   ScriptedPeer(Trunk trunk, int id) throws IOException {

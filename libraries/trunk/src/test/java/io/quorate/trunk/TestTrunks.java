@@ -2,6 +2,7 @@ package io.quorate.trunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Patience;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.PeerOptions;
@@ -16,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Opens trunks on free loopback ports, records what they report, and closes them. */
@@ -93,7 +93,9 @@ public final class TestTrunks implements AutoCloseable {
     }
 
     void onLoop(Runnable task) {
-      CompletableFuture.runAsync(task, trunk.executor()).orTimeout(60, TimeUnit.SECONDS).join();
+      CompletableFuture.runAsync(task, trunk.executor())
+          .orTimeout(Patience.LIMIT_MS, TimeUnit.MILLISECONDS)
+          .join();
     }
 
     String firstWarning() {
@@ -140,13 +142,7 @@ public final class TestTrunks implements AutoCloseable {
   }
 
   public static void waitUntil(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(45);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("the condition did not come true");
-      }
-      LockSupport.parkNanos(2_000_000);
-    }
+    Patience.until("the condition did not come true", condition);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.quorate.ovs.launch.ProcessCommands;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,7 +43,8 @@ final class LiveClients implements LiveLoad.Clients {
                 .count();
     List<String> command = new ArrayList<>();
     // Inside a namespace of the fabric, teardown finds the process even if it is unregistered.
-    command.addAll(List.of("nsenter", "--net=" + live.switchNamespace(), "--"));
+    command.add(SystemPrograms.ofThisProcess().demand("nsenter").toString());
+    command.addAll(List.of("--net=" + live.switchNamespace(), "--"));
     command.addAll(
         ProcessCommands.daemon(
             1024, LiveMain.CLIENTS, live.runDirectory(), workload, service, seed, directory));

@@ -9,14 +9,13 @@ import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchSettings;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -57,15 +56,14 @@ final class OpenFlowControllerTest {
   }
 
   private void startController(Fabric fabric) {
-    SwitchSettings settings =
-        SwitchSettings.of(List.of(OpenFlowVersion.V13), Duration.ofSeconds(30));
+    SwitchSettings settings = SwitchSettings.of(List.of(OpenFlowVersion.V13), Patience.LIMIT);
     controller =
         new OpenFlowController(
             fabric,
             Store.inMemory(),
             name -> OpenFlowSwitch.seek(ovs.bridgeSocket(name), settings),
             _ -> {});
-    Wait.until(
+    Patience.until(
         "not synchronised", () -> controller.status().stream().allMatch(SwitchStatus::synced));
   }
 
@@ -83,10 +81,10 @@ final class OpenFlowControllerTest {
     assertThat(before).isNotEmpty();
     ovs.tool("ovs-ofctl", "add-flow", "a", "table=77,actions=drop");
     ovs.tool("ovs-ofctl", "del-flows", "a", "table=0");
-    Wait.until("not repaired", () -> flows("a").equals(before));
+    Patience.until("not repaired", () -> flows("a").equals(before));
     ovs.restartVswitchd();
     ovs.tool("ovs-vsctl", "set", "bridge", "a", "external-ids:restarted=yes");
-    Wait.until("not restored", () -> flows("a").equals(before));
+    Patience.until("not restored", () -> flows("a").equals(before));
   }
 
   @Test
@@ -95,12 +93,12 @@ final class OpenFlowControllerTest {
         "netdev-dummy/receive",
         "a-1",
         "eth(src=" + SENDER + ",dst=ff:ff:ff:ff:ff:ff),eth_type(0x1234)");
-    Wait.until("nothing is learned", this::isLearned);
+    Patience.until("nothing is learned", this::isLearned);
     assertThat(controller.reconfigure(fabric("flows: ['add-flow a table=77,actions=drop']")))
         .isEqualTo(Map.of("a", 1, "b", 0));
     assertThat(isLearned()).isTrue();
     ovs.control("netdev-dummy/set-admin-state", "a-1", "down");
-    Wait.until("the entry stays", () -> !isLearned());
+    Patience.until("the entry stays", () -> !isLearned());
   }
 
   @Test
@@ -134,20 +132,20 @@ final class OpenFlowControllerTest {
     controller.reconfigure(fabric("flows: ['add-flow b table=77,actions=drop']"));
     ovs.tool(FULL_TABLE.split(" ", -1));
     ovs.tool("ovs-ofctl", "del-flows", "b", "table=77");
-    Wait.until("no error", () -> controller.status().getLast().error().contains("table=77"));
+    Patience.until("no error", () -> controller.status().getLast().error().contains("table=77"));
     ovs.tool("ovs-vsctl", "clear", "bridge", "b", "flow_tables");
-    Wait.until("the error stays", () -> controller.status().getLast().error().isEmpty());
+    Patience.until("the error stays", () -> controller.status().getLast().error().isEmpty());
     assertThat(flows("b")).anyMatch(each -> each.contains("table=77"));
   }
 
   @Test
   void aSwitchThatWasCutOffCatchesUp() {
     controller.impair("b", true, 0);
-    Wait.until("still connected", () -> !controller.status().getLast().connected());
+    Patience.until("still connected", () -> !controller.status().getLast().connected());
     assertThat(controller.reconfigure(fabric("flows: ['add-flow b table=77,actions=drop']")))
         .containsOnlyKeys("a");
     controller.impair("b", false, 0);
-    Wait.until("not updated", () -> flows("b").toString().contains("table=77"));
+    Patience.until("not updated", () -> flows("b").toString().contains("table=77"));
   }
 
   @Test
@@ -165,7 +163,7 @@ final class OpenFlowControllerTest {
     }
     ovs.control("netdev-dummy/set-admin-state", "w-" + port(ring, "w", "x"), "down");
     ovs.control("netdev-dummy/set-admin-state", "w-" + port(ring, "w", "x"), "up");
-    Wait.until("the reserve stays closed", () -> admits(ring, "y", "z"));
+    Patience.until("the reserve stays closed", () -> admits(ring, "y", "z"));
     assertThat(List.of(admits(ring, "w", "x"), admits(ring, "x", "w"))).contains(false);
   }
 

@@ -16,9 +16,9 @@ import io.quorate.fabric.switchapp.SwitchApp;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,12 +82,12 @@ public final class TunnelFieldsTest {
       ovs.addBridge("a", 1, 2);
       OpenFlowSwitch real =
           OpenFlowSwitch.connect(
-              ovs.bridgeSocket("a"), List.of(OpenFlowVersion.V13), Duration.ofSeconds(30));
+              ovs.bridgeSocket("a"), List.of(OpenFlowVersion.V13), Patience.LIMIT);
       try (OpenFlowController controller =
           new OpenFlowController(FABRIC, Store.inMemory(), _ -> real, _ -> {})) {
-        Wait.until("not synchronised", () -> controller.status().getFirst().synced());
+        Patience.until("not synchronised", () -> controller.status().getFirst().synced());
         ovs.control("netdev-dummy/receive", "a-1", HexFormat.of().formatHex(FRAME));
-        Wait.until(
+        Patience.until(
             "the resubmitted packet does not match " + ADMITTED,
             () ->
                 real.flowStatistics().stream()

@@ -3,13 +3,14 @@ package io.quorate.ovs.link;
 import io.quorate.fabric.Latency;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,7 @@ final class CableBench implements AutoCloseable {
 
   /** The kernel takes an interface into use some time after it was set up, and drops till then. */
   private void awaitUp() {
-    Wait.until(
+    Patience.until(
         "the interfaces of " + namespace + " do not come up",
         () -> execute("ip", "-n", namespace, "-o", "link").split(" state UP ", -1).length > 4);
   }
@@ -122,7 +123,7 @@ final class CableBench implements AutoCloseable {
 
   private static String execute(String... command) {
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      Process process = Programs.builder(List.of(command)).redirectErrorStream(true).start();
       String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
         throw new IllegalStateException(String.join(" ", command) + ": " + said);
@@ -158,7 +159,7 @@ final class CableBench implements AutoCloseable {
     Runnable collect =
         () -> {
           long expected = forwarded.getAsLong();
-          Wait.until(
+          Patience.until(
               "a forwarded frame does not arrive",
               () -> {
                 if (got.size() < expected) {
@@ -169,7 +170,7 @@ final class CableBench implements AutoCloseable {
         };
     for (int i = 0; i < count; i++) {
       send(from);
-      Wait.until("the relay does not get a frame", () -> relay.receive(POLL_NS) > 0);
+      Patience.until("the relay does not get a frame", () -> relay.receive(POLL_NS) > 0);
       long nextNs = nowNs + TimeUnit.SECONDS.toNanos(1) / perSecond;
       deliverUntil(nextNs, collect);
       nowNs = nextNs;
@@ -211,7 +212,7 @@ final class CableBench implements AutoCloseable {
   /** In real time: waits for a single frame, which the relay must wake up for by itself. */
   Got oneForth() {
     List<Got> got = probeForth();
-    Wait.until(
+    Patience.until(
         "the frame does not arrive", () -> !got.isEmpty() || b.receive(POLL_NS, handler(got)) > 0);
     return got.getFirst();
   }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fabric.Latency;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.link.DropReason;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
-import io.quorate.ovs.topology.Wait;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -170,7 +170,7 @@ final class LinkRelayTest {
       long two = cable.faults.begin(new Fault.LinkDown("A-B"));
 
       for (String end : List.of("a", "b")) {
-        Wait.until(
+        Patience.until(
             end + " has a carrier",
             () -> cable.run("ip", "link", "show", end).contains("NO-CARRIER"));
       }
@@ -178,11 +178,11 @@ final class LinkRelayTest {
       cable.faults.end(one);
       assertThat(cable.run("ip", "link", "show", "a")).contains("NO-CARRIER");
       cable.faults.end(two);
-      Wait.until(
+      Patience.until(
           "a has no carrier", () -> !cable.run("ip", "link", "show", "a").contains("NO-CARRIER"));
       // The kernel takes an interface into use some time after its carrier is back.
-      Wait.until("no frame passes forth", () -> !cable.probeForth().isEmpty());
-      Wait.until("no frame passes back", () -> !cable.probeBack().isEmpty());
+      Patience.until("no frame passes forth", () -> !cable.probeForth().isEmpty());
+      Patience.until("no frame passes back", () -> !cable.probeBack().isEmpty());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.ovs.port;
 
+import io.quorate.fixture.Patience;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +15,7 @@ final class Ways {
   static final long MS = 1_000_000L;
 
   /** For what comes at once unless something is wrong, or the machine has no time. */
-  static final long TIMEOUT_NS = 60 * SECOND_NS;
+  static final long TIMEOUT_NS = Patience.LIMIT.toNanos();
 
   private Ways() {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.fixture.Patience;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Requests and answers as records, and the JSON that scripts and other versions exchange. */
 final class ControlSocketTest {
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Patience.LIMIT;
 
   /** The answer of a switch without a replica and without a key. */
   private static final String STATUS =

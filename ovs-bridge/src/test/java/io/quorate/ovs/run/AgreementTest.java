@@ -16,6 +16,7 @@ import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.tally.Comparison;
 import io.quorate.fabric.tally.Counting;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.SwitchAction;
@@ -46,7 +47,6 @@ final class AgreementTest {
 
   private static final String CALM = "calm/wan-three.yaml";
   private static final Duration DURATION = Duration.ofSeconds(60);
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int REQUESTS = 150;
   private static final String WORKLOAD =
       "kv:clients=1,askers=1,requests=" + REQUESTS + ",think=5ms,timeout=10s";
@@ -92,7 +92,7 @@ final class AgreementTest {
   @Test
   void aLateJoinOfTheLeaderNeitherBlocksTheRunNorChangesItsCounts() throws IOException {
     try (TestFabric standing = new TestFabric(CALM, LinkMode.EMULATED);
-        OpenFlowSwitch s2 = standing.live.dial("S2", PATIENCE)) {
+        OpenFlowSwitch s2 = standing.live.dial("S2", Patience.LIMIT)) {
       Path inputs = RunFile.INPUTS.in(standing.live.runDirectory()).resolve("S3-0-1.inputs");
       Fabric fabric = standing.live.fabric();
       Link link =
@@ -103,11 +103,10 @@ final class AgreementTest {
       int port = new LinkPorts(fabric).port(link, "S2");
       List<SwitchAction> toS3 = SwitchAction.of(List.of(new Action.Output(port)));
       s2.awaitConnected();
-      Wait.until(PATIENCE, "S3 records no JOIN", () -> joinOfNodeOne(inputs).length > 0);
+      Patience.until("S3 records no JOIN", () -> joinOfNodeOne(inputs).length > 0);
       BooleanSupplier trustsNobody =
           () -> standing.processes.status("S3").instance(0).trusts() == 0;
-      Wait.until(
-          PATIENCE,
+      Patience.until(
           "S3 keeps its leader",
           () -> {
             // Repeated, since a heartbeat of the start may still be on its way.
@@ -166,8 +165,7 @@ final class AgreementTest {
             standing.lastSeed(),
             DURATION.toNanos());
     try (RunDirectory run = RunDirectory.create(simulated, scenario)) {
-      run.finish(
-          Run.execute(scenario, run.outputs(), status -> {}, Budget.of(Duration.ofSeconds(60))));
+      run.finish(Run.execute(scenario, run.outputs(), status -> {}, Budget.of(Patience.LIMIT)));
     }
     return Comparison.of(simulated, standing.lastRun());
   }

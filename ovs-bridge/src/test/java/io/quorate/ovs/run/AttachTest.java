@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.port.PortKind;
@@ -14,7 +15,6 @@ import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
-import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.Durability;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,8 +159,9 @@ final class AttachTest {
       // Every service host was sent the same packets, in the same order.
       List<Path> logs = serverLogs();
       assertThat(logs).hasSize(2);
-      Wait.until("no host has both requests", () -> logs.stream().allMatch(AttachTest::isWhole));
-      Wait.until("the hosts' packets differ", () -> isSame(logs.getFirst(), logs.getLast()));
+      Patience.until(
+          "no host has both requests", () -> logs.stream().allMatch(AttachTest::isWhole));
+      Patience.until("the hosts' packets differ", () -> isSame(logs.getFirst(), logs.getLast()));
       assertThat(attachment.status()).contains(" leads, ").doesNotContain("no answer");
       assertThat(mininet.run("ovs-ofctl", "dump-flows", "s1", "--no-stats"))
           .contains("priority=0 actions=NORMAL", "cookie=0x5155");
@@ -207,7 +207,7 @@ final class AttachTest {
     assertThat(mininet.state(SWITCHES, HOSTS)).isNotEqualTo(before);
 
     attach.destroyForcibly();
-    assertThat(attach.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(attach.waitFor(Patience.LIMIT)).isTrue();
     // Its replicas are processes of their own, and go on.
     pingAll();
     assertThat(mininet.run("ovs-vsctl", "list-ports", "s1")).contains("q-s1");

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.switchprocess.CacheLease;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class CachedFabricTest {
   void theCacheCarriesRequestsYieldsToChangesAndEndsWithItsProcess() throws IOException {
     try (TestFabric fabric = TestFabric.killable("wan-three.yaml", LinkMode.DIRECT, "S2")) {
       assumeTrue(fabric.live.datapath() == DatapathKind.XDP, "the fabric has no XDP cache");
-      Wait.until("S2 has no cached entries", () -> entries(fabric) > 0);
+      Patience.until("S2 has no cached entries", () -> entries(fabric) > 0);
       LiveResult result = fabric.run(Duration.ofSeconds(1), FaultSchedule.NONE, "kv:clients=1");
       assertThat(result.problems()).isEmpty();
       assertThat(Files.readString(fabric.live.runDirectory().resolve("switches/S2/cache.counts")))
@@ -33,12 +33,14 @@ final class CachedFabricTest {
           .contains("dl_dst=02:00:0a:00:00:07", "tp_src=7000");
 
       CacheLease.change(
-          fabric.live, "S2", () -> Wait.until("S2 keeps its entries", () -> entries(fabric) == 0));
-      Wait.until("S2 does not cache again", () -> entries(fabric) > 0);
+          fabric.live,
+          "S2",
+          () -> Patience.until("S2 keeps its entries", () -> entries(fabric) == 0));
+      Patience.until("S2 does not cache again", () -> entries(fabric) > 0);
 
       assertThat(port(fabric)).contains("xdp");
       fabric.processes.kill("S2");
-      Wait.until("the program outlives its process", () -> !port(fabric).contains("xdp"));
+      Patience.until("the program outlives its process", () -> !port(fabric).contains("xdp"));
     }
   }
 

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.MacAddress;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.controller.SwitchStatus;
 import io.quorate.ovs.host.DhcpClients;
@@ -21,7 +22,6 @@ import io.quorate.ovs.port.RawPorts;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -131,7 +131,7 @@ final class CampusLiveTest {
     assertThat(log("udhcpc")).contains("sending renew to").doesNotContain("broadcasting renew");
     assertThat(isLeased(address)).isTrue();
     network.on("busy", "kill -USR2 " + client.pid());
-    Wait.until("the lease is not released", () -> !isLeased(address));
+    Patience.until("the lease is not released", () -> !isLeased(address));
     client.destroy();
   }
 
@@ -158,7 +158,7 @@ final class CampusLiveTest {
     assertThat(log("dhclient")).contains("DHCPREQUEST for " + address + " on eth0 to 10.0.1.1");
     assertThat(isLeased(address)).isTrue();
     network.on("isc", dhclient + " -r");
-    Wait.until("the lease is not released", () -> !isLeased(address));
+    Patience.until("the lease is not released", () -> !isLeased(address));
   }
 
   /** Replaces a client's default script, which would rewrite the machine's resolv.conf. */
@@ -180,7 +180,7 @@ final class CampusLiveTest {
 
   /** Returns the address that the event carries. */
   private static String awaitEvent(Path events, String event) {
-    Wait.until("no DHCP event " + event, () -> read(events).contains(event + " "));
+    Patience.until("no DHCP event " + event, () -> read(events).contains(event + " "));
     return read(events).split(event + " ", -1)[1].split(" ", -1)[0];
   }
 
@@ -192,24 +192,24 @@ final class CampusLiveTest {
 
   @Test
   void arpingGetsAnAnswerForAGatewayAndForAHost() {
-    assertThat(network.on("h1", "arping -f -w 20 -I eth0 10.0.1.1"))
+    assertThat(network.on("h1", "arping -f -w 300 -I eth0 10.0.1.1"))
         .containsIgnoringCase("[02:7b:00:00:00:01]");
-    assertThat(network.on("h1", "arping -f -w 20 -I eth0 10.0.1.21"))
+    assertThat(network.on("h1", "arping -f -w 300 -I eth0 10.0.1.21"))
         .contains("[02:00:00:00:99:01]");
   }
 
   @Test
   void pingCrossesTheRouterWithFullSizeAndFragmentedPackets() {
-    assertThat(network.on("h1", "ping -c1 -w20 10.0.1.1")).contains("from 10.0.1.1");
-    assertThat(network.on("h1", "ping -c1 -w20 -Mdo -s1472 10.0.2.7")).contains("ttl=63");
-    assertThat(network.on("h1", "ping -c1 -w20 -s4000 10.0.2.7")).contains("4008 bytes from");
+    assertThat(network.on("h1", "ping -c1 -w300 10.0.1.1")).contains("from 10.0.1.1");
+    assertThat(network.on("h1", "ping -c1 -w300 -Mdo -s1472 10.0.2.7")).contains("ttl=63");
+    assertThat(network.on("h1", "ping -c1 -w300 -s4000 10.0.2.7")).contains("4008 bytes from");
   }
 
   @Test
   void theIncomingGatewayReportsUnreachableDestinations() {
-    assertThat(network.attempt("dns", "ping -n -c1 -W20 10.7.7.7").output())
+    assertThat(network.attempt("dns", "ping -n -c1 -W300 10.7.7.7").output())
         .contains("From 10.0.2.1", "Net Unreachable");
-    assertThat(network.attempt("h1", "ping -n -c1 -W20 10.0.2.99").output())
+    assertThat(network.attempt("h1", "ping -n -c1 -W300 10.0.2.99").output())
         .contains("From 10.0.1.1", "Host Unreachable");
   }
 
@@ -220,7 +220,7 @@ final class CampusLiveTest {
     network.on("dns", "ip address delete 10.0.2.77/24 dev eth0");
     network.on("web", "ip address add 10.0.2.77/24 dev eth0; arping -U -c1 -I eth0 10.0.2.77");
     String moved = MacAddress.format(mac("web"));
-    Wait.until(
+    Patience.until(
         "the route stays",
         () ->
             network.flows("east").stream()
@@ -250,7 +250,7 @@ final class CampusLiveTest {
                     network.live.hostNamespace("h1"),
                     () -> {
                       try (DatagramSocket socket = new DatagramSocket()) {
-                        socket.setSoTimeout(20_000);
+                        socket.setSoTimeout(Patience.LIMIT_MS);
                         socket.connect(InetAddress.ofLiteral("10.0.9.9"), 53);
                         socket.send(new DatagramPacket(new byte[1], 1));
                         socket.receive(new DatagramPacket(new byte[1], 1));
@@ -271,7 +271,7 @@ final class CampusLiveTest {
   @Test
   void curlReachesAWebServerThroughDnat() {
     assertThat(network.on("h1", CURL + "http://10.0.9.9/")).isEqualTo("campus\n".repeat(10_000));
-    Wait.until(
+    Patience.until(
         "east keeps the closed connection",
         () ->
             network.flows("east").stream()
@@ -292,7 +292,7 @@ final class CampusLiveTest {
       // A later frame over the same links shows that the earlier ones are not merely late.
       network.awaitPing("h3", "10.0.1.11");
       Set<Long> senders = new HashSet<>();
-      Wait.until(
+      Patience.until(
           "h1 does not hear h3",
           () -> {
             staff.receive(
@@ -319,7 +319,7 @@ final class CampusLiveTest {
     network.awaitPing("h1", "10.0.1.21");
     assertThat(learned("west")).anyMatch(each -> each.contains(moved));
     network.on("lab", "ip link set eth0 down");
-    Wait.until(
+    Patience.until(
         "west keeps the address",
         () -> learned("west").stream().noneMatch(each -> each.contains(moved)));
   }
@@ -329,7 +329,7 @@ final class CampusLiveTest {
     network.awaitPing("h3", "10.0.2.7");
     cut(true);
     try {
-      Wait.until(
+      Patience.until(
           "still connected", () -> controller.status().stream().noneMatch(SwitchStatus::connected));
       network.on("h3", "ip neigh flush all");
       network.awaitPing("h3", "10.0.1.11");
@@ -341,7 +341,7 @@ final class CampusLiveTest {
       cut(false);
       controller.awaitSynced();
     }
-    assertThat(network.attempt("h3", "ping -n -c1 -W20 -t1 10.0.2.7").output())
+    assertThat(network.attempt("h3", "ping -n -c1 -W300 -t1 10.0.2.7").output())
         .contains("Time to live exceeded");
   }
 

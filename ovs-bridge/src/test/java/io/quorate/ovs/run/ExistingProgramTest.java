@@ -9,6 +9,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.LinkMode;
@@ -78,7 +79,7 @@ final class ExistingProgramTest {
   private static String contents(Host host) {
     StringBuilder text = new StringBuilder();
     try (DatagramSocket socket = new DatagramSocket()) {
-      socket.setSoTimeout(60_000);
+      socket.setSoTimeout(Patience.LIMIT_MS);
       InetAddress address = InetAddress.ofLiteral(Ipv4Address.format(host.ipv4()));
       for (int key = 0; key < KEYS; key++) {
         byte[] request =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
@@ -11,10 +12,8 @@ import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchSettings;
 import io.quorate.ovs.switchprocess.Claims;
 import io.quorate.ovs.topology.LinkMode;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class LeaderChangeTest {
 
   private static final SwitchSettings SETTINGS =
-      SwitchSettings.of(List.of(OpenFlowVersion.V13), Duration.ofSeconds(20));
+      SwitchSettings.of(List.of(OpenFlowVersion.V13), Patience.LIMIT);
 
   @Test
   void aSwitchWhoseProcessIsDeadIsPointedToWhoeverLeadsNow() throws IOException {
@@ -40,11 +39,11 @@ final class LeaderChangeTest {
 
         standing.processes.kill(leader);
 
-        Wait.until(
+        Patience.until(
             "the flows of " + leader + " stay as they were", () -> !withoutClaims(its).equals(led));
       }
       standing.processes.startSwitch(leader);
-      Wait.until("nobody leads", standing.processes::isLed);
+      Patience.until("nobody leads", standing.processes::isLed);
       LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
       assertThat(result.problems()).isEmpty();
       assertThat(result.outcome()).isEqualTo(RunOutcome.FINE);
@@ -53,7 +52,7 @@ final class LeaderChangeTest {
 
   private static String leader(TestFabric standing) {
     String[] found = {""};
-    Wait.until(
+    Patience.until(
         "nobody leads",
         () -> {
           for (String member : standing.live.fabric().group().members()) {

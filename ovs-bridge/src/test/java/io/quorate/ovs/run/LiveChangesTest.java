@@ -9,16 +9,15 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.plan.Addressing;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.topology.LinkMode;
-import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.wire.EtherType;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,8 +64,8 @@ final class LiveChangesTest {
       assertThat(LiveRunTest.hosts(result).givenUp())
           .as("S4 came when all was remembered")
           .isEmpty();
-      Wait.until("S4 hears no proposals", () -> hearsProposals(standing, "S4"));
-      Wait.until("S1 hears proposals yet", () -> !hearsProposals(standing, "S1"));
+      Patience.until("S4 hears no proposals", () -> hearsProposals(standing, "S4"));
+      Patience.until("S1 hears proposals yet", () -> !hearsProposals(standing, "S1"));
     }
   }
 
@@ -79,7 +78,7 @@ final class LiveChangesTest {
         OpenFlowSwitch.connect(
             UnixDomainSocketAddress.of(standing.live.openFlowSocket(switchName)),
             List.of(OpenFlowVersion.V13),
-            Duration.ofSeconds(20))) {
+            Patience.LIMIT)) {
       return asked.readFlows().stream()
           .flatMap(each -> each.flow().stream())
           .map(flow -> flow.toString())

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ final class LiveFastPathTest {
       assertThat(List.of("S1", "S2", "S3")).allMatch(each -> sentByKernel(fabric, each) > 0);
       assertThat(port(fabric)).contains("xdp");
       fabric.processes.kill("S2");
-      Wait.until("the program outlives its process", () -> !port(fabric).contains("xdp"));
+      Patience.until("the program outlives its process", () -> !port(fabric).contains("xdp"));
     }
   }
 

@@ -7,6 +7,8 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
 import io.quorate.node.log.LogDamage;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.Live;
@@ -26,7 +28,6 @@ import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -36,7 +37,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ final class LiveFaultsTest {
         new SwitchFaultInjector(standing.live, standing.processes, TestFabric.SEED);
     int before = said(standing, "S2").length();
     injector.apply(new Fault.DiskFull("S2"), true);
-    Wait.until(
+    Patience.until(
         "S2 does not find its disk full",
         () -> {
           // Every new leader makes it store a promise.
@@ -97,14 +97,14 @@ final class LiveFaultsTest {
           return said(standing, "S2").indexOf("the disk of node 2 is full", before) >= 0;
         });
     injector.apply(new Fault.DiskFull("S2"), false);
-    Wait.until(
+    Patience.until(
         "S2 does not start again",
         () -> said(standing, "S2").indexOf("the disk has room again: node 2", before) >= 0);
   }
 
   /** Waits until a switch's process has written this into its log. */
   private static void awaitSaid(TestFabric standing, String switchName, String words) {
-    Wait.until(
+    Patience.until(
         switchName + " does not say: " + words, () -> said(standing, switchName).contains(words));
   }
 
@@ -155,7 +155,7 @@ final class LiveFaultsTest {
 
       assertThat(result.replayed().isFine()).isTrue();
       assertThat(daemon(standing.live)).isNotEqualTo(pid);
-      Wait.until(
+      Patience.until(
           "flows are other than before",
           () -> {
             handOver(standing, "S1");
@@ -178,7 +178,7 @@ final class LiveFaultsTest {
   private static Map<String, Set<SwitchFlow>> flowsLedBy(TestFabric standing, String leader) {
     handOver(standing, leader);
     for (String member : standing.live.fabric().group().members()) {
-      Wait.until(
+      Patience.until(
           "the flows of " + member + " do not follow the leader",
           () -> standing.processes.status(member).flowsPointed());
     }
@@ -204,7 +204,7 @@ final class LiveFaultsTest {
           OpenFlowSwitch.connect(
               UnixDomainSocketAddress.of(live.openFlowSocket(each.name())),
               List.of(OpenFlowVersion.V13),
-              Duration.ofSeconds(20))) {
+              Patience.LIMIT)) {
         all.put(
             each.name(),
             new HashSet<>(
@@ -215,7 +215,7 @@ final class LiveFaultsTest {
   }
 
   private static void handOver(TestFabric standing, String to) {
-    Wait.until(
+    Patience.until(
         to + " does not take over",
         () -> {
           for (Switch each : standing.live.fabric().switches()) {
@@ -276,19 +276,19 @@ final class LiveFaultsTest {
       damage.lose(kept);
       standing.processes.startSwitch("S2");
 
-      Wait.until("S2 does not say so", () -> !refused(standing, "S2").isEmpty());
+      Patience.until("S2 does not say so", () -> !refused(standing, "S2").isEmpty());
       assertThat(refused(standing, "S2")).contains("was durable up to byte");
       assertThat(instance(standing, "S2").trusts()).isZero();
 
       standing.processes.kill("S2");
       truncate(files.log(0));
       standing.processes.startSwitch("S2");
-      Wait.until("S2 does not say so", () -> refused(standing, "S2").contains("instead of"));
+      Patience.until("S2 does not say so", () -> refused(standing, "S2").contains("instead of"));
 
       standing.processes.kill("S2");
       damage.putBack(kept);
       standing.processes.startSwitch("S2");
-      Wait.until("S2 does not start", () -> isWell(standing, "S2"));
+      Patience.until("S2 does not start", () -> isWell(standing, "S2"));
       LiveRunTest.assertFine(standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME));
     }
   }
@@ -371,8 +371,8 @@ final class LiveFaultsTest {
 
   private static void run(String... command) {
     try {
-      Process process = new ProcessBuilder(command).inheritIO().start();
-      assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      Process process = Programs.builder(List.of(command)).inheritIO().start();
+      assertThat(process.waitFor(Patience.LIMIT)).isTrue();
       assertThat(process.exitValue()).as("%s", List.of(command)).isZero();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

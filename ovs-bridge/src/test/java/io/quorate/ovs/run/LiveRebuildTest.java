@@ -10,6 +10,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fixture.Patience;
 import io.quorate.node.log.LogDamage;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogOptions;
@@ -24,7 +25,6 @@ import io.quorate.ovs.switchprocess.MappedRegisters;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
@@ -275,7 +275,7 @@ final class LiveRebuildTest {
     try (TestFabric standing =
         TestFabric.killable("wan-three-kv.yaml", LinkMode.DIRECT, "S1", "S2", "S3")) {
       standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
-      Wait.until("S2 is behind", () -> standing.nextSlot("S2") == standing.nextSlot("S1"));
+      Patience.until("S2 is behind", () -> standing.nextSlot("S2") == standing.nextSlot("S1"));
       InstanceStatus before = standing.processes.status("S2").instance(0);
       for (String each : List.of("S1", "S3")) {
         standing.processes.kill(each);

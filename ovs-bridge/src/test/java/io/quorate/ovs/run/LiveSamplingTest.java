@@ -12,6 +12,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.tally.FlowsFile;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.LiveReload;
 import io.quorate.ovs.sampling.CollectorSocket;
@@ -62,7 +63,7 @@ final class LiveSamplingTest {
 
         LiveRunTest.assertFine(result);
         Collector collector = new Collector(Collector.Grouping.SAMPLER);
-        socket.poll(collector.decoder(), 30_000);
+        socket.poll(collector.decoder(), Patience.LIMIT_MS);
         long received = SamplerResults.of(collector, "service", 1, 0).samples();
         assertThat(received).isGreaterThanOrEqualTo(10);
         assertThat(result.figures().get("sampler service"))

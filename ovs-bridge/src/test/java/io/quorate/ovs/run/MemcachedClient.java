@@ -1,6 +1,7 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.LiveFabric;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.TreeMap;
 final class MemcachedClient implements AutoCloseable {
 
   private static final int HEADER_BYTES = 8;
-  private static final int TIMEOUT_MS = 60_000;
 
   private final DatagramSocket socket;
   private int id;
@@ -34,7 +34,7 @@ final class MemcachedClient implements AutoCloseable {
   private static DatagramSocket open(InetAddress server, int port) {
     try {
       DatagramSocket socket = new DatagramSocket();
-      socket.setSoTimeout(TIMEOUT_MS);
+      socket.setSoTimeout(Patience.LIMIT_MS);
       socket.connect(server, port);
       return socket;
     } catch (SocketException e) {

@@ -13,6 +13,7 @@ import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.IpConfig;
 import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.Tap;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.controller.OpenFlowController;
 import io.quorate.ovs.controller.SwitchStatus;
@@ -29,9 +30,7 @@ import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
 import io.quorate.ovs.topology.LinkMode;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -78,11 +77,11 @@ final class NetworkAgreementTest {
             new OpenFlowController(
                 fabric,
                 Store.inMemory(),
-                name -> network.live.dial(name, Duration.ofSeconds(30)),
+                name -> network.live.dial(name, Patience.LIMIT),
                 _ -> {})) {
       fabric.hosts().forEach(each -> silence(network, each.name()));
       for (HostFrame each : script(fabric)) {
-        Wait.until(
+        Patience.until(
             "not synchronised", () -> controller.status().stream().allMatch(SwitchStatus::synced));
         // The datapath's cache follows a learned entry only after a moment.
         network.ovs("ovs-appctl revalidator/purge");
@@ -93,7 +92,7 @@ final class NetworkAgreementTest {
         int before = expected.size();
         simulated.host(each.host()).transmit(frame);
         simulated.runFor(STEP_NS);
-        var _ = Wait.atMost(Duration.ofSeconds(30), () -> receive() >= expected.size());
+        var _ = Patience.comesTrue(() -> receive() >= expected.size());
         assertThat(received.subList(before, received.size()))
             .as("after %s", each)
             .containsExactlyInAnyOrderElementsOf(expected.subList(before, expected.size()));
@@ -106,7 +105,7 @@ final class NetworkAgreementTest {
   private static void assertSameEntries(TestNetwork network, Network simulated, String name) {
     FlowBook.Entries entries = FlowBook.Entries.of(simulated.switchNode(name).pipeline());
     assertThat(entries.flows()).anyMatch(Controller::isLearned);
-    try (OpenFlowSwitch real = network.live.dial(name, Duration.ofSeconds(30))) {
+    try (OpenFlowSwitch real = network.live.dial(name, Patience.LIMIT)) {
       real.awaitConnected();
       // A Flow has no flag for flow-removed messages, so the round trip clears it.
       List<SwitchFlow> flows =

@@ -7,13 +7,13 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.reach.ReachProbe;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.host.KernelProber;
 import io.quorate.ovs.host.Listeners;
 import io.quorate.ovs.launch.LiveReload;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.Scratch;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -65,7 +65,7 @@ final class PathsLiveTest {
       for (String port :
           List.of("L1 1", "L1 2", "L1 3", "L1 5", "L1 6", bond + " 1", bond + " 2")) {
         long before = sent(network, port);
-        Wait.until(
+        Patience.until(
             port + " carries no connection",
             () -> connects(network) && sent(network, port) > before + 20);
       }
@@ -80,7 +80,7 @@ final class PathsLiveTest {
   }
 
   private static void awaitConnections(TestNetwork network) {
-    Wait.until("some connections fail", () -> connects(network));
+    Patience.until("some connections fail", () -> connects(network));
   }
 
   /** True if forty connections in a row, which take all paths, succeed. */

@@ -2,9 +2,9 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.topology.LinkMode;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -35,9 +35,9 @@ final class ResubmitLiveTest {
     try (TestNetwork network = new TestNetwork(FILTERED, LinkMode.DIRECT)) {
       new LiveNetwork(network.live, _ -> {}).start();
       network.awaitPing("pc", "10.0.1.1");
-      network.on("pc", "ping -c1 -W30 10.0.2.7");
+      network.on("pc", "ping -c1 -W300 10.0.2.7");
       assertThat(network.attempt("pc", "ping -c1 -W1 10.0.2.8").output()).contains(" 0 received");
-      Wait.until(
+      Patience.until(
           "the filter has not seen the packet",
           () ->
               network

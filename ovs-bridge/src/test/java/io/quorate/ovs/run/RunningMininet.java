@@ -1,5 +1,7 @@
 package io.quorate.ovs.run;
 
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
 import io.quorate.ovs.KeptLogs;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,11 +72,10 @@ final class RunningMininet implements AutoCloseable {
   }
 
   private ProcessBuilder builder(List<String> command) {
-    ProcessBuilder builder = new ProcessBuilder(command);
+    ProcessBuilder builder = Programs.builder(command);
     for (String each : List.of("OVS_RUNDIR", "OVS_DBDIR", "OVS_LOGDIR")) {
       builder.environment().put(each, ovs.toString());
     }
-    builder.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);
     return builder;
   }
 
@@ -87,7 +88,7 @@ final class RunningMininet implements AutoCloseable {
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
               .start();
-      process.waitFor(60, TimeUnit.SECONDS);
+      process.waitFor(Patience.LIMIT);
       String said = Files.readString(output);
       if (process.exitValue() != 0) {
         throw new IllegalStateException(String.join(" ", command) + ": " + said);
@@ -182,7 +183,7 @@ final class RunningMininet implements AutoCloseable {
 
   private static void awaitEnd(ProcessHandle process) {
     if (process.isAlive()) {
-      process.onExit().orTimeout(60, TimeUnit.SECONDS).join();
+      process.onExit().orTimeout(Patience.LIMIT_MS, TimeUnit.MILLISECONDS).join();
     }
   }
 }

@@ -6,6 +6,7 @@ import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
@@ -17,7 +18,6 @@ import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,8 +104,7 @@ final class ServiceHostsLiveTest {
   }
 
   private static void awaitInStep(TestFabric of) {
-    Wait.until(
-        Asked.MOST,
+    Patience.until(
         "a host is not in step",
         () ->
             FabricProcesses.hosts(of.processes.answering().values(), 0).stream()
@@ -122,8 +121,7 @@ final class ServiceHostsLiveTest {
   private static void bringsBack(TestFabric of, String host, Runnable fault) {
     long before = count(of, HostEvent.Kind.BACK, host);
     fault.run();
-    Wait.until(
-        Asked.MOST, host + " is not back", () -> count(of, HostEvent.Kind.BACK, host) > before);
+    Patience.until(host + " is not back", () -> count(of, HostEvent.Kind.BACK, host) > before);
   }
 
   private static void inject(TestFabric of, ServerRequest request) {
@@ -248,7 +246,7 @@ final class ServiceHostsLiveTest {
       }
       jumbo.processes.signal("WAN0", "CONT");
 
-      Wait.until("an increment is lost", () -> jumbo.nextSlot("S1") >= 205);
+      Patience.until("an increment is lost", () -> jumbo.nextSlot("S1") >= 205);
       assertThat(writer.ask("incr count 1")).isEqualTo("201");
       assertThat(jumbo.processes.status("WAN0").framesSaved()).isPositive();
     }

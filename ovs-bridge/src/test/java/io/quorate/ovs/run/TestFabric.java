@@ -8,6 +8,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fixture.Patience;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -108,7 +109,7 @@ public final class TestFabric implements AutoCloseable {
         new LiveScenario(
             live.fabric(), Workload.parse(workload), faults, SEED + runs, duration.toNanos());
     return LiveRun.execute(
-        live, processes, scenario, nextDirectory(), Budget.of(Duration.ofSeconds(60)), line -> {});
+        live, processes, scenario, nextDirectory(), Budget.of(Patience.LIMIT), line -> {});
   }
 
   private Path nextDirectory() throws IOException {

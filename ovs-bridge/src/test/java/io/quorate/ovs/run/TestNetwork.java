@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Scratch;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.UpOptions;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -50,7 +50,7 @@ final class TestNetwork implements AutoCloseable {
   }
 
   void awaitPing(String host, String address) {
-    Wait.until(
+    Patience.until(
         host + " does not reach " + address,
         () -> attempt(host, "ping -c1 -W1 " + address).exit() == 0);
   }

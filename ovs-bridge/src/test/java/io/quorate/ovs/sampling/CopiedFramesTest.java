@@ -11,15 +11,14 @@ import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.sampling.Selection;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchAction;
 import io.quorate.ovs.openflow.SwitchListener;
 import io.quorate.ovs.openflow.SwitchTables;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -80,7 +79,7 @@ final class CopiedFramesTest {
 
   private OpenFlowSwitch connect() {
     return OpenFlowSwitch.connect(
-        ovs.bridgeSocket("br0"), List.of(OpenFlowVersion.V13), Duration.ofSeconds(30));
+        ovs.bridgeSocket("br0"), List.of(OpenFlowVersion.V13), Patience.LIMIT);
   }
 
   private boolean hasExported() {
@@ -99,7 +98,7 @@ final class CopiedFramesTest {
           }
         });
     ovs.control("netdev-dummy/receive", "br0-3", FRAME);
-    Wait.until("a frame is missing", () -> hasExported() && !forwarded.isEmpty());
+    Patience.until("a frame is missing", () -> hasExported() && !forwarded.isEmpty());
 
     assertThat(datagrams)
         .singleElement()
@@ -115,10 +114,10 @@ final class CopiedFramesTest {
   @Test
   void copiesResumeAfterAReconnection() {
     connection.cut(true);
-    Wait.until("still connected", () -> !connection.isConnected());
+    Patience.until("still connected", () -> !connection.isConnected());
     connection.cut(false);
     List<SwitchAction> actions = List.of(new SwitchAction.Plain(new Action.Output(THROUGH_TABLES)));
-    Wait.until(
+    Patience.until(
         "no copy came",
         () -> {
           controller.packetOut(HexFormat.of().parseHex(FRAME), 3, actions);

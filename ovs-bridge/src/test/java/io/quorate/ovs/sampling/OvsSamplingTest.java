@@ -18,10 +18,10 @@ import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchTables;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -29,7 +29,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -101,7 +100,7 @@ final class OvsSamplingTest {
                 SamplerTables.of(fabric, fabric.switches().getFirst(), Names.NONE).addTo(flows)));
     try (OpenFlowSwitch real =
         OpenFlowSwitch.connect(
-            ovs.bridgeSocket("br0"), List.of(OpenFlowVersion.V13), Duration.ofSeconds(30))) {
+            ovs.bridgeSocket("br0"), List.of(OpenFlowVersion.V13), Patience.LIMIT)) {
       real.synchronise(tables);
       assertThat(real.synchronise(tables)).isEmpty();
     }
@@ -110,7 +109,7 @@ final class OvsSamplingTest {
   }
 
   private void await(DatagramDecoder decoder, int count) {
-    Wait.until(
+    Patience.until(
         "samples are missing", () -> socket.poll(decoder, 10) == 0 && samples.size() >= count);
   }
 
@@ -161,7 +160,7 @@ final class OvsSamplingTest {
   }
 
   private void awaitCached(String action) {
-    Wait.until(
+    Patience.until(
         "no cached flow has " + action,
         () -> {
           try {
@@ -182,7 +181,7 @@ final class OvsSamplingTest {
         file, (_, _, datagram) -> collector.decode(sender, datagram, datagram.length));
     assertThat(collector.statistics().get(Statistic.SETS_WITHOUT_TEMPLATE)).isEqualTo(24);
     try (DatagramSocket late = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-      late.setSoTimeout(30_000);
+      late.setSoTimeout(Patience.LIMIT_MS);
       exportTo(late.getLocalPort());
       ovs.tool(
           "ovs-ofctl",

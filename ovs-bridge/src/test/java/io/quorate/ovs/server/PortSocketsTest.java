@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.run.TestFabric;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -51,7 +52,7 @@ final class PortSocketsTest {
 
       client.send(
           ByteBuffer.allocate(1), new InetSocketAddress(LOOPBACK, server.socket().getLocalPort()));
-      Wait.until("nothing is queued", () -> sockets.look().hasQueue());
+      Patience.until("nothing is queued", () -> sockets.look().hasQueue());
       server.receive(ByteBuffer.allocate(1));
 
       HostKeeper.Look read = sockets.look();
@@ -63,8 +64,8 @@ final class PortSocketsTest {
 
   @Test
   void furtherSocketsOnThePortAreTheSameServerButANewOneAloneIsNot() throws IOException {
-    DatagramChannel first = shared(0);
-    int port = first.socket().getLocalPort();
+    int port = ReservedPorts.take();
+    DatagramChannel first = shared(port);
     try (PortSockets sockets = sockets(port)) {
       long before = sockets.look().socket();
       try (first;

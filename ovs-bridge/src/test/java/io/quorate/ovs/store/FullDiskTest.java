@@ -2,6 +2,8 @@ package io.quorate.ovs.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,8 +40,8 @@ class FullDiskTest {
   }
 
   private static void run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).inheritIO().start();
-    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    Process process = Programs.builder(List.of(command)).inheritIO().start();
+    assertThat(process.waitFor(Patience.LIMIT)).isTrue();
     assertThat(process.exitValue()).as("%s", Arrays.asList(command)).isZero();
   }
 

@@ -10,6 +10,7 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.FlowStatistics;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
@@ -18,7 +19,6 @@ import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.topology.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -51,7 +51,7 @@ final class HostDeliveryTest {
     ovs().addBridge("S1", 1, 2, 3, 4, 5, 6, 100);
     connection =
         OpenFlowSwitch.connect(
-            ovs().bridgeSocket("S1"), List.of(OpenFlowVersion.V13), Duration.ofSeconds(20));
+            ovs().bridgeSocket("S1"), List.of(OpenFlowVersion.V13), Patience.LIMIT);
   }
 
   @AfterEach
@@ -145,7 +145,9 @@ final class HostDeliveryTest {
     }
     line.flush();
     while (!line.isIdle()) {
-      Objects.requireNonNull(loop.poll(20, TimeUnit.SECONDS), "the switch answers").run();
+      Objects.requireNonNull(
+              loop.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS), "the switch answers")
+          .run();
     }
     assertThat(inDoubt).isFalse();
   }

@@ -3,6 +3,7 @@ package io.quorate.ovs.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.process.JavaCommand;
 import java.io.File;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +66,7 @@ final class KilledUpTest {
   @ValueSource(strings = {"namespaces", "wires", "links", "database", "switch", "bridges", "ready"})
   void beforeAnyStep(String step) throws IOException, InterruptedException {
     Process builder = builder(step);
-    assertThat(builder.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(builder.waitFor(Patience.LIMIT)).isTrue();
     assertThat(builder.exitValue()).isEqualTo(9);
     assertThat(scratch.leftovers(FABRIC)).isNotEmpty();
 

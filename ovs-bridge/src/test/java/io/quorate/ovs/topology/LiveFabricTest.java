@@ -7,6 +7,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class LiveFabricTest {
     String address = Ipv4Address.format(other.ipv4());
     try (DatagramSocket receiver = socketIn(live.names().hostNamespace("h2"), 7000);
         DatagramSocket sender = socketIn(from, 0)) {
-      receiver.setSoTimeout(30_000);
+      receiver.setSoTimeout(Patience.LIMIT_MS);
       byte[] hello = "hello".getBytes(StandardCharsets.US_ASCII);
       sender.send(
           new DatagramPacket(

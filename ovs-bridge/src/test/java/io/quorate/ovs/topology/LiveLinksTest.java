@@ -8,6 +8,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.link.LaneFigures;
 import io.quorate.ovs.link.LinkControl;
@@ -27,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
     programs = {"ethtool", "nsenter"})
 final class LiveLinksTest {
 
-  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+  private static final long TIMEOUT_NS = Patience.LIMIT.toNanos();
 
   private final Scratch scratch = new Scratch();
 

@@ -7,6 +7,7 @@ import io.quorate.fabric.flow.FlowSyntax;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.port.FrameHandler;
@@ -17,9 +18,7 @@ import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -59,7 +58,7 @@ final class TappedSwitch implements AutoCloseable {
   TappedSwitch(LiveFabric live, String name) {
     this.live = live;
     this.name = name;
-    this.connection = live.dial(name, Duration.ofSeconds(30));
+    this.connection = live.dial(name, Patience.LIMIT);
     connection.awaitConnected();
     tap(FlowPlan.PAXOS_PORT, live.switchNamespace(), live.processInterface(name));
     for (Switch.Port port : live.switchNamed(name).ports()) {
@@ -118,7 +117,7 @@ final class TappedSwitch implements AutoCloseable {
         marked = false;
         port.send(mark, mark.length);
         port.flush();
-        Wait.until("the mark did not return", this::awaitMark);
+        Patience.until("the mark did not return", this::awaitMark);
       }
     }
     while (poller.poll(0) > 0) {}

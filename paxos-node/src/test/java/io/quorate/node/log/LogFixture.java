@@ -1,5 +1,6 @@
 package io.quorate.node.log;
 
+import io.quorate.fixture.Patience;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ final class LogFixture implements Executor {
   /** Runs the next that comes back. */
   void runNext() {
     try {
-      Runnable next = come.poll(30, TimeUnit.SECONDS);
+      Runnable next = come.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
       if (next == null) {
         throw new AssertionError("nothing has come back in 30 s");
       }

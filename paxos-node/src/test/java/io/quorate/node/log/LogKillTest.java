@@ -3,6 +3,7 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixture.Patience;
 import io.quorate.fixture.Rounds;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Value;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,7 +106,7 @@ class LogKillTest {
     } finally {
       process.destroyForcibly();
     }
-    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(Patience.LIMIT)).isTrue();
     assertThat(process.exitValue()).as("killed, not failed").isEqualTo(128 + 9);
     return acknowledged;
   }

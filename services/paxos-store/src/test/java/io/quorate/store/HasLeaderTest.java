@@ -2,6 +2,7 @@ package io.quorate.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Patience;
 import io.quorate.node.NodeConfig;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
@@ -34,7 +35,7 @@ class HasLeaderTest {
 
   @Test
   void theyAreAcceptedDuringAnElection() {
-    try (Store store = open(Duration.ofSeconds(10))) {
+    try (Store store = open(Patience.LIMIT)) {
       assertThat(watch(store).next()).contains("'created':true");
     }
   }

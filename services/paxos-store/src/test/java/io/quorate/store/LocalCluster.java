@@ -1,26 +1,21 @@
 package io.quorate.store;
 
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
 import io.quorate.trunk.config.TrunkConfig;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The members 1 to 3 of one store in this JVM, on loopback ports and with files. */
 public final class LocalCluster implements AutoCloseable {
-
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Path folder;
   private final UnaryOperator<StoreConfig> settings;
@@ -37,15 +32,9 @@ public final class LocalCluster implements AutoCloseable {
     List.of(1, 2, 3).forEach(this::open);
   }
 
-  /** Loopback addresses that were free a moment ago. */
+  /** Loopback addresses whose ports are {@linkplain ReservedPorts reserved}. */
   public static List<Address> freeAddresses(int count) {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      List<Address> all = count > 1 ? freeAddresses(count - 1) : new ArrayList<>();
-      all.add(new Address("127.0.0.1", socket.getLocalPort()));
-      return all;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Stream.generate(ReservedPorts::takeAddress).limit(count).map(Address::parse).toList();
   }
 
   /** Starts a member, or starts it again. */
@@ -55,7 +44,8 @@ public final class LocalCluster implements AutoCloseable {
       trunk = trunk.withPeer(new PeerConfig(peer, peers.get(peer - 1), trunk.defaults()));
     }
     NodeConfig node = NodeConfig.of(trunk, folder.resolve("member-" + id));
-    members.put(id, Store.open(settings.apply(StoreConfig.of(node.withRequestTimeout(PATIENCE)))));
+    members.put(
+        id, Store.open(settings.apply(StoreConfig.of(node.withRequestTimeout(Patience.LIMIT)))));
   }
 
   public Store member(int id) {

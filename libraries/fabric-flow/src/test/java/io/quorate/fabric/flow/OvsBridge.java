@@ -3,6 +3,7 @@ package io.quorate.fabric.flow;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -40,7 +41,7 @@ final class OvsBridge implements AutoCloseable {
   private static final int PCAP_HEADER_BYTES = 24;
   private static final int PCAP_RECORD_BYTES = 16;
 
-  private static final long PATIENCE_NS = 60_000_000_000L;
+  private static final long PATIENCE_NS = Patience.LIMIT.toNanos();
 
   private final Path directory;
   private final DummyOvs ovs;

@@ -9,6 +9,7 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the shipped fabrics' switches are told, told to a real one. */
 class FabricPlansTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Patience.LIMIT;
 
   /** Plain networks have no leader; {@code NetworkAgreementTest} compares their entries. */
   private static List<Path> fabrics() throws IOException {

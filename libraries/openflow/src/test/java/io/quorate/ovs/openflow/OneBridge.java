@@ -1,6 +1,7 @@
 package io.quorate.ovs.openflow;
 
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A test's own Open vSwitch with the bridge br0 and three ports; skipped where there is none. */
 abstract class OneBridge {
 
-  static final Duration TIMEOUT = Duration.ofSeconds(20);
+  static final Duration TIMEOUT = Patience.LIMIT;
 
   @TempDir private Path directory;
   DummyOvs ovs;

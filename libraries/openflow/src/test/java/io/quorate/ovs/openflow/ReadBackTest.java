@@ -9,9 +9,9 @@ import io.quorate.fabric.flow.FlowSyntax;
 import io.quorate.fabric.flow.FlowSyntaxException;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +42,7 @@ class ReadBackTest {
   }
 
   private OpenFlowSwitch connect(OpenFlowVersion version) {
-    return OpenFlowSwitch.connect(
-        ovs.bridgeSocket("br0"), List.of(version), Duration.ofSeconds(20));
+    return OpenFlowSwitch.connect(ovs.bridgeSocket("br0"), List.of(version), Patience.LIMIT);
   }
 
   private static SwitchTables only(SwitchFlow flow) {

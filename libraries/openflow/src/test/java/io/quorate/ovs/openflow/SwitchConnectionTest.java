@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,7 +29,7 @@ final class SwitchConnectionTest extends OneBridge {
       InetSocketAddress at = (InetSocketAddress) listener.address();
       ovs.tool("ovs-vsctl", "set-controller", "br0", "tcp:127.0.0.1:" + at.getPort());
       ovs.tool("ovs-vsctl", "set", "controller", "br0", "max_backoff=1000");
-      OpenFlowSwitch connected = arrived.poll(20, TimeUnit.SECONDS);
+      OpenFlowSwitch connected = arrived.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
       assertThat(connected).isNotNull();
       assertThat(connected.synchronise(want)).hasSize(1);
       LinkedBlockingQueue<List<Change>> again = new LinkedBlockingQueue<>();
@@ -39,7 +41,7 @@ final class SwitchConnectionTest extends OneBridge {
             }
           });
       ovs.restartVswitchd();
-      assertThat(again.poll(20, TimeUnit.SECONDS)).hasSize(1);
+      assertThat(again.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS)).hasSize(1);
       assertThat(connected.readFlows()).hasSize(1);
       assertThat(arrived).isEmpty();
     }
@@ -47,10 +49,7 @@ final class SwitchConnectionTest extends OneBridge {
 
   @Test
   void aPassivePortOfTheBridgeIsConnectedToOverTcp() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = ReservedPorts.take();
     ovs.tool("ovs-vsctl", "set-controller", "br0", "ptcp:" + port + ":127.0.0.1");
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     try (OpenFlowSwitch connected = OpenFlowSwitch.connect(address, List.of(V13), TIMEOUT)) {
@@ -86,7 +85,8 @@ final class SwitchConnectionTest extends OneBridge {
             }
           });
       ovs.pauseVswitchd();
-      assertThat(told.poll(20, TimeUnit.SECONDS)).contains("stopped responding");
+      assertThat(told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS))
+          .contains("stopped responding");
       ovs.resumeVswitchd();
       DummyOvs.await("the switch is not found again", () -> hasItsPorts(connected));
     }
@@ -104,10 +104,9 @@ final class SwitchConnectionTest extends OneBridge {
   /** Whoever answered at first was not the switch yet. */
   @Test
   void aSwitchIsAwaitedThoughTheFirstConnectionCameToNothing() throws IOException {
-    int port;
+    int port = ReservedPorts.take();
     OpenFlowSwitch sought;
-    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = other.getLocalPort();
+    try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       sought =
           OpenFlowSwitch.seek(
               other.getLocalSocketAddress(), SwitchSettings.of(List.of(V13), TIMEOUT));

@@ -9,6 +9,7 @@ import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.FlowSyntax;
 import io.quorate.fabric.flow.Names;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -191,8 +192,8 @@ class SwitchTest extends OneBridge {
             }
           });
       ovs.restartVswitchd();
-      assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo("disconnected");
-      Object changes = told.poll(20, TimeUnit.SECONDS);
+      assertThat(told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS)).isEqualTo("disconnected");
+      Object changes = told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
       assertThat(changes).asInstanceOf(InstanceOfAssertFactories.LIST).hasSize(3);
       assertThat(connected.synchronise(want)).isEmpty();
       assertThat(connected.readFlows()).hasSize(2);
@@ -221,11 +222,11 @@ class SwitchTest extends OneBridge {
           "extra",
           "type=dummy",
           "ofport_request=9");
-      assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo("ADDED extra 9");
+      assertThat(told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS)).isEqualTo("ADDED extra 9");
       ovs.tool("ovs-vsctl", "del-port", "br0", "extra");
-      String next = told.poll(20, TimeUnit.SECONDS);
+      String next = told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
       while (next != null && next.startsWith("MODIFIED")) {
-        next = told.poll(20, TimeUnit.SECONDS);
+        next = told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
       }
       assertThat(next).isEqualTo("DELETED extra 9");
     }
@@ -249,7 +250,7 @@ class SwitchTest extends OneBridge {
               }
             });
         connected.packetOut(frame, 2, SwitchAction.of(List.of(new Action.Output(0xfff9))));
-        SwitchListener.PacketIn packet = told.poll(20, TimeUnit.SECONDS);
+        SwitchListener.PacketIn packet = told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
         assertThat(packet).isNotNull();
         assertThat(packet.inPort()).isEqualTo(2);
         assertThat(packet.frame().toArray()).isEqualTo(frame);
@@ -358,7 +359,7 @@ class SwitchTest extends OneBridge {
             }
           });
       ovs.tool("ovs-ofctl", "-O", "OpenFlow13", "del-flows", "br0");
-      SwitchListener.FlowRemoved removed = told.poll(20, TimeUnit.SECONDS);
+      SwitchListener.FlowRemoved removed = told.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
       assertThat(removed).isNotNull();
       assertThat(removed.flow().cookie()).isEqualTo(5);
       assertThat(removed.reason()).isEqualTo(2);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.base.json.JsonText;
+import io.quorate.fixture.Patience;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** What servers say that no real one can be made to say: old ones, ones that remember, bad ones. */
 class DatabaseProtocolTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Patience.LIMIT;
   private static final String BRIDGE = "\"00000000-0000-0000-0000-0000000000b1\"";
 
   /** Answers each method with a text in which ID stands for the call's number; "" closes. */
@@ -149,7 +150,7 @@ class DatabaseProtocolTest {
       assertThat(database.view().bridge("br0").orElseThrow().protocols()).containsExactly("x", "z");
       List<Object> since = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
-        Map<?, ?> call = server.heard.poll(20, TimeUnit.SECONDS);
+        Map<?, ?> call = server.heard.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
         if (call != null && "monitor_cond_since".equals(call.get("method"))) {
           since.add(((List<?>) Objects.requireNonNull(call.get("params"))).get(3));
         }

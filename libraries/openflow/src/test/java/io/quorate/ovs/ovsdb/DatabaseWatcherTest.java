@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.json.JsonText;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ class DatabaseWatcherTest implements DatabaseWatcher {
   @Test
   void eventsAddUpToTheViewAlsoAcrossARestart(@TempDir Path directory) throws IOException {
     try (DummyOvs ovs = DummyOvs.start(directory);
-        Ovsdb database = Ovsdb.connect(ovs.databaseSocket(), Duration.ofSeconds(20))) {
+        Ovsdb database = Ovsdb.connect(ovs.databaseSocket(), Patience.LIMIT)) {
       ovs.addBridge("br0", 1, 2);
       ovs.addBridge("br1");
       database.watch(this);

@@ -1,21 +1,21 @@
 package io.quorate.ovs.ovsdb;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixture.DummyAuthority;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.OpenFlowListener;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.SwitchSettings;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real Open vSwitch dials a controller and a manager, with TLS. */
 class SecureListenersTest {
   private static final SwitchSettings PLAIN =
-      SwitchSettings.of(SwitchSettings.usual().versions(), Duration.ofSeconds(20));
+      SwitchSettings.of(SwitchSettings.usual().versions(), Patience.LIMIT);
 
   @TempDir private Path directory;
   private final BlockingQueue<OpenFlowSwitch> bridges = new LinkedBlockingQueue<>();
@@ -72,8 +72,8 @@ class SecureListenersTest {
       assertThat(databases).isEmpty();
 
       context.set(ours.trusting(theirs));
-      OpenFlowSwitch bridge = bridges.poll(30, SECONDS);
-      Ovsdb database = databases.poll(30, SECONDS);
+      OpenFlowSwitch bridge = bridges.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
+      Ovsdb database = databases.poll(Patience.LIMIT_MS, TimeUnit.MILLISECONDS);
       assertThat(JoinedPort.of("br0", database.view(), bridge))
           .extracting(JoinedPort::name)
           .contains("br0-1");

@@ -4,6 +4,8 @@ import static io.quorate.trunk.TestTrunks.waitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.trunk.Refusal;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigValue;
@@ -36,7 +38,7 @@ final class UdpRelayTest {
   private final List<UdpRelay> relays = new ArrayList<>();
   @AutoClose private final DatagramSocket client = socket();
   @AutoClose private final DatagramSocket server = socket();
-  private final InetSocketAddress proxy = freeAddress();
+  private final InetSocketAddress proxy = reservedAddress();
 
   @AfterEach
   void closeRelays() {
@@ -46,17 +48,15 @@ final class UdpRelayTest {
   private static DatagramSocket socket() {
     try {
       DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-      socket.setSoTimeout(45_000);
+      socket.setSoTimeout(Patience.LIMIT_MS);
       return socket;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static InetSocketAddress freeAddress() {
-    try (DatagramSocket socket = socket()) {
-      return (InetSocketAddress) socket.getLocalSocketAddress();
-    }
+  private static InetSocketAddress reservedAddress() {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPorts.take());
   }
 
   private static String file(int id, String peers, String endpoints) {
@@ -147,7 +147,7 @@ final class UdpRelayTest {
 
   @Test
   void withoutAutobindOnlyListedEndpointsPass() throws IOException {
-    InetSocketAddress back = freeAddress();
+    InetSocketAddress back = reservedAddress();
     try (DatagramSocket unlisted = socket();
         DatagramSocket listedAtOneEnd = socket()) {
       openBoth("autobind: no", local(7, client) + local(8, listedAtOneEnd), remote(7, 1, back));

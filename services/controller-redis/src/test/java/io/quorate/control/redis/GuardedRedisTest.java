@@ -7,6 +7,8 @@ import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStore.Commit;
 import io.quorate.control.store.ServerProcess;
 import io.quorate.control.store.StoreRefusedException;
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.trunk.config.ConfigValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,18 +28,16 @@ final class GuardedRedisTest {
   void aClientWithACertificateIsRefusedAnOrdinaryCommitButNotOneFromTheReserve(@TempDir Path folder)
       throws Exception {
     String certify =
-        ServerProcess.require("/usr/bin/openssl", "openssl")
+        Programs.require("openssl", "openssl")
             + " req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout k -out c -subj /CN=net -addext subjectAltName=IP:127.0.0.1";
     assertThat(
             new ProcessBuilder(certify.split(" ", -1)).directory(folder.toFile()).start().waitFor())
         .isZero();
-    String address = ServerProcess.freeAddress();
+    String address = ReservedPorts.takeAddress();
     String command =
         "%1$s --bind 127.0.0.1 --port 0 --tls-port %2$s --dir %3$s --tls-cert-file %3$s/c --tls-key-file %3$s/k --tls-ca-cert-file %3$s/c --maxmemory 1"
             .formatted(
-                ServerProcess.require("/usr/bin/redis-server", "redis-server"),
-                address.split(":", 2)[1],
-                folder);
+                Programs.require("redis-server", "redis-server"), address.split(":", 2)[1], folder);
     Path settings =
         Files.writeString(
             folder.resolve("store.yaml"),

@@ -3,6 +3,8 @@ package io.quorate.control.redis;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
 import io.quorate.control.store.ServerProcess;
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class RedisContractTest extends ControlStoreContract {
 
-  private final String address = ServerProcess.freeAddress();
+  private final String address = ReservedPorts.takeAddress();
   private @Nullable ServerProcess server;
   private Path password;
 
@@ -30,7 +32,7 @@ final class RedisContractTest extends ControlStoreContract {
         new ServerProcess(
             folder,
             List.of(
-                ServerProcess.require("/usr/bin/redis-server", "redis-server"),
+                Programs.require("redis-server", "redis-server"),
                 "--bind",
                 "127.0.0.1",
                 "--port",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
 import io.quorate.control.store.ServerProcess;
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class ZooKeeperContractTest extends ControlStoreContract {
 
-  private final String address = ServerProcess.freeAddress();
+  private final String address = ReservedPorts.takeAddress();
   private @Nullable ServerProcess server;
   private Path password;
 

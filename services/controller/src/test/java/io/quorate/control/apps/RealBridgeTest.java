@@ -17,6 +17,7 @@ import io.quorate.fabric.switchapp.Ip;
 import io.quorate.fabric.switchapp.Mac;
 import io.quorate.fabric.switchapp.Table;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.Scope;
@@ -31,7 +32,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -67,8 +67,7 @@ final class RealBridgeTest {
   @ParameterizedTest
   @ValueSource(strings = {"s1", "s2"})
   void openVSwitchSendsWhatThePipelineSendsAndReadsBackItsEntries(String name) throws Exception {
-    SwitchSettings settings =
-        SwitchSettings.of(List.of(OpenFlowVersion.V13), Duration.ofMinutes(1));
+    SwitchSettings settings = SwitchSettings.of(List.of(OpenFlowVersion.V13), Patience.LIMIT);
     try (DummyOvs ovs = DummyOvs.startWithTunnels(directory)) {
       build(ovs, new Cloud("s1", "s2", "s3").wires, name);
       try (OpenFlowSwitch bridge = OpenFlowSwitch.connect(ovs.bridgeSocket("br-int"), settings);

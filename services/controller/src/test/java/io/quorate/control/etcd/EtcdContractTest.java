@@ -3,6 +3,8 @@ package io.quorate.control.etcd;
 import io.quorate.control.store.ControlStore;
 import io.quorate.control.store.ControlStoreContract;
 import io.quorate.control.store.ServerProcess;
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.store.transfer.EtcdGateway;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,17 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class EtcdContractTest extends ControlStoreContract {
 
-  private final String address = ServerProcess.freeAddress();
+  private final String address = ReservedPorts.takeAddress();
   private @Nullable ServerProcess server;
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    String peers = "http://" + ServerProcess.freeAddress();
+    String peers = "http://" + ReservedPorts.takeAddress();
     server =
         new ServerProcess(
             folder,
             List.of(
-                ServerProcess.require("/usr/bin/etcd", "etcd-server"),
+                Programs.require("etcd", "etcd-server"),
                 "--data-dir=" + folder.resolve("data"),
                 "--listen-client-urls=http://" + address,
                 "--advertise-client-urls=http://" + address,

@@ -7,6 +7,8 @@ import io.quorate.control.server.ControlConfig;
 import io.quorate.control.server.ControlServer;
 import io.quorate.control.store.ServerProcess;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.transfer.EtcdGateway;
@@ -36,7 +38,7 @@ final class GuardedEtcdTest {
 
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final List<String> log = new CopyOnWriteArrayList<>();
-  private final String address = ServerProcess.freeAddress();
+  private final String address = ReservedPorts.takeAddress();
   private final HttpClient http = HttpClient.newHttpClient();
   @TempDir private Path folder;
 
@@ -49,11 +51,11 @@ final class GuardedEtcdTest {
   }
 
   private void startEtcd(String scheme, String options) {
-    String peers = "http://" + ServerProcess.freeAddress();
+    String peers = "http://" + ReservedPorts.takeAddress();
     String command =
         "%1$s --data-dir=%2$s --listen-client-urls=%3$s --advertise-client-urls=%3$s --listen-peer-urls=%4$s --initial-advertise-peer-urls=%4$s --initial-cluster=default=%4$s %5$s"
             .formatted(
-                ServerProcess.require("/usr/bin/etcd", "etcd-server"),
+                Programs.require("etcd", "etcd-server"),
                 folder.resolve("data"),
                 scheme + address,
                 peers,
@@ -86,7 +88,7 @@ final class GuardedEtcdTest {
             "user grant-role net net",
             "auth enable")) {
       run(
-          ServerProcess.require("/usr/bin/etcdctl", "etcd-client")
+          Programs.require("etcdctl", "etcd-client")
               + " --command-timeout=60s "
               + connection
               + " "
@@ -216,7 +218,7 @@ final class GuardedEtcdTest {
   @ValueSource(booleans = {true, false})
   void aCertificateIsTheUserWithOrWithoutEtcdsGateway(boolean hasGateway) throws Exception {
     run(
-        ServerProcess.require("/usr/bin/openssl", "openssl")
+        Programs.require("openssl", "openssl")
             + " req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout net.key -out net.pem -subj /CN=net -addext subjectAltName=IP:127.0.0.1");
     startEtcd(
         "https://",

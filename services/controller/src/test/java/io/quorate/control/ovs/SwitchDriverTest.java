@@ -15,11 +15,11 @@ import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
 import io.quorate.fixture.DummyAuthority;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,17 +126,15 @@ class SwitchDriverTest {
         "nothing about " + text, () -> log.stream().anyMatch(line -> line.contains(text)));
   }
 
-  private static InetSocketAddress freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return (InetSocketAddress) socket.getLocalSocketAddress();
-    }
+  private static InetSocketAddress reservedAddress() {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPorts.take());
   }
 
   @Test
   void flowsFollowPortsAndComeBackWhateverBreaks() throws IOException {
     DummyOvs ovs = newSwitch("s1");
-    InetSocketAddress openFlow = freePort();
-    InetSocketAddress ovsdb = freePort();
+    InetSocketAddress openFlow = reservedAddress();
+    InetSocketAddress ovsdb = reservedAddress();
     start(ControlConfig.temporary().withSwitchPorts(openFlow, ovsdb));
     tool(
         ovs,
@@ -197,7 +195,7 @@ class SwitchDriverTest {
     DummyOvs hanging = newSwitch("s1");
     DummyOvs other = newSwitch("s2");
     DummyAuthority authority = DummyAuthority.create(directory.resolve("tls"));
-    InetSocketAddress ovsdb = freePort();
+    InetSocketAddress ovsdb = reservedAddress();
     tool(
         other,
         "ovs-vsctl set-ssl %s %s %s",
@@ -207,7 +205,7 @@ class SwitchDriverTest {
     tool(
         other,
         "ovs-vsctl set-controller br-int pssl:%d:127.0.0.1 -- set-manager pssl:%d:127.0.0.1",
-        freePort().getPort(),
+        ReservedPorts.take(),
         ovsdb.getPort());
     start(
         ControlConfig.temporary()

@@ -11,6 +11,8 @@ import io.quorate.control.api.ApiRequest;
 import io.quorate.control.api.ApiResponse;
 import io.quorate.control.api.WebApi;
 import io.quorate.fixture.DummyOvs;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
 import io.quorate.net.http.ServerTls;
 import io.quorate.net.tls.PemFiles;
 import java.io.IOException;
@@ -21,7 +23,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ final class WebServerTest {
   /** Lines of the head are separated by semicolons. */
   private static String send(WebServer server, String head, String body) throws IOException {
     try (Socket socket = new Socket(server.address().getAddress(), server.address().getPort())) {
-      socket.setSoTimeout(60_000);
+      socket.setSoTimeout(Patience.LIMIT_MS);
       String all = head + ";Connection: close;Content-Length: " + body.length() + ";;";
       socket.getOutputStream().write((all.replace(";", "\r\n") + body).getBytes(ISO_8859_1));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
@@ -329,7 +330,7 @@ final class WebServerTest {
    * Writes a key and a certificate for 127.0.0.1, and returns a client's context that trusts it.
    */
   private static SSLContext certify(Path folder) throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "openssl is not installed");
+    Programs.assumeOnPath("openssl");
     String command =
         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem"
             + " -out certificate.pem -subj /O=test -addext subjectAltName=IP:127.0.0.1";

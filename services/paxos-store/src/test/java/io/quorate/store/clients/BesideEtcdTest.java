@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.fixture.Programs;
 import io.quorate.store.Gateway;
 import io.quorate.store.LocalCluster;
 import io.quorate.store.Store;
@@ -32,7 +33,7 @@ final class BesideEtcdTest {
 
   @Test
   void theAnswersAreTheSame() throws Exception {
-    Program.assumeInstalled("etcd");
+    Programs.assumeOnPath("etcd");
     List<Address> ports = LocalCluster.freeAddresses(2);
     String command =
         """

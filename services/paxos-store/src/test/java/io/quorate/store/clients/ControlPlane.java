@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.quorate.fixture.Patience;
 import io.quorate.store.Gateway;
 import io.quorate.store.LocalCluster;
 import io.quorate.store.Store;
@@ -54,8 +55,7 @@ final class ControlPlane implements AutoCloseable {
       EtcdFlags flags = new EtcdFlags();
       assertThat(flags.take(List.of(args))).isEmpty();
       flags.addVariables(System.getenv());
-      Store store =
-          Store.open(new EtcdMember(flags, System.err::println, Eventually.PATIENCE).config());
+      Store store = Store.open(new EtcdMember(flags, System.err::println, Patience.LIMIT).config());
       Runtime.getRuntime().addShutdownHook(new Thread(store::close));
       var _ = store.failure().thenRun(() -> System.exit(store.isRemoved() ? 0 : 1));
       System.in.readAllBytes();

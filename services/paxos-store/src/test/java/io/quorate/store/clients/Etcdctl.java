@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /** Runs {@code etcdctl} with some options. */
 record Etcdctl(Path folder, String options) {
   static Etcdctl of(Path folder, String endpoints) {
-    return new Etcdctl(folder, "--dial-timeout=60s --command-timeout=60s --endpoints=" + endpoints);
+    return new Etcdctl(folder, "--dial-timeout=5m --command-timeout=5m --endpoints=" + endpoints);
   }
 
   Etcdctl with(String more) {

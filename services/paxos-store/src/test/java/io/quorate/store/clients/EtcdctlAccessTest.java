@@ -3,6 +3,7 @@ package io.quorate.store.clients;
 import static io.quorate.store.clients.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,7 +24,7 @@ class EtcdctlAccessTest {
 
   @BeforeAll
   static void needsEtcdctl() {
-    Program.assumeInstalled("etcdctl");
+    Programs.assumeOnPath("etcdctl");
   }
 
   /** Anna may write under /net/, and read /shared. */
@@ -101,7 +102,7 @@ class EtcdctlAccessTest {
 
   @Test
   void certificatesAdmitAndNameClientsAndAreRenewedWithoutARestart() throws Exception {
-    Program.assumeInstalled("openssl");
+    Programs.assumeOnPath("openssl");
     issueAll("old");
     issueAll("new");
     install("old");

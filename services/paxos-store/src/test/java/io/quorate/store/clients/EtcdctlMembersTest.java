@@ -3,6 +3,7 @@ package io.quorate.store.clients;
 import static io.quorate.store.clients.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Programs;
 import io.quorate.store.Gateway;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -25,7 +26,7 @@ class EtcdctlMembersTest {
 
   @BeforeAll
   static void needsEtcdctl() {
-    Program.assumeInstalled("etcdctl");
+    Programs.assumeOnPath("etcdctl");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.quorate.store.clients.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Programs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +26,7 @@ class EtcdctlTest {
 
   @BeforeAll
   static void start() throws Exception {
-    Program.assumeInstalled("etcdctl");
+    Programs.assumeOnPath("etcdctl");
     store =
         new StoreProcesses(folder, 3, "request-timeout: 60s\nelection-timeout: 7s\nmemory: 4MiB");
     follower = Etcdctl.of(folder, store.endpoint(store.leader() % 3 + 1));

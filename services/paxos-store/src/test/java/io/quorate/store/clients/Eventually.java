@@ -1,11 +1,9 @@
 package io.quorate.store.clients;
 
-import java.time.Duration;
+import io.quorate.fixture.Patience;
 
 /** Waits for what other processes do. */
 final class Eventually {
-  static final Duration PATIENCE = Duration.ofMinutes(3);
-
   /** Assertions about something that may not hold yet. */
   interface Check {
     void run() throws Exception;
@@ -21,7 +19,7 @@ final class Eventually {
         check.run();
         return;
       } catch (AssertionError e) {
-        if (System.nanoTime() - beganNs > PATIENCE.toNanos()) {
+        if (System.nanoTime() - beganNs > Patience.LIMIT.toNanos()) {
           throw e;
         }
       }

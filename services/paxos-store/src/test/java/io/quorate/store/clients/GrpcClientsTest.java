@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.base.json.JsonText;
+import io.quorate.fixture.Programs;
 import io.quorate.store.Gateway;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
@@ -107,7 +108,7 @@ final class GrpcClientsTest {
 
   @Test
   void node() throws Exception {
-    Program.assumeInstalled("node");
+    Programs.assumeOnPath("node");
     Path library =
         Path.of(System.getProperty("quorate.root"), "build/node-clients").toAbsolutePath();
     assumeTrue(
@@ -171,7 +172,7 @@ final class GrpcClientsTest {
   /** The other tests with etcdctl have short messages. */
   @Test
   void go() throws Exception {
-    Program.assumeInstalled("etcdctl");
+    Programs.assumeOnPath("etcdctl");
     Etcdctl etcdctl = Etcdctl.of(folder, store.endpoint());
     String value =
         new Random(49)

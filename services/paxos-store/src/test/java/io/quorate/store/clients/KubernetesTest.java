@@ -5,7 +5,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.store.LocalCluster;
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class KubernetesTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
 
-  private final int port = LocalCluster.freeAddresses(1).getFirst().port();
+  private final int port = ReservedPorts.take();
 
   /** It has no cache for secrets, so their watches and the pages of their lists reach the store. */
   private Program apiServer(ControlPlane store) throws Exception {
@@ -74,7 +75,7 @@ class KubernetesTest {
     assumeTrue(
         Files.isExecutable(PROGRAMS.resolve("kube-apiserver")),
         "kube-apiserver is not installed; build/kubernetes needs micromamba for that");
-    Program.assumeInstalled("openssl", "etcdctl");
+    Programs.assumeOnPath("openssl", "etcdctl");
     try (ControlPlane store = new ControlPlane(folder)) {
       store.found();
       try (Program _ = apiServer(store)) {

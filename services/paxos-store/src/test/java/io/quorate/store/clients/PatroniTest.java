@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcd.jetcd.Client;
+import io.quorate.fixture.Programs;
 import io.quorate.store.LocalCluster;
 import io.quorate.trunk.config.Address;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class PatroniTest {
 
   @Test
   void theReplicaTakesOverWhenThePrimaryDiesTogetherWithTheStoresLeader() throws Exception {
-    Program.assumeInstalled("patroni", "psql", "setpriv");
+    Programs.assumeOnPath("patroni", "psql", "setpriv");
     assumeTrue(postgres().isPresent(), "the PostgreSQL server is not installed");
     try (StoreProcesses store = new StoreProcesses(folder, 3, "request-timeout: 60s");
         Patroni first = start(0, store)) {

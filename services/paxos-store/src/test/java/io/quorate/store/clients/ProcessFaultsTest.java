@@ -4,6 +4,7 @@ import static io.quorate.store.clients.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixture.Programs;
 import io.quorate.store.Gateway;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,7 +61,7 @@ class ProcessFaultsTest {
   /** The member stops, and sends its watchers to the others; with room, it starts again. */
   @Test
   void theLeadersDiskFillsUp() throws Exception {
-    Program.assumeInstalled("mount", "umount", "etcdctl");
+    Programs.assumeOnPath("mount", "umount", "etcdctl");
     Path disk = Files.createDirectory(folder.resolve("disk-1"));
     assumeTrue(
         Program.start(folder, "mount -t tmpfs -o size=96m tmpfs disk-1").exitCode() == 0,

@@ -1,11 +1,10 @@
 package io.quorate.store.clients;
 
-import static io.quorate.store.clients.Eventually.PATIENCE;
 import static io.quorate.store.clients.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -50,14 +49,6 @@ final class Program implements AutoCloseable {
     return Arrays.stream(text.strip().split("\\s+"));
   }
 
-  /** Skips the test unless these programs are installed. */
-  static void assumeInstalled(String... names) {
-    for (String name : names) {
-      Stream<Path> places = Arrays.stream(PATH.split(":")).map(each -> Path.of(each, name));
-      assumeTrue(places.anyMatch(Files::isExecutable), name + " is not installed");
-    }
-  }
-
   static boolean isRoot() {
     return System.getProperty("user.name").equals("root");
   }
@@ -96,7 +87,7 @@ final class Program implements AutoCloseable {
 
   int exitCode() throws InterruptedException {
     try {
-      assertThat(process.waitFor(PATIENCE)).as("%s has ended", out).isTrue();
+      assertThat(process.waitFor(Patience.LIMIT)).as("%s has ended", out).isTrue();
       return process.exitValue();
     } finally {
       close();
