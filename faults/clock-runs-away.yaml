@@ -4,7 +4,7 @@
 # overwritten elsewhere.
 #
 #   ./quorate run fabrics/wan-three-kv-leases.yaml --faults faults/clock-runs-away.yaml \
-#       --workload kv:clients=1,reads=98,keys=1 --seed 1
+#       --workload kv:clients=1,reads=98,keys=1
 #
 # The run ends with a stale read, and reports it. (Clients mostly read, because a write to the leader
 # that is cut off gets a slot that is never chosen, and reads that come later wait for it.) Not every seed

@@ -4,7 +4,7 @@
  * a journal, from which the replica repeats the step. All others pass to the process unchanged.
  *
  * FastPath.java is the process's side, and docs/internals/fast-path.md says why this is safe.
- * After a change: ./test --only BytecodeTest -Dquorate.rewrite=true
+ * After a change: ./test --rewrite
  */
 
 typedef unsigned char u8;

@@ -2,10 +2,8 @@ package com.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Recorded;
 import io.quorate.testkit.Trial;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +26,7 @@ class BuggySeatsProperties {
     return SeatsProperties.requests();
   }
 
+  @Tag("recorded")
   @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.FULL)
   @PerProperty(ShrinksAsTheTutorialSays.class)
   void breaksTheModel(@ForAll("requests") List<String> requests) {
@@ -52,16 +51,11 @@ class BuggySeatsProperties {
 
       assertThat(result.throwable().orElseThrow()).hasMessageContaining("not linearizable");
       assertThat(shrunk).hasSize(4);
-      assertThat(tutorial()).contains(shrunk.stream().map("\"%s\""::formatted).toList().toString());
+      Recorded.parts(
+          TutorialTest.PAGE,
+          "Shrunk Sample\\*:\n\n {4}(.*)",
+          _ -> shrunk.stream().map("\"%s\""::formatted).toList().toString());
       return result.mapToSuccessful();
-    }
-
-    private static String tutorial() {
-      try {
-        return Files.readString(TutorialTest.PAGE);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
     }
   }
 }

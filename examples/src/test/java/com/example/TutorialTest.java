@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.fixture.Recorded;
 import io.quorate.testkit.Trial;
 import java.io.IOException;
 import java.net.URI;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,8 +80,9 @@ class TutorialTest {
         .isSubsetOf(found("^([a-z][\\w.]+)", offered.toString()));
   }
 
-  /** Blocks of type {@code text} quote output, in which {@code …} stands for any text. */
+  /** Blocks of type {@code text} quote output. */
   @Test
+  @Tag("recorded")
   @Tag("slow")
   void theBugIsFoundAndTheCommandsPrintWhatIsShown() throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "the commands need bash");
@@ -91,9 +92,10 @@ class TutorialTest {
       output.append(quorate(command));
     }
 
-    assertThat(blocks("text").stream().flatMap(String::lines))
-        .isNotEmpty()
-        .allSatisfy(line -> assertThat(output).containsPattern(quoted(line)));
+    assertThat(output)
+        .as("what the tutorial's prose relies on")
+        .contains("Shrunk to no fault, 4 requests by 1 client", "The failure needs no fault.");
+    Recorded.quotations(PAGE, "(?ms)^```text\n(.*?)^```", _ -> output.toString());
   }
 
   private void createProject() throws IOException {
@@ -113,7 +115,7 @@ class TutorialTest {
   private static String failure() {
     Trial trial = Trial.service(BuggySeats::new).model(new SeatsModel()).runs(5);
     trial.named("SeatsTest.followsTheModel").keptIn(PROJECT.resolve("runs"));
-    return String.valueOf(catchThrowableOfType(AssertionError.class, trial::check));
+    return String.valueOf(catchThrowableOfType(AssertionError.class, trial::check).getMessage());
   }
 
   private static String quorate(String command) throws IOException, InterruptedException {
@@ -131,12 +133,6 @@ class TutorialTest {
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
     return output;
-  }
-
-  private static String quoted(String line) {
-    return Stream.of(line.strip().split("…", -1))
-        .map(Pattern::quote)
-        .collect(Collectors.joining(".*"));
   }
 
   private List<String> blocks(String type) {

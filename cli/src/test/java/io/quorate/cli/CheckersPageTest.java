@@ -4,41 +4,49 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.Engine;
 import io.quorate.check.command.HistoryCheck;
+import io.quorate.fixture.Recorded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docs/test/checkers.md shows what the command prints, and names all that can be asked for. */
 final class CheckersPageTest {
 
-  private static final String PROMPT = "    $ ./quorate ";
+  private static final Path PAGE = Invocation.ROOT.resolve("docs/test/checkers.md");
+  private static final Pattern TRANSCRIPT =
+      Pattern.compile("(?m)^ {4}\\$ \\./quorate (.*)\n((?: {4}[^$\n].*\n)+)");
   private static final int TRANSCRIPTS_MIN = 5;
 
   @TempDir private Path temp = Path.of("");
 
   @Test
+  @Tag("recorded")
   void everyTranscriptIsWhatTheCommandPrints() throws IOException, InterruptedException {
-    List<List<String>> transcripts = transcripts();
-    assertThat(transcripts).hasSizeGreaterThanOrEqualTo(TRANSCRIPTS_MIN);
-
-    for (List<String> transcript : transcripts) {
+    Map<String, String> printed = new HashMap<>();
+    for (MatchResult transcript : TRANSCRIPT.matcher(page()).results().toList()) {
       Invocation call =
           Invocation.inFreshJvm(
               Invocation.ROOT,
               List.of("-Dstdout.encoding=UTF-8", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
-              words(transcript.getFirst()));
+              words(transcript.group(1)));
 
       assertThat(call.exitCode()).as(call.err()).isIn(ExitCode.FINE, ExitCode.VIOLATION);
-      List<String> printed = call.out().lines().toList();
-      for (String line : transcript.subList(1, transcript.size())) {
-        assertThat(printed).as(transcript.getFirst()).contains(line);
-      }
+      printed.put(transcript.group(1), call.out().indent(4));
     }
+
+    assertThat(printed).hasSizeGreaterThanOrEqualTo(TRANSCRIPTS_MIN);
+    Recorded.quotations(
+        PAGE, TRANSCRIPT.pattern(), each -> Objects.requireNonNull(printed.get(each.group(1))));
   }
 
   @Test
@@ -55,24 +63,7 @@ final class CheckersPageTest {
   }
 
   private static String page() throws IOException {
-    return Files.readString(Invocation.ROOT.resolve("docs/test/checkers.md"));
-  }
-
-  /** Each with its command first; lines that are left out are left out. */
-  private static List<List<String>> transcripts() throws IOException {
-    List<List<String>> transcripts = new ArrayList<>();
-    boolean within = false;
-    for (String line : page().lines().toList()) {
-      if (line.startsWith(PROMPT)) {
-        transcripts.add(new ArrayList<>(List.of(line.substring(PROMPT.length()))));
-        within = true;
-      } else if (!line.startsWith("    ")) {
-        within = false;
-      } else if (within && !line.strip().equals("...")) {
-        transcripts.getLast().add(line.substring("    ".length()));
-      }
-    }
-    return transcripts;
+    return Files.readString(PAGE);
   }
 
   private Object[] words(String command) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quorate.control.server.ControlConfig;
 import io.quorate.fixture.Programs;
+import io.quorate.fixture.Recorded;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.trunk.config.TrunkConfig;
 import io.quorate.trunk.udp.RelayConfig;
@@ -85,6 +86,30 @@ final class ManualExamplesTest {
     assertThat(all.exitCode()).as(all.out() + all.err()).isZero();
     assertThat(all.out().lines()).hasSizeGreaterThan(40);
     assertThat(folder.resolve("runs/clocks-shrunk/summary.txt")).content().contains("fresh reads");
+  }
+
+  @Test
+  @Tag("recorded")
+  void theCommandsForAStaleReadHaveASeedThatShowsOne() throws IOException {
+    saveFiles(page("test/runs.md"));
+
+    recordSeed(folder.resolve("clocks.yaml"), "docs/test/runs.md");
+    recordSeed(
+        ShrinkVerbTest.CLOCKS,
+        ShrinkVerbTest.CLOCKS,
+        "docs/start/tour.md",
+        "docs/test/explain.md",
+        "build/site");
+  }
+
+  private static void recordSeed(Object faults, String... files) {
+    long seed = ShrinkVerbTest.staleSeed(faults);
+    for (String file : files) {
+      Recorded.parts(
+          Invocation.ROOT.resolve(file),
+          "--workload kv:clients=1,reads=98,keys=1((?: --seed \\d+)?)",
+          _ -> seed == 1 ? "" : " --seed " + seed);
+    }
   }
 
   /** Runs command lines in one JVM, until one has another exit code than its comment says. */

@@ -2,12 +2,10 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Recorded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,20 +27,17 @@ final class PlainNetworkVerbsTest {
   }
 
   @Test
-  void theManualShowsWhatTheCommandsPrint() throws IOException {
-    String page = Files.readString(Invocation.ROOT.resolve("docs/files/networks.md"));
-    List<MatchResult> examples =
-        Pattern.compile("(?s)```console\n\\$ ./quorate (.*?)\n(.*?)```")
-            .matcher(page)
-            .results()
-            .toList();
-
-    assertThat(examples).hasSizeGreaterThan(1);
-    for (MatchResult example : examples) {
-      Invocation call = Invocation.of((Object[]) example.group(1).replace("'", "").split(" ", -1));
-      assertThat(call.exitCode()).as(call.err()).isZero();
-      assertThat(call.out()).containsSubsequence(example.group(2).split(" *…\n?", -1));
-    }
+  @Tag("recorded")
+  void theManualShowsWhatTheCommandsPrint() {
+    Recorded.quotations(
+        Invocation.ROOT.resolve("docs/files/networks.md"),
+        "(?s)```console\n\\$ ./quorate (.*?)\n(.*?)```",
+        example -> {
+          Invocation call =
+              Invocation.of((Object[]) example.group(1).replace("'", "").split(" ", -1));
+          assertThat(call.exitCode()).as(call.err()).isZero();
+          return call.out();
+        });
   }
 
   @Test

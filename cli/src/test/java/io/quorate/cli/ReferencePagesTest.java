@@ -1,14 +1,15 @@
 package io.quorate.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.quorate.fixture.Recorded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The generated pages are current. With {@code -Dquorate.rewrite=true} it writes them. */
+/** The generated pages are current. */
+@Tag("recorded")
 final class ReferencePagesTest {
 
   @Test
@@ -42,13 +43,7 @@ final class ReferencePagesTest {
     assertCurrent("replica-host.md", page.toString());
   }
 
-  private static void assertCurrent(String name, String text) throws IOException {
-    Path page = Invocation.ROOT.resolve("docs/reference").resolve(name);
-    if (Boolean.getBoolean("quorate.rewrite")) {
-      Files.writeString(page, text);
-    }
-    assertThat(page)
-        .as("./test --only ReferencePagesTest -Dquorate.rewrite=true writes %s anew", name)
-        .hasContent(text);
+  private static void assertCurrent(String name, String text) {
+    Recorded.file(Invocation.ROOT.resolve("docs/reference").resolve(name), text);
   }
 }

@@ -209,7 +209,7 @@ final class RunVerbTest {
             "--workload",
             "kv:clients=1,reads=98,keys=1",
             "--seed",
-            1,
+            ShrinkVerbTest.staleSeed(ShrinkVerbTest.CLOCKS),
             "--no-out");
 
     assertThat(run.exitCode()).as(run.out()).isEqualTo(ExitCode.VIOLATION);

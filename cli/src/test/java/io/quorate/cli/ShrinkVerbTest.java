@@ -2,30 +2,46 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code shrink}. */
 final class ShrinkVerbTest {
+  static final String CLOCKS = "faults/clock-runs-away.yaml";
 
   @TempDir private Path temp = Path.of("");
+
+  /** A seed with which these faults make a read stale, even in a run of only 400 ms. */
+  static long staleSeed(Object faults) {
+    return Seeds.first(
+        "a read is stale",
+        seed ->
+            readers(faults, seed, "--duration=400ms", "--no-out").exitCode() == ExitCode.VIOLATION);
+  }
+
+  private static Invocation readers(Object faults, long seed, String... options) {
+    Stream<Object> run =
+        Stream.of(
+            "run",
+            "fabrics/wan-three-kv-leases.yaml",
+            "--faults",
+            faults,
+            "--workload",
+            "kv:clients=1,reads=98,keys=1",
+            "--seed",
+            seed);
+    return Invocation.of(Stream.concat(run, Stream.of(options)).toArray());
+  }
 
   /** Clocks beyond the bound that leases rely on make reads stale. */
   static Path staleRead(Path temp) {
     Path place = temp.resolve("failed");
-    Invocation run =
-        Invocation.of(
-            "run",
-            "fabrics/wan-three-kv-leases.yaml",
-            "--faults",
-            "faults/clock-runs-away.yaml",
-            "--workload",
-            "kv:clients=1,reads=98,keys=1",
-            "--out",
-            place);
+    Invocation run = readers(CLOCKS, staleSeed(CLOCKS), "--out=" + place);
     assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.VIOLATION);
     return place;
   }
@@ -36,7 +52,7 @@ final class ShrinkVerbTest {
     Invocation shrink = Invocation.of("shrink", run, "--for", "5s");
 
     assertThat(shrink.exitCode()).as(shrink.err()).isEqualTo(ExitCode.VIOLATION);
-    assertThat(shrink.out()).startsWith("fabric         wan-three-kv-leases, seed 1");
+    assertThat(shrink.out()).startsWith("fabric         wan-three-kv-leases, seed ");
     assertThat(shrink.field("VIOLATION")).startsWith("fresh reads");
     assertThat(shrink.field("shrunk to")).matches("[1-5] faults?, \\d+ requests? by .*");
     assertThat(shrink.field("fails")).matches("with \\d+ of \\d+ seeds and election time-outs; .*");

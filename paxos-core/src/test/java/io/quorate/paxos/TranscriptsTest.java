@@ -2,20 +2,21 @@ package io.quorate.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.Recorded;
 import io.quorate.paxos.cluster.Transcript;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Plays every conversation of src/test/resources/transcripts and compares. After a change that is
- * understood, {@code -Dtranscripts.rewrite=true} writes down what happens now.
+ * understood, {@code ./test --rewrite} writes down what happens now.
  */
 final class TranscriptsTest {
 
@@ -35,24 +36,13 @@ final class TranscriptsTest {
   }
 
   @TestFactory
+  @Tag("recorded")
   Stream<DynamicTest> whatHappensIsWhatIsWrittenDown() throws IOException {
     return files().stream()
         .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> play(file)));
   }
 
-  private static void play(Path file) {
-    try {
-      String written = Files.readString(file);
-      String played = Transcript.run(written);
-      if (Boolean.getBoolean("transcripts.rewrite")) {
-        Files.writeString(file, played);
-      } else {
-        assertThat(played)
-            .as("%s; to write down what happens now: -Dtranscripts.rewrite=true", file)
-            .isEqualTo(written);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static void play(Path file) throws IOException {
+    Recorded.file(file, Transcript.run(Files.readString(file)));
   }
 }

@@ -9,12 +9,14 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.SavedRun;
+import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.view.RunPage;
 import io.quorate.fixture.Browser;
+import io.quorate.fixture.Seeds;
 import io.quorate.spi.Step;
 import io.quorate.testkit.example.Stock;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -71,15 +74,19 @@ final class RunPageTest {
   }
 
   private static Path run(String fabricName, String faults) {
-    return run(fabricName, "kv:clients=1,think=5ms", "faults:\n" + faults, 200 * MS);
+    return saved(scenario(fabricName, "kv:clients=1,think=5ms", "faults:\n" + faults, 200 * MS, 1));
   }
 
-  private static Path run(String fabricName, String workload, String faults, long durationNs) {
+  private static Scenario scenario(
+      String fabricName, String workload, String faults, long durationNs, long seed) {
     Fabric fabric = TestFabrics.shipped(fabricName);
-    Scenario scenario =
-        new Scenario(
-            fabric, Workload.parse(workload), TestFabrics.faults(faults, fabric), 1, durationNs);
-    try (RunDirectory directory = RunDirectory.create(temp.resolve(fabricName), scenario)) {
+    return new Scenario(
+        fabric, Workload.parse(workload), TestFabrics.faults(faults, fabric), seed, durationNs);
+  }
+
+  private static Path saved(Scenario scenario) {
+    Path place = temp.resolve(scenario.fabric().name());
+    try (RunDirectory directory = RunDirectory.create(place, scenario)) {
       directory.finish(
           Run.execute(
               scenario, directory.outputs(), Progress.NONE, Budget.of(Duration.ofMinutes(10))));
@@ -126,8 +133,19 @@ final class RunPageTest {
   @Test
   void aViolationOpensWithItsOperationsAndItsPartition() throws IOException {
     String faults = Files.readString(TestFabrics.root().resolve("faults/clock-runs-away.yaml"));
-    Browser page =
-        open(run("wan-three-kv-leases", "kv:clients=1,reads=98,keys=1", faults, 1_000 * MS), "");
+    LongFunction<Scenario> readers =
+        seed ->
+            scenario(
+                "wan-three-kv-leases", "kv:clients=1,reads=98,keys=1", faults, 1_000 * MS, seed);
+    long stale =
+        Seeds.first(
+            "a read is stale",
+            seed ->
+                !Run.execute(
+                        readers.apply(seed), Outputs.NONE, Progress.NONE, Budget.unlimitedTime())
+                    .violations()
+                    .isEmpty());
+    Browser page = open(saved(readers.apply(stale)), "");
 
     assertThat(page.count("drawn")).as("the read and the writes around it").isEqualTo(3);
     assertThat(page.count("cut")).isEqualTo(2);

@@ -2,13 +2,17 @@ package io.quorate.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.fabric.TestFabrics;
+import io.quorate.fixture.Recorded;
 import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
 import io.quorate.testkit.example.Stock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +67,7 @@ final class ShrunkTrialTest {
   }
 
   @Test
+  @Tag("recorded")
   void aLockThatAnybodyCanUnlockTakesThreeRequestsOfOneClient() {
     Trial trial =
         Trial.service(Lock::new)
@@ -75,9 +80,13 @@ final class ShrunkTrialTest {
                 r -> (r.nextBoolean() ? "lock " : "unlock ") + (r.nextBoolean() ? "ann" : "bob"))
             .model("", ShrunkTrialTest::next);
 
-    assertThatThrownBy(trial::check)
-        .hasMessageContaining("Shrunk to no fault, 3 requests by 1 client")
-        .hasMessageContaining("sends \"unlock ");
+    String message = String.valueOf(catchThrowable(trial::check));
+
+    assertThat(message).contains("Shrunk to no fault, 3 requests by 1 client", "sends \"unlock ");
+    Recorded.quotations(
+        TestFabrics.root().resolve("docs/test/testkit.md"),
+        "anybody can unlock:\n\n((?: {4}.*\n)+)",
+        _ -> message.indent(4));
     assertThat(runs.resolve("lock-1-shrunk/scenario.yaml"))
         .content()
         .contains("requests:", "unlock ");

@@ -3,12 +3,14 @@ package io.quorate.fabric.fastpath;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixture.Recorded;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class BytecodeTest {
@@ -22,18 +24,14 @@ final class BytecodeTest {
       Path.of("src/main/resources/io/quorate/fabric/fastpath/phase2.bpf");
 
   @Test
+  @Tag("recorded")
   void theShippedBytecodeIsWhatTheSourceCompilesTo() throws IOException {
     assumeTrue(Files.isExecutable(CLANG), "clang-14 is not installed");
     Process clang = new ProcessBuilder((CLANG + OPTIONS).split(" ", -1)).start();
     byte[] object = clang.getInputStream().readAllBytes();
     assertThat(clang.errorReader().readAllAsString()).isEmpty();
-    if (Boolean.getBoolean("quorate.rewrite")) {
-      Files.write(SHIPPED, text(object));
-    }
 
-    assertThat(SHIPPED)
-        .as("./test --only BytecodeTest -Dquorate.rewrite=true compiles it")
-        .hasBinaryContent(text(object));
+    Recorded.file(SHIPPED, text(object));
   }
 
   /** The first executable section; see elf(5). */

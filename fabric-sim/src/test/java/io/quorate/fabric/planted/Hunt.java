@@ -2,6 +2,7 @@ package io.quorate.fabric.planted;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for a planted bug, seed by seed. */
@@ -44,6 +45,8 @@ final class Hunt {
     }
   }
 
+  private record Place(String fabric, long seed) {}
+
   private Hunt() {}
 
   /**
@@ -52,13 +55,33 @@ final class Hunt {
    * @param trial of a world with a bug
    */
   static @Nullable Catch from(long firstSeed, BiFunction<String, Long, List<String>> trial) {
-    for (int seeds = 1; seeds <= SEEDS_MAX; seeds++) {
-      int turn = Math.floorMod(firstSeed + seeds - 1, FABRICS.size());
-      String fabric = FABRICS.get(turn);
-      long seed = (firstSeed + turn) * RANGE + (seeds - 1) / FABRICS.size();
-      List<String> problems = trial.apply(fabric, seed);
+    return among(run -> inTurn(firstSeed, run), trial);
+  }
+
+  /**
+   * As {@link #from}, but begins with a run that once showed the bug. Every other run stays on its
+   * fabric, which may be the only one where the bug can show, or a poor one that was lucky.
+   */
+  static @Nullable Catch fromHint(
+      String fabric, long seed, BiFunction<String, Long, List<String>> trial) {
+    long beyondHints = FABRICS.size();
+    return among(
+        run -> run % 2 == 0 ? new Place(fabric, seed + run / 2) : inTurn(beyondHints, run / 2),
+        trial);
+  }
+
+  private static Place inTurn(long firstSeed, int run) {
+    int turn = Math.floorMod(firstSeed + run, FABRICS.size());
+    return new Place(FABRICS.get(turn), (firstSeed + turn) * RANGE + run / FABRICS.size());
+  }
+
+  private static @Nullable Catch among(
+      IntFunction<Place> places, BiFunction<String, Long, List<String>> trial) {
+    for (int run = 0; run < SEEDS_MAX; run++) {
+      Place place = places.apply(run);
+      List<String> problems = trial.apply(place.fabric(), place.seed());
       if (!problems.isEmpty()) {
-        return new Catch(fabric, seed, seeds, problems);
+        return new Catch(place.fabric(), place.seed(), run + 1, problems);
       }
     }
     return null;

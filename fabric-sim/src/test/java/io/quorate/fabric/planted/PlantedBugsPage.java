@@ -29,8 +29,8 @@ final class PlantedBugsPage {
    *
    * @param runs that it took to find it
    * @param caughtBy the invariant that found it
-   * @param fabric on which it shows
-   * @param seed with which it shows there
+   * @param fabric on which it showed
+   * @param seed with which it showed there
    */
   record Row(String name, String wrong, int runs, String caughtBy, String fabric, long seed) {
 
@@ -68,6 +68,13 @@ final class PlantedBugsPage {
       }
     }
     return rows;
+  }
+
+  static Row row(String name) {
+    return rows().stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(PLACE + " has no row for " + name));
   }
 
   /** Writes the table anew with this row in it. */

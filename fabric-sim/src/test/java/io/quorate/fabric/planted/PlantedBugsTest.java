@@ -1,6 +1,7 @@
 package io.quorate.fabric.planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import java.io.IOException;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,14 +19,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every planted bug is found. In each build from the one seed that {@code
- * docs/reference/planted-bugs.md} gives; with {@code -Dplanted=all}, or the names of some with
- * commas between, in a new hunt, and the page is rewritten.
+ * Every planted bug is found. The hunt begins with the run that {@code
+ * docs/reference/planted-bugs.md} gives as a hint, and goes on if that no longer shows the bug.
+ * With {@code -Dplanted=all}, or the names of some with commas between, it takes no hint, and the
+ * page is rewritten.
  */
-@Tag("planted")
 final class PlantedBugsTest {
 
   private static final String PLANTED = "planted";
@@ -34,8 +36,29 @@ final class PlantedBugsTest {
   private static final Map<String, PlantedBug> BY_NAME =
       Catalogue.PLANTED.stream().collect(Collectors.toMap(PlantedBug::name, Function.identity()));
 
+  /** Most runs show these early, and each breaks another rule. */
+  private static final List<String> CHEAP =
+      List.of(
+          "promise-without-votes",
+          "vote-sent-before-stored",
+          "durable-accept-taken-for-a-vote",
+          "watermark-of-the-leader-alone",
+          "slot-reused-early",
+          "snapshot-without-sessions",
+          "last-piece-not-awaited",
+          "session-evicted-too-soon",
+          "session-renewed-by-a-look",
+          "decision-taken-for-the-own-vote");
+
+  /** Many bugs show in one run, which needs to pass without them only once. */
+  private static final Map<String, List<String>> SOUND = new TreeMap<>();
+
   static List<PlantedBugsPage.Row> rows() {
     return PlantedBugsPage.rows();
+  }
+
+  static Stream<String> others() {
+    return Catalogue.ALL.stream().map(PlantedBug::name).filter(name -> !CHEAP.contains(name));
   }
 
   @Test
@@ -47,6 +70,7 @@ final class PlantedBugsTest {
   }
 
   @Test
+  @Tag("planted")
   void thePageSaysOfWhichNoHarmCanCome() {
     assertThat(Catalogue.PLANTED).extracting(PlantedBug::name).containsAll(Catalogue.HARMLESS);
     assertThat(Catalogue.HARMLESS)
@@ -63,31 +87,47 @@ final class PlantedBugsTest {
         .isLessThanOrEqualTo(3);
   }
 
+  @Tag("slow")
   @ParameterizedTest
-  @MethodSource("rows")
+  @FieldSource("CHEAP")
+  void tenCheapOnesAreFound(String name) {
+    assertFoundInARunThatPassesWithoutIt(name);
+  }
+
+  @Tag("planted")
+  @ParameterizedTest
+  @MethodSource("others")
   @DisabledIfSystemProperty(
       named = PLANTED,
       matches = ".+",
       disabledReason = "bugs are hunted anew instead")
-  void eachIsFoundFromItsSeed(PlantedBugsPage.Row row) {
-    PlantedBug bug = Objects.requireNonNull(BY_NAME.get(row.name()));
-
-    List<String> problems = PatchedWorld.with(bug, trial -> trial.apply(row.fabric(), row.seed()));
-
-    assertThat(problems).as(row.name()).isNotEmpty();
+  void theOthersAreFound(String name) {
+    assertFoundInARunThatPassesWithoutIt(name);
   }
 
-  /** What is not planted is not found: the seeds that show bugs show nothing else. */
-  @Test
-  void theCodeThatShipsPassesThoseSeeds() {
-    BiFunction<String, Long, List<String>> sound = PatchedWorld.sound();
+  private static void assertFoundInARunThatPassesWithoutIt(String name) {
+    PlantedBugsPage.Row hint = PlantedBugsPage.row(name);
 
-    assertThat(rows().stream().map(row -> Map.entry(row.fabric(), row.seed())).distinct())
-        .allSatisfy(
-            run -> assertThat(sound.apply(run.getKey(), run.getValue())).as("%s", run).isEmpty());
+    Hunt.Catch found =
+        PatchedWorld.with(
+                Objects.requireNonNull(BY_NAME.get(name)),
+                trial -> Optional.ofNullable(Hunt.fromHint(hint.fabric(), hint.seed(), trial)))
+            .orElseGet(() -> fail("%s was not found within %d runs", name, Hunt.SEEDS_MAX));
+
+    String run = found.fabric() + ", seed " + found.seed();
+    if (found.seeds() > 1) {
+      System.out.printf(
+          "%s took %d runs (%s); -Dplanted=%1$s renews its hint%n", name, found.seeds(), run);
+    }
+    assertThat(
+            SOUND.computeIfAbsent(
+                run, _ -> PatchedWorld.sound().apply(found.fabric(), found.seed())))
+        .as("without any planted bug: %s", run)
+        .isEmpty();
   }
 
   @Test
+  @Tag("planted")
   @EnabledIfSystemProperty(named = PLANTED, matches = ".+")
   void eachIsFoundByAHunt() throws IOException {
     String wanted = System.getProperty(PLANTED, "");

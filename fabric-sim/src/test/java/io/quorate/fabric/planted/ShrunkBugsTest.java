@@ -37,12 +37,7 @@ final class ShrunkBugsTest {
   @ParameterizedTest
   @ValueSource(strings = {"gap-skipped", "promise-not-stored"})
   void aSmallRunStillShowsTheBugAndNothingElse(String name) {
-    PlantedBugsPage.Row row =
-        PlantedBugsPage.rows().stream()
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .orElseThrow();
-    ShrunkBug shrunk = shrunk(row);
+    ShrunkBug shrunk = shrunk(PlantedBugsPage.row(name));
 
     assertThat(shrunk.faults()).as("%s", shrunk).isLessThanOrEqualTo(3);
     assertThat(shrunk.requests()).as("%s", shrunk).isLessThanOrEqualTo(5);

@@ -1,14 +1,13 @@
 package io.quorate.fabric.run;
 
 import static io.quorate.fabric.run.Story.scenario;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.Flow;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.quorate.fixture.Recorded;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +20,7 @@ final class CommitCostTest {
 
   private static final int SYNC_US = 500;
 
+  @Tag("recorded")
   @ParameterizedTest
   @CsvSource({
     "'volatile, state machine', volatile, state machine",
@@ -28,22 +28,20 @@ final class CommitCostTest {
     "'volatile, packets for nine hosts', volatile, packets",
     "'durable, packets for nine hosts', durable, packets"
   })
-  void aCommitCostsWhatTheDocumentationSays(String row, String durability, String delivery)
-      throws IOException {
+  void aCommitCostsWhatTheDocumentationSays(String row, String durability, String delivery) {
     RunResult run = run(durability, delivery, SYNC_US);
     long slowerNs =
         run(durability, delivery, 2 * SYNC_US).latency().p50Ns() - run.latency().p50Ns();
 
-    assertThat(Files.readAllLines(TestFabrics.root().resolve("docs/guarantees/replication.md")))
-        .filteredOn(line -> line.startsWith("| " + row + " |"))
-        .containsExactly(
-            "| %s | %s | %s | %s | %s |"
-                .formatted(
-                    row,
-                    perCommit(run, packets(run, flow -> flow.table() == 0)),
-                    perCommit(run, packets(run, CommitCostTest::runsProgram)),
-                    perCommit(run, run.count(Figure.SYNCS)),
-                    Math.round(slowerNs / 1e3 / SYNC_US)));
+    Recorded.line(
+        TestFabrics.root().resolve("docs/guarantees/replication.md"),
+        "| " + row + " | ",
+        "%s | %s | %s | %s |"
+            .formatted(
+                perCommit(run, packets(run, flow -> flow.table() == 0)),
+                perCommit(run, packets(run, CommitCostTest::runsProgram)),
+                perCommit(run, run.count(Figure.SYNCS)),
+                Math.round(slowerNs / 1e3 / SYNC_US)));
   }
 
   private static RunResult run(String durability, String delivery, int syncUs) {

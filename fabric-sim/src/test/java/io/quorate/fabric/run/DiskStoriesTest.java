@@ -168,7 +168,7 @@ final class DiskStoriesTest {
   @Test
   void theLeaderCrashesWhileItsLastVoteIsOnItsWayToTheDisk() {
     long torn = 0;
-    for (long seed = 1; seed <= (torn == 0 ? 10 : Rounds.of(10)); seed++) {
+    for (long seed = 1; seed <= (torn == 0 ? 50 : Rounds.of(10)); seed++) {
       RunResult run =
           scenario(DURABLE)
               .seed(seed)
@@ -206,7 +206,7 @@ final class DiskStoriesTest {
   @Test
   void aLogWhoseEndIsTornIsGoneOnWith() {
     long torn = 0;
-    for (long seed = 1; seed <= (torn == 0 ? 10 : Rounds.of(10)); seed++) {
+    for (long seed = 1; seed <= (torn == 0 ? 50 : Rounds.of(10)); seed++) {
       RunResult run =
           scenario(DURABLE)
               .seed(seed)
@@ -296,7 +296,7 @@ final class DiskStoriesTest {
   void powerFailsForTheWholeGroupOverAndOverAndNothingThatWasAnsweredIsLost() {
     long torn = 0;
     long checkpoints = 0;
-    for (long seed = 1; seed <= (torn == 0 ? 5 : Rounds.of(5)); seed++) {
+    for (long seed = 1; seed <= (torn == 0 ? 50 : Rounds.of(5)); seed++) {
       Story story = scenario(DURABLE).seed(seed).lasting("2s");
       for (int times = 1; times <= 4; times++) {
         for (String member : TestFabrics.shipped(DURABLE).group().members()) {

@@ -4,9 +4,9 @@ import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.TestFabrics;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.quorate.fixture.Recorded;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,7 +34,7 @@ final class GroupCommitTest {
     RunResult nothingKept = under("wan-three-volatile", clients);
     return String.format(
         Locale.ROOT,
-        "| %d | %.1f | %.2f ms | %.2f ms |",
+        "| %d | %.1f | %.2f ms | %.2f ms |\n",
         3 * clients,
         recordsInASync(durable),
         durable.latency().p50Ns() / NS_PER_MS,
@@ -51,9 +51,11 @@ final class GroupCommitTest {
   }
 
   @Test
-  void theDocumentationTellsTheFigures() throws IOException {
-    String page = Files.readString(TestFabrics.root().resolve("docs/guarantees/replication.md"));
-
-    assertThat(page).contains(row(1)).contains(row(10)).contains(row(40));
+  @Tag("recorded")
+  void theDocumentationTellsTheFigures() {
+    Recorded.parts(
+        TestFabrics.root().resolve("docs/guarantees/replication.md"),
+        "\\| records in a sync .*\n.*\n((?:\\|.*\n)+)",
+        _ -> row(1) + row(10) + row(40));
   }
 }

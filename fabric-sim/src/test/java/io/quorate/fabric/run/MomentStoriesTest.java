@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedMoment;
+import io.quorate.fixture.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,13 +24,23 @@ class MomentStoriesTest {
     return times.getFirst();
   }
 
+  private static RunResult crashUntilS2Leads(long seed) {
+    return scenario("wan-three")
+        .seed(seed)
+        .at("when slot 40 is decided + 1ms", "crash: S1", "until: S2 first leads + 3ms")
+        .at("when crash S1 ends", "pause: S3", "for: 2ms")
+        .isFine();
+  }
+
   @Test
   void aFaultBeginsWhenASlotIsDecidedAndEndsWhenTheNextLeaderLeads() {
     RunResult run =
-        scenario("wan-three")
-            .at("when slot 40 is decided + 1ms", "crash: S1", "until: S2 first leads + 3ms")
-            .at("when crash S1 ends", "pause: S3", "for: 2ms")
-            .isFine();
+        crashUntilS2Leads(
+            Seeds.first(
+                "S2 is the next leader",
+                seed ->
+                    crashUntilS2Leads(seed).moments().stream()
+                        .anyMatch(each -> each.moment().describe().equals("S2 first leads"))));
 
     long crashNs = timeNs(run, "slot 40 is decided") + MS;
     assertThat(timeNs(run, "crash S1 begins")).isEqualTo(crashNs);

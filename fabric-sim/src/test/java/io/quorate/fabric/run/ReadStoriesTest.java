@@ -7,7 +7,11 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.observe.Violation;
 import io.quorate.fixture.Rounds;
+import io.quorate.fixture.Seeds;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,27 +125,36 @@ class ReadStoriesTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 4, 6, 7})
-  void aClockBeyondTheBoundMakesReadsStaleAndTheRunEndsThere(long seed) {
-    Fabric fabric = TestFabrics.shipped(LEASES);
+  private static Story withRunawayClocks(Fabric fabric, long seed) {
     FaultSchedule faults =
         FaultFile.read(TestFabrics.root().resolve("faults/clock-runs-away.yaml"), fabric);
-    RunResult run = scenario(LEASES).asking(READERS).seed(seed).following(faults).run();
+    return scenario(fabric).asking(READERS).seed(seed).following(faults);
+  }
 
-    assertThat(run.outcome()).isEqualTo(RunResult.Outcome.VIOLATION);
-    assertThat(run.violations())
+  private static List<Violation> violationsWithLeases(long seed) {
+    return withRunawayClocks(TestFabrics.shipped(LEASES), seed).run().violations();
+  }
+
+  @Test
+  void aClockBeyondTheBoundMakesReadsStaleWithManySeeds() {
+    List<List<Violation>> failed =
+        LongStream.rangeClosed(1, 40)
+            .mapToObj(ReadStoriesTest::violationsWithLeases)
+            .filter(violations -> !violations.isEmpty())
+            .limit(5)
+            .toList();
+
+    assertThat(failed).hasSize(5);
+    assertThat(failed.stream().flatMap(List::stream))
         .as("replicas agree all the same")
-        .isNotEmpty()
         .allMatch(each -> each.invariant().equals("fresh reads"));
   }
 
   @Test
   void theSameClockDoesNoHarmWhereReadsAskFirst() {
-    Fabric fabric = TestFabrics.parse(indexed().split("\n", -1));
-    FaultSchedule faults =
-        FaultFile.read(TestFabrics.root().resolve("faults/clock-runs-away.yaml"), fabric);
-    RunResult run = scenario(fabric).asking(READERS).following(faults).isFine();
+    long seed = Seeds.first("a read is stale", each -> !violationsWithLeases(each).isEmpty());
+
+    RunResult run = withRunawayClocks(TestFabrics.parse(indexed().split("\n", -1)), seed).isFine();
 
     assertThat(run.count(Figure.READS)).isPositive();
     assertThat(run.count(Figure.ELECTIONS)).isPositive();

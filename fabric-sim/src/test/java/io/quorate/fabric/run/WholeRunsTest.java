@@ -17,22 +17,25 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TimelineWriter;
+import io.quorate.fixture.Recorded;
 import io.quorate.fixture.Rounds;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs: fine on every shipped fabric, and the same each time. */
 @Tag("slow")
 class WholeRunsTest {
+  private static final Path DIGESTS =
+      TestFabrics.root().resolve("fabric-sim/src/test/resources/digests.txt");
 
   static Stream<String> shipped() {
     return TestFabrics.SHIPPED.stream();
@@ -55,16 +58,13 @@ class WholeRunsTest {
 
   /**
    * What each shipped fabric does in a small scenario, to the last bit. A difference means that
-   * behaviour has changed: a message more, another order, another time. If that was meant, put the
-   * digest that the failure shows in the place of the one here, and say why in the commit.
+   * behaviour has changed: a message more, another order, another time. If that was meant, say why
+   * in the commit that rewrites the digests.
    */
+  @Tag("recorded")
   @ParameterizedTest
-  @CsvSource({
-    "wan-three, ecb2465615de77c9",
-    "wan-three-kv, 5db29114af3e6abe",
-    "leaf-spine-five, bee265f61761202d"
-  })
-  void theDigestOfASmallScenarioIsPinned(String fabric, String digest) {
+  @ValueSource(strings = {"wan-three", "wan-three-kv", "leaf-spine-five"})
+  void theDigestOfASmallScenarioIsPinned(String fabric) {
     String leader = TestFabrics.shipped(fabric).group().leader();
 
     RunResult run =
@@ -75,7 +75,7 @@ class WholeRunsTest {
             .lasting("0.4s")
             .isFine();
 
-    assertThat(run.digestText()).isEqualTo(digest);
+    Recorded.line(DIGESTS, fabric + " ", run.digestText());
   }
 
   /** Reads included: all go through the log. */

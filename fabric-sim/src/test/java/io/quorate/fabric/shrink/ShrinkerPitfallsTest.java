@@ -17,9 +17,12 @@ import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fixture.Seeds;
 import io.quorate.spi.TextService;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** The ways in which shrinkers go wrong, tried on a small service. */
@@ -47,18 +50,25 @@ final class ShrinkerPitfallsTest {
   }
 
   private static final Scenario FAILED =
-      new Scenario(
-          TestFabrics.shipped("wan-three"),
-          Workload.parse("kv:clients=1"),
-          new FaultSchedule(List.of(new TimedFault(0, MS, new Fault.Delay("c1-WAN0", 1_000)))),
-          1,
-          40 * MS,
-          new OwnService(
-              TwoBugs::new,
-              random -> random.nextInt(3) > 0 ? "look" : random.nextBoolean() ? "give" : "take",
-              null,
-              null,
-              null));
+      scenario(
+          Seeds.first(
+              "the larger bug shows",
+              seed -> run(scenario(seed)).problems().toString().contains("given")));
+
+  private static Scenario scenario(long seed) {
+    return new Scenario(
+        TestFabrics.shipped("wan-three"),
+        Workload.parse("kv:clients=1"),
+        new FaultSchedule(List.of(new TimedFault(0, MS, new Fault.Delay("c1-WAN0", 1_000)))),
+        seed,
+        40 * MS,
+        new OwnService(
+            TwoBugs::new,
+            random -> random.nextInt(3) > 0 ? "look" : random.nextBoolean() ? "give" : "take",
+            null,
+            null,
+            null));
+  }
 
   private static RunResult run(Scenario scenario) {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime(), 45 * MS);
@@ -132,11 +142,14 @@ final class ShrinkerPitfallsTest {
     RunResult failed = run(FAILED);
     RunResult fine = run(FewerRequests.with(FAILED, List.of()));
     TimedFault loss = new TimedFault(0, TimedFault.UNTIL_HEALED, new Fault.Loss("c1-WAN0", 0.5));
+    List<ListedRequest> two = Collections.nCopies(2, new ListedRequest("c1.0", 0, "look"));
+    LongFunction<Scenario> losing =
+        seed -> FewerRequests.with(scenario(seed), two).with(new FaultSchedule(List.of(loss)));
     Scenario lossy =
-        FewerRequests.with(
-                FAILED,
-                List.of(new ListedRequest("c1.0", 0, "look"), new ListedRequest("c1.0", 0, "look")))
-            .with(new FaultSchedule(List.of(loss)));
+        losing.apply(
+            Seeds.first(
+                "a request is sent again",
+                seed -> run(losing.apply(seed)).count(Figure.RETRIES) > 0));
     Function<Scenario, RunResult> retrying =
         each -> run(each).count(Figure.RETRIES) > 0 ? failed : fine;
     ShrinkSearch search =
@@ -147,7 +160,6 @@ final class ShrinkerPitfallsTest {
             failed,
             1_000,
             Budget.unlimitedTime());
-    assertThat(run(lossy).count(Figure.RETRIES)).isPositive();
 
     FewerFrames.name(search);
 

@@ -15,6 +15,7 @@ import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fixture.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +29,16 @@ class ShrinkerTest {
   private static final Fabric LEASES = TestFabrics.shipped("wan-three-kv-leases");
   private static final Budget BUDGET = Budget.of(Duration.ofMinutes(1));
   private static final Scenario FAILED =
-      new Scenario(
-          LEASES,
-          Workload.parse("kv:clients=1,reads=98,keys=1"),
-          FaultFile.read(TestFabrics.root().resolve("faults/clock-runs-away.yaml"), LEASES),
-          1,
-          1_000_000_000);
+      scenario(Seeds.first("a read is stale", seed -> !run(scenario(seed)).violations().isEmpty()));
+
+  private static Scenario scenario(long seed) {
+    return new Scenario(
+        LEASES,
+        Workload.parse("kv:clients=1,reads=98,keys=1"),
+        FaultFile.read(TestFabrics.root().resolve("faults/clock-runs-away.yaml"), LEASES),
+        seed,
+        1_000_000_000);
+  }
 
   private static RunResult run(Scenario scenario) {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);

@@ -14,10 +14,12 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fixture.Recorded;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,7 +90,8 @@ final class SimulatedControllerTest {
   }
 
   /**
-   * In this run a switch reconnects while a commit with an interface that has gone is on its way.
+   * When this seed was chosen, a switch reconnected while a commit with an interface that had gone
+   * was on its way. {@code SwitchOwnersTest} brings that about without a seed.
    */
   @Test
   void anInterfaceThatAnEarlierSessionCommitsLateIsRemoved() {
@@ -114,10 +117,13 @@ final class SimulatedControllerTest {
 
   /** A change to the controller, the nodes or this module may change it; nothing else may. */
   @Test
+  @Tag("recorded")
   void aSeedHasItsDigest() {
     RunResult result = ControllerTrial.run(ControllerTrial.drawn(2));
 
-    assertThat(result.digestText()).isEqualTo("905da44d75e75424");
+    Recorded.file(
+        TestFabrics.root().resolve("services/controller-sim/src/test/resources/digest.txt"),
+        result.digestText() + "\n");
   }
 
   @Test

@@ -68,6 +68,22 @@ final class SwitchOwnersTest {
     assertThat(rig.values).doesNotContainKey("interfaces/s1/tap1");
   }
 
+  /** The switch reconnects at each moment of the commit's way to the store and back. */
+  @Test
+  void anInterfaceThatAnEarlierSessionCommitsLateIsRemoved() {
+    for (int micros = 0; micros <= 5_000; micros += 250) {
+      s1.plug("tap2", 2, "other");
+      rig.run(Duration.ofNanos(micros * 1_000L));
+      s1.disconnect();
+      s1.unplug("tap2");
+      s1.connect(one);
+      rig.settle();
+
+      assertThat(rig.values).as("after %d µs", micros).doesNotContainKey("interfaces/s1/tap2");
+    }
+    assertThat(rig.commits).anyMatch(each -> each.writes().get("interfaces/s1/tap2") != null);
+  }
+
   @Test
   void anOwnerThatIsCutOffFromTheStoreIsFenced() {
     Member two = rig.start("two");

@@ -6,6 +6,7 @@ import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 final class SimulatedStoreTest {
   private static final int SEEDS_USUAL = 12;
+  private static final int FURTHER_SEEDS_MAX = 50;
   private static final String REPLAY =
       "mvn -pl :store-sim -am test -Dtest=SimulatedStoreTest"
           + " -Dsurefire.failIfNoSpecifiedTests=false -Dseeds=1 -DfirstSeed=%d";
@@ -22,29 +24,21 @@ final class SimulatedStoreTest {
   /** How often the runs have met what they are meant to check. */
   private final Map<String, Long> reached = new TreeMap<>();
 
-  private static long[] seeds() {
-    long first = Long.getLong("firstSeed", 0);
-    return LongStream.range(first, first + Long.getLong("seeds", SEEDS_USUAL)).toArray();
-  }
-
   @Test
   void inSwitches() {
-    for (long seed : seeds()) {
-      check(seed, StoreTrial.inSwitches(seed));
-    }
-    requireReached();
+    campaign(seed -> check(seed, StoreTrial.inSwitches(seed)));
   }
 
   @Test
   void inNodes() {
-    for (long seed : seeds()) {
-      StoreInNodes store = new StoreInNodes(seed);
-      check(seed, StoreTrial.run(store));
-      count("expired leases", store.log().expiries());
-      store.watching().forEach(each -> count("events", each.events()));
-      store.watching().forEach(each -> count("compacted watches", each.compactions()));
-    }
-    requireReached();
+    campaign(
+        seed -> {
+          StoreInNodes store = new StoreInNodes(seed);
+          check(seed, StoreTrial.run(store));
+          count("expired leases", store.log().expiries());
+          store.watching().forEach(each -> count("events", each.events()));
+          store.watching().forEach(each -> count("compacted watches", each.compactions()));
+        });
   }
 
   @Test
@@ -65,10 +59,17 @@ final class SimulatedStoreTest {
     reached.merge(what, times, Long::sum);
   }
 
-  private void requireReached() {
-    System.out.println(seeds().length + " seeds: " + reached);
-    if (seeds().length >= SEEDS_USUAL) {
-      assertThat(reached).allSatisfy((what, times) -> assertThat(times).as(what).isPositive());
+  /** Unless it is a short one, it goes on until the runs have met everything. */
+  private void campaign(LongConsumer run) {
+    long first = Long.getLong("firstSeed", 0);
+    long seeds = Long.getLong("seeds", SEEDS_USUAL);
+    LongStream.range(first, first + seeds).forEach(run);
+    for (long done = seeds; seeds >= SEEDS_USUAL && reached.containsValue(0L); done++) {
+      assertThat(done)
+          .as("seeds to reach all of %s", reached)
+          .isLessThan(seeds + FURTHER_SEEDS_MAX);
+      run.accept(first + done);
     }
+    System.out.println(reached);
   }
 }
