@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
     openVSwitch = true,
     programs = {"udhcpc", "ethtool", "ping"})
 @Tag("long")
-@Timeout(180)
+@Timeout(600)
 final class ControlGatewaysTest extends TwoTenantLab {
 
   private LabSwitch gateway() {

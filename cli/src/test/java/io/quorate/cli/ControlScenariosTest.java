@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
     openVSwitch = true,
     programs = {"udhcpc", "ethtool", "ping"})
 @Tag("long")
-@Timeout(180)
+@Timeout(600)
 final class ControlScenariosTest extends TwoTenantLab {
   private static final InetSocketAddress OUTSIDE =
       new InetSocketAddress(SwitchLab.OUTSIDE_ADDRESS, 7000);

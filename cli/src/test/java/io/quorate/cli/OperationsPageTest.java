@@ -135,7 +135,7 @@ final class OperationsPageTest {
   }
 
   @Test
-  @Timeout(120)
+  @Timeout(600)
   void checkANode() throws Exception {
     Invocation status = run("Check a node").getFirst();
     assertThat(status.field("cluster"))

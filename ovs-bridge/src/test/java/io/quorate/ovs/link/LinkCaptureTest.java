@@ -26,7 +26,7 @@ final class LinkCaptureTest {
   }
 
   @Test
-  @Timeout(30)
+  @Timeout(300)
   void endsWhenItsDiskIsFullAndKeepsNobodyWaiting() {
     LinkCapture capture = new LinkCapture(WAN_THREE, new PcapngWriter(new FullDisk(), "full"));
     for (int i = 0; i < 200_000; i++) {

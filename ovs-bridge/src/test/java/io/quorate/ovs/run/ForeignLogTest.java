@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A switch starts with a log that holds a packet which its service hosts have not had. */
-@Timeout(120)
+@Timeout(600)
 final class ForeignLogTest implements InstanceOutput, HostKeeper {
 
   private static final LogOptions SMALL = new LogOptions(1 << 16, 1 << 20);

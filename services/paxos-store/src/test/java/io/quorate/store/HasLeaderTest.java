@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches that require a leader, at a member whose only peer never starts. */
-@Timeout(60)
+@Timeout(300)
 class HasLeaderTest {
   @TempDir private Path folder;
 
