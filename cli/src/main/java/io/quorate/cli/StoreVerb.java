@@ -47,7 +47,7 @@ final class StoreVerb implements Callable<Integer> {
 
   static final String DATA = "Where a store of one member keeps its data. Default: ./store.";
 
-  private static final Path USUAL_DATA = Path.of("store");
+  private static final Path USUAL_DATA = Path.of("./store");
 
   private static final Duration JOINING_TIME = Duration.ofMinutes(1);
 
@@ -218,6 +218,9 @@ final class StoreVerb implements Callable<Integer> {
       }
       if (listen != null) {
         etcd.add("listen-client-urls", "--listen", listen);
+      }
+      if (!hasEtcdDefaults) {
+        member.keepTo(USUAL_DATA);
       }
       config = member.config();
     } else {

@@ -10,6 +10,8 @@ import io.quorate.store.StoreConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,5 +151,30 @@ final class StoreVerbTest {
         .contains("quorate: the member has stopped: ", "the log cannot be written")
         .doesNotContain("SLF4J");
     assertThat(ended.exitCode()).isEqualTo(ExitCode.VIOLATION);
+  }
+
+  /** Serves for a moment, with the folder as the working directory. */
+  private Invocation withVariable(String variable) throws Exception {
+    List<String> command =
+        new ArrayList<>(List.of("env", variable, "ETCD_LISTEN_PEER_URLS=http://127.0.0.1:0"));
+    command.addAll(
+        Invocation.javaCommand(
+            Invocation.BRIEF, "store", "--listen", "127.0.0.1:0", "--duration", "1ms"));
+    return Invocation.of(folder, command);
+  }
+
+  @Test
+  @Tag("real")
+  @Tag("long")
+  void aVariableOfEtcdDoesNotReplaceTheUsualStoreByAnEmptyOne() throws Exception {
+    Store.open(StoreConfig.of(folder.resolve("store"))).close();
+
+    Invocation kept = withVariable("ETCD_NAME=north");
+    assertThat(kept.err()).contains("ETCD_NAME: the data stays in ./store");
+    assertThat(kept.exitCode()).isZero();
+    Invocation refused = withVariable("ETCD_DATA_DIR=north.etcd");
+    assertThat(refused.err()).hasLineCount(1).contains("ETCD_DATA_DIR", "./store has a store");
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(folder.resolve("north.etcd")).doesNotExist();
   }
 }

@@ -94,7 +94,8 @@ final class RunningStore {
       PeerUrls peerUrls =
           new PeerUrls(nodeConfig.trunk().tls() != null, node.address(), config.peerAddress());
       RpcRoutes routes = routes(node, nodeConfig, probes);
-      services.addTo(routes, self, peerUrls, pool("passwords", 1, WAITING_PASSWORDS_MAX));
+      Executor hashing = pool("passwords", 1, WAITING_PASSWORDS_MAX);
+      services.addTo(routes, self, peerUrls, config.passwords(), hashing);
       start(self, config, nodeConfig);
       if (config.servesClients()) {
         server.serve(routes);

@@ -3,6 +3,7 @@ package io.quorate.store;
 import io.quorate.net.http.HttpServer;
 import io.quorate.net.http.ServerTls;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.access.Passwords;
 import io.quorate.store.service.Retention;
 import io.quorate.store.service.StoreLimits;
 import io.quorate.store.service.Url;
@@ -112,6 +113,7 @@ public final class StoreConfig {
     int streams = 10_000;
     int requestRate = 250_000;
     int watches = 100_000;
+    int passwordCost = Passwords.USUAL_COST;
     Duration progressInterval = Duration.ofMinutes(10);
 
     /** Where a file has the keys, for mistakes that show only when the member starts. */
@@ -366,6 +368,20 @@ public final class StoreConfig {
     return with(next -> next.progressInterval = interval);
   }
 
+  /**
+   * How slowly this member hashes new passwords, as etcd's {@code --bcrypt-cost}: 4 to 31, and 10
+   * by default. Each step doubles the time. Members may differ, since a hash is stored with its
+   * cost.
+   */
+  public StoreConfig withPasswordCost(int cost) {
+    if (cost < Passwords.COST_MIN || cost > Passwords.COST_MAX) {
+      throw new IllegalArgumentException(
+          "the cost of passwords must be %d to %d, not %d"
+              .formatted(Passwords.COST_MIN, Passwords.COST_MAX, cost));
+    }
+    return with(next -> next.passwordCost = cost);
+  }
+
   /** For a member that only its own program calls: it accepts no connection from a client. */
   public StoreConfig withoutClients() {
     return with(next -> next.servesClients = false);
@@ -439,6 +455,10 @@ public final class StoreConfig {
 
   Duration progressInterval() {
     return settings.progressInterval;
+  }
+
+  Passwords passwords() {
+    return new Passwords(settings.passwordCost);
   }
 
   StoreLimits limits() {

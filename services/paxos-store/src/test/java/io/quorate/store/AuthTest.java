@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class AuthTest {
 
-  private static final String ROUNDS = "quorate.test.passwordRounds";
   private static final String DENIED = "'message':'etcdserver: permission denied'";
   private static final String INVALID_TOKEN = "'message':'etcdserver: invalid auth token'";
 
@@ -27,8 +26,7 @@ final class AuthTest {
 
   @BeforeEach
   void enable() {
-    System.setProperty(ROUNDS, "100");
-    store = Store.open(StoreConfig.of(data));
+    store = Store.open(StoreConfig.of(data).withPasswordCost(4));
     nobody = Gateway.of(store);
     assertThat(nobody.post("auth/enable", "")).contains("root user does not exist");
     succeed(nobody, "auth/user/add", "{'name':'root','password':'r'}");
@@ -53,7 +51,6 @@ final class AuthTest {
 
   @AfterEach
   void close() {
-    System.clearProperty(ROUNDS);
     store.close();
   }
 

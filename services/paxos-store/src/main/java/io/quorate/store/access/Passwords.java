@@ -15,11 +15,24 @@ public final class Passwords {
   private static final int SALT_BYTES = 16;
   private static final int HASH_BYTES = 32;
 
+  /** The costs are those of bcrypt, which etcd uses: each step doubles the work. */
+  public static final int COST_MIN = 4;
+
+  public static final int COST_MAX = 31;
+  public static final int USUAL_COST = 10;
+
+  private static final long ROUNDS_AT_USUAL_COST = 200_000;
+
   private final int newRounds;
 
-  /** New hashes get so many rounds. */
-  public Passwords(int newRounds) {
-    this.newRounds = newRounds;
+  /** New hashes get this cost. A stored one is checked at its own. */
+  public Passwords(int cost) {
+    this.newRounds = rounds(cost);
+  }
+
+  static int rounds(int cost) {
+    assert cost >= COST_MIN && cost <= COST_MAX : cost;
+    return (int) Math.min((ROUNDS_AT_USUAL_COST << cost) >> USUAL_COST, Integer.MAX_VALUE);
   }
 
   public ByteString hash(String password, RandomGenerator random) {

@@ -24,7 +24,7 @@ public final class EtcdFlags {
   /** Go's programs take one dash as well as two. */
   private static final Pattern WORD = Pattern.compile("(?s)--?([a-z][a-z0-9-]*)(?:=(.*))?");
 
-  private static final String VARIABLE = "ETCD_";
+  static final String VARIABLE = "ETCD_";
 
   private final Map<String, Flag> flags = new LinkedHashMap<>();
   private final List<String> unknown = new ArrayList<>();
@@ -110,8 +110,8 @@ public final class EtcdFlags {
       unknown.add(origin);
       return;
     }
-    Flag other = flags.putIfAbsent(plain(name), new Flag(origin, value));
-    if (other != null) {
+    Flag other = flags.put(plain(name), new Flag(origin, value));
+    if (other != null && !other.text().isEmpty()) {
       throw other.error(origin + " is set too; give only one of them");
     }
   }
@@ -138,10 +138,19 @@ public final class EtcdFlags {
 
   /** How the first flag was given that describes the member, its data or its security. */
   public Optional<String> describingMember() {
-    return names(Kind.MEMBER).stream()
-        .flatMap(name -> find(name).stream())
-        .map(Flag::origin)
-        .findFirst();
+    return firstOfMember().map(Flag::origin);
+  }
+
+  Optional<Flag> firstOfMember() {
+    return names(Kind.MEMBER).stream().flatMap(name -> find(name).stream()).findFirst();
+  }
+
+  Flag name() {
+    return get("name", "default");
+  }
+
+  Flag dataDirectory() {
+    return get("data-dir", name().text() + ".etcd");
   }
 
   /** Throws if a flag asks for something that the store lacks. */

@@ -1,6 +1,7 @@
 package io.quorate.store.flags;
 
 import io.quorate.store.StoreConfig;
+import io.quorate.store.access.Passwords;
 import io.quorate.store.service.Url;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,9 +34,37 @@ public final class EtcdMember {
     }
   }
 
+  /**
+   * Keeps to an existing store, unless the command line chooses another directory. Refuses if the
+   * variables may just as well mean that other one.
+   *
+   * @param usual where the command has its data without etcd's flags and variables
+   */
+  public void keepTo(Path usual) {
+    Optional<Flag> directory = flags.find("config-file").or(() -> flags.find("data-dir"));
+    Optional<Flag> choice = directory.or(() -> flags.find("name"));
+    Path data = flags.dataDirectory().path();
+    if (choice.filter(flag -> !flag.isVariable()).isPresent()
+        || data.toAbsolutePath().normalize().equals(usual.toAbsolutePath().normalize())
+        || !InitialCluster.hasStore(usual)) {
+      return;
+    }
+    Flag cause = choice.or(flags::firstOfMember).orElseThrow();
+    if (directory.isEmpty() && !InitialCluster.hasStore(data)) {
+      flags.add("data-dir", usual.toString(), usual.toString());
+      notes.accept(
+          "%s: the data stays in %s, which has a store; to use %s, name it with --data-dir"
+              .formatted(cause.origin(), usual, data));
+    } else if (cause.isVariable()) {
+      throw cause.error(
+          "with it the data would be in %s, but %s has a store; unset it, or choose one with --data-dir"
+              .formatted(data, usual));
+    }
+  }
+
   /** A member with etcd's defaults. One that joins a store asks the others for its id. */
   public StoreConfig config() {
-    Flag name = flags.get("name", "default");
+    Flag name = flags.name();
     StoreConfig member = new InitialCluster(flags, name.text(), notes).config(patience);
     return withSettings(withClients(name.check(() -> member.withName(name.text()))));
   }
@@ -106,6 +135,7 @@ public final class EtcdMember {
     config = set(config, "max-txn-ops", (to, flag) -> to.withTxnOperations(flag.limit()));
     config = set(config, "max-concurrent-streams", (to, flag) -> to.withStreams(flag.limit()));
     config = set(config, "quota-backend-bytes", this::withQuota);
+    config = set(config, "bcrypt-cost", this::withPasswordCost);
     config =
         set(
             config,
@@ -116,6 +146,19 @@ public final class EtcdMember {
       throw mode.expected("periodic or revision");
     }
     return set(config, "auto-compaction-retention", (to, flag) -> withHistory(to, mode, flag));
+  }
+
+  /** As in etcd, a cost that bcrypt lacks stands for the default. */
+  private StoreConfig withPasswordCost(StoreConfig config, Flag flag) {
+    long cost = flag.number(0);
+    if (cost >= Passwords.COST_MIN && cost <= Passwords.COST_MAX) {
+      return config.withPasswordCost((int) cost);
+    }
+    notes.accept(
+        "%s: %d is not from %d to %d, so the cost is %d"
+            .formatted(
+                flag.origin(), cost, Passwords.COST_MIN, Passwords.COST_MAX, Passwords.USUAL_COST));
+    return config;
   }
 
   /** etcd's quota is for a disk, so it is often more than the heap. 0 means the default. */

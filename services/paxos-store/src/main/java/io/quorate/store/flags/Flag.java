@@ -16,6 +16,10 @@ import java.util.stream.Stream;
  */
 record Flag(String origin, String text) {
 
+  boolean isVariable() {
+    return origin.matches(EtcdFlags.VARIABLE + "\\w+");
+  }
+
   IllegalArgumentException error(String problem) {
     return new IllegalArgumentException(Printable.line(origin + ": " + problem));
   }

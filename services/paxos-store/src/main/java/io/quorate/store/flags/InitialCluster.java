@@ -49,7 +49,7 @@ final class InitialCluster {
     this.flags = flags;
     this.name = name;
     this.notes = notes;
-    this.data = flags.get("data-dir", name + ".etcd");
+    this.data = flags.dataDirectory();
     this.advertised = flags.find("initial-advertise-peer-urls").map(InitialCluster::onlyUrl);
     this.listen = listenUrl();
     if (!listen.isSecure()) {
@@ -120,10 +120,12 @@ final class InitialCluster {
           path
               + " has etcd's own data, which the store cannot read; copy the running etcd to another directory with `quorate store import`");
     }
+    return hasStore(path) ? Optional.of(DataDirectory.of(path).node()) : Optional.empty();
+  }
+
+  static boolean hasStore(Path path) {
     DataDirectory directory = DataDirectory.of(path);
-    return directory.exists() && directory.groups().contains(Backend.GROUP)
-        ? Optional.of(directory.node())
-        : Optional.empty();
+    return directory.exists() && directory.groups().contains(Backend.GROUP);
   }
 
   private SortedMap<String, Address> members() {

@@ -37,7 +37,7 @@ final class KnownFlags {
       words(
           """
           listen-metrics-urls auto-compaction-mode auto-compaction-retention max-txn-ops
-          quota-backend-bytes max-concurrent-streams watch-progress-notify-interval
+          quota-backend-bytes max-concurrent-streams watch-progress-notify-interval bcrypt-cost
           """);
 
   private static final Set<String> IGNORED =
@@ -46,7 +46,7 @@ final class KnownFlags {
           snapshot-count snapshot-catchup-entries heartbeat-interval max-snapshots max-wals
           backend-batch-interval backend-batch-limit backend-bbolt-freelist-type max-request-bytes
           grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout raft-read-timeout
-          raft-write-timeout v2-deprecation bcrypt-cost metrics logger log-level log-format
+          raft-write-timeout v2-deprecation metrics logger log-level log-format
           log-outputs log-output log-package-levels log-rotation-config-json feature-gates
           corrupt-check-time compact-hash-check-time compaction-batch-limit max-learners
           compaction-sleep-interval downgrade-check-time warning-apply-duration

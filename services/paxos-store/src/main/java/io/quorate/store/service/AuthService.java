@@ -39,7 +39,6 @@ final class AuthService {
 
   private static final Duration TOKEN_LIFETIME = Duration.ofHours(24);
   private static final int TOKEN_KEY_BYTES = 32;
-  private static final int PASSWORD_ROUNDS = 200_000;
   private static final EmptyRequest NOTHING = EmptyRequest.getDefaultInstance();
   private static final UserRequest USER = UserRequest.getDefaultInstance();
   private static final RoleRequest ROLE = RoleRequest.getDefaultInstance();
@@ -53,18 +52,16 @@ final class AuthService {
 
   private final Backend backend;
   private final Executor hashing;
-
-  /** The property is for tests that log in often. */
-  private final Passwords passwords =
-      new Passwords(Integer.getInteger("quorate.test.passwordRounds", PASSWORD_ROUNDS));
+  private final Passwords passwords;
 
   /**
    * Serves one member.
    *
    * @param hashing runs the slow hashes, or throws the status that says it is busy
    */
-  AuthService(Backend backend, Executor hashing) {
+  AuthService(Backend backend, Passwords passwords, Executor hashing) {
     this.backend = backend;
+    this.passwords = passwords;
     this.hashing = hashing;
   }
 

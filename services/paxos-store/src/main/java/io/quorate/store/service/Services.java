@@ -1,5 +1,6 @@
 package io.quorate.store.service;
 
+import io.quorate.store.access.Passwords;
 import io.quorate.store.proto.Member;
 import io.quorate.store.rpc.RpcRoutes;
 import java.time.Duration;
@@ -35,7 +36,8 @@ public record Services(Backend backend, KvService kv, LeaseService leases, Watch
    *
    * @param hashing hashes passwords
    */
-  public void addTo(RpcRoutes routes, Member self, PeerUrls peerUrls, Executor hashing) {
+  public void addTo(
+      RpcRoutes routes, Member self, PeerUrls peerUrls, Passwords passwords, Executor hashing) {
     kv.addTo(routes);
     leases.addTo(routes);
     watches.addTo(routes);
@@ -43,7 +45,7 @@ public record Services(Backend backend, KvService kv, LeaseService leases, Watch
     new ElectionService(this).addTo(routes);
     new ClusterService(backend, self, peerUrls).addTo(routes);
     new MaintenanceService(backend).addTo(routes);
-    new AuthService(backend, hashing).addTo(routes);
+    new AuthService(backend, passwords, hashing).addTo(routes);
     addHealthTo(routes);
   }
 

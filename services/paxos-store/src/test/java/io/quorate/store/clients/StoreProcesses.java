@@ -43,7 +43,7 @@ final class StoreProcesses implements AutoCloseable {
     private Member() {}
 
     public static void main(String[] args) throws IOException {
-      try (Store store = Store.open(StoreConfig.read(Path.of(args[0])))) {
+      try (Store store = Store.open(StoreConfig.read(Path.of(args[0])).withPasswordCost(4))) {
         var _ = store.listen(System.out::println);
         System.in.readAllBytes();
       }
@@ -60,11 +60,7 @@ final class StoreProcesses implements AutoCloseable {
         folder,
         founders,
         settings,
-        List.of(
-            "-Xmx384m",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Dquorate.test.passwordRounds=100"));
+        List.of("-Xmx384m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
   }
 
   /** As above, with other options for Java. */
