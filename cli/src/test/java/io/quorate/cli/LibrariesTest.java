@@ -98,6 +98,9 @@ final class LibrariesTest {
     assertThat(files.stream().flatMap(each -> found(VERSION, each)))
         .hasSizeGreaterThan(5)
         .containsOnly(version);
+    assertThat(ROOT.resolve("docs/guarantees/releases.md"))
+        .content()
+        .contains("This is Quorate " + version + ".");
   }
 
   @ParameterizedTest

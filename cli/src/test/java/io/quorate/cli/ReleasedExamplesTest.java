@@ -32,7 +32,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /** The command lines, files and programs that a release showed, as Git has them, still work. */
 @Tag("long")
 @ParameterizedClass
-@ValueSource(strings = {"8906a56", "e45452b7", "32a25b8c"})
+@ValueSource(strings = {"8906a56", "e45452b7", "32a25b8c", "e70acd71"})
 final class ReleasedExamplesTest {
 
   private static final Pattern COMMAND =
@@ -65,7 +65,7 @@ final class ReleasedExamplesTest {
   @Test
   void everyCommandLineOfItsPagesIsUnderstood() throws IOException {
     List<String> lines = new ArrayList<>();
-    for (Path page : files("docs/[^/]*\\.md|README\\.md")) {
+    for (Path page : files("docs/(?!reference/).*\\.md|README\\.md")) {
       lines.addAll(commandLines(page));
     }
     Console console =

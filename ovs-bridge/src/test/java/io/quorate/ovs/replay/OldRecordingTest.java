@@ -7,7 +7,9 @@ import io.quorate.fabric.trace.TimelineWriter;
 import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,7 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OldRecordingTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"/recording-format-2", "/recording-format-3", "/recording-format-4"})
+  @ValueSource(
+      strings = {
+        "/recording-format-2",
+        "/recording-format-3",
+        "/recording-format-4",
+        "/recording-format-5"
+      })
   void replaysToItsRecordedDigests(String name) throws URISyntaxException {
     Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
 
@@ -32,5 +40,14 @@ final class OldRecordingTest {
     assertThat(report.nextSlot()).isEqualTo(5);
     assertThat(timeline.toString())
         .contains("\"slot\":4,\"text\":\"delivered: executed\"", "\"peer\":\"S1\",\"slot\":4,");
+  }
+
+  @Test
+  void clocksOfFormat1GiveEachRecordingItsOffset() throws URISyntaxException {
+    Path inputs =
+        Path.of(Objects.requireNonNull(getClass().getResource("/machine-format-1/inputs")).toURI());
+
+    assertThat(RecordingClocks.read(inputs))
+        .isEqualTo(Map.of("S1-0-1.inputs", 0L, "S2-0-1.inputs", -86_400_000_000_123L));
   }
 }

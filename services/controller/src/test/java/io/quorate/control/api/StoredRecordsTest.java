@@ -13,18 +13,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A store of format 1, with a key and its record on each line; never write that file again. Router
- * r1 joins blue (VXLAN: vm-1 on s1, vm-2 on s2), green (VLAN: vm-3 on s1) and public (flat).
+ * A store of each format, with a key and its record on each line; never write those files again.
+ * Router r1 joins blue (VXLAN: vm-1 on s1, vm-2 on s2), green (VLAN: vm-3 on s1) and public (flat).
+ * Format 2 also has the project red, with a quota of two networks, and one network.
  */
+@ParameterizedClass
+@ValueSource(ints = {1, 2})
 final class StoredRecordsTest {
 
+  private final int format;
   private final Map<String, String> stored;
   private final ApiFixture api;
 
-  StoredRecordsTest() throws IOException {
-    try (InputStream in = StoredRecordsTest.class.getResourceAsStream("format-1.txt")) {
+  StoredRecordsTest(int format) throws IOException {
+    this.format = format;
+    try (InputStream in =
+        StoredRecordsTest.class.getResourceAsStream("format-" + format + ".txt")) {
       stored =
           new String(Objects.requireNonNull(in).readAllBytes(), UTF_8)
               .lines()
@@ -111,5 +119,14 @@ final class StoredRecordsTest {
     assertThat(api.list("network", "")).hasSize(3);
     assertThat(api.get("quotas/default/details").is(200).object("quota").object("network"))
         .containsEntry("used", 3L);
+  }
+
+  @Test
+  void aProjectKeepsItsQuotaAndWhatItHasUsed() {
+    api.as(new Caller("red", Caller.Role.MEMBER));
+
+    assertThat(api.get("quotas/red/details").is(200).object("quota").object("network"))
+        .containsEntry("limit", format == 1 ? 100L : 2L)
+        .containsEntry("used", format == 1 ? 0L : 1L);
   }
 }

@@ -1,0 +1,42 @@
+package io.quorate.fabric.hosts;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** The packet log that a live member of release 0.4 wrote for five requests of one client. */
+final class StoredPacketLogTest {
+
+  private static final String FILE = "log1-0000000000000000";
+
+  @Test
+  void aLogOfFormat1OpensWithAllItsRequests() throws IOException {
+    MemoryFiles files = new MemoryFiles();
+    try (InputStream in = getClass().getResourceAsStream(FILE)) {
+      assertThat(files.append(FILE, Objects.requireNonNull(in).readAllBytes())).isTrue();
+    }
+    long size = files.size(FILE);
+
+    PacketLog log = new PacketLog(files, PacketLog.MAIN, HostSetup.LOG_BYTES_DEFAULT);
+    List<Request> requests = new ArrayList<>();
+    log.scan(0, (at, entry) -> requests.add(Request.of(at, entry.number(), entry.packet())));
+
+    assertThat(log.end()).isEqualTo(size);
+    assertThat(log.next()).isEqualTo(new LogEntry.Position(5, 0));
+    assertThat(requests).map(Request::number).containsExactly(1L, 2L, 3L, 4L, 5L);
+    assertThat(requests)
+        .map(each -> new String(each.payload(), US_ASCII).strip())
+        .containsExactly(
+            "c1.0 1 get k1",
+            "c1.0 2 get k4",
+            "c1.0 3 get k2",
+            "c1.0 4 cas k3 never-written c1.0/1",
+            "c1.0 5 get k4");
+  }
+}
