@@ -94,7 +94,9 @@ final class DocumentsTest {
   @Test
   void everyLinkHasItsFileAndHeading() throws IOException {
     List<Path> documents = new ArrayList<>(pages());
-    documents.addAll(List.of(README, Invocation.ROOT.resolve("ARCHITECTURE.md")));
+    Stream.of("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md")
+        .map(Invocation.ROOT::resolve)
+        .forEach(documents::add);
     List<String> broken = new ArrayList<>();
     for (Path document : documents) {
       for (MatchResult link : LINK.matcher(prose(document)).results().toList()) {
