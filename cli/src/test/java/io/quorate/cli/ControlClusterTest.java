@@ -88,7 +88,7 @@ final class ControlClusterTest {
   @BeforeAll
   void build(@TempDir Path directory) throws IOException {
     root = directory;
-    lab = SwitchLab.up(root.resolve("lab"), 3, false);
+    lab = SwitchLab.up(root.resolve("lab"), 3, false, TwoTenantLab.DATAPATH);
     traffic = new LabTraffic(lab);
     lab.group().run(lab.hub(), "cd " + root + "\n" + CERTIFICATES);
     writeFiles();

@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three real switches, a controller and two tenants, which the tests of a class share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TwoTenantLab {
+  /** build/kernel-guest chooses {@code system}, since its kernel has Open vSwitch's module. */
+  static final String DATAPATH = System.getProperty("quorate.lab.datapath", SwitchLab.USERSPACE);
+
   SwitchLab lab;
   LabSwitch s1;
   LabSwitch s2;
@@ -42,7 +45,7 @@ abstract class TwoTenantLab {
 
   @BeforeAll
   void build(@TempDir Path root) {
-    lab = SwitchLab.up(root.resolve("lab"), 3, false);
+    lab = SwitchLab.up(root.resolve("lab"), 3, false, DATAPATH);
     lab.switches()
         .forEach(each -> each.join(List.of(JoinOptions.Peer.parse("127.0.0.1", true)), null));
     s1 = lab.switches().get(0);

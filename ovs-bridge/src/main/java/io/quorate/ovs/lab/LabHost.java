@@ -40,7 +40,7 @@ public final class LabHost {
     to.run(
         "ip link add %s up type veth peer name eth0 address %s netns %s"
             .formatted(device(), mac, namespace));
-    if (SwitchLab.DATAPATH.equals("netdev")) {
+    if (to.isInUserspace()) {
       run("ethtool -K eth0 tx off");
     }
     run("ip link set eth0 up");

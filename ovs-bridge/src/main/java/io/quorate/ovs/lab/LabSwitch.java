@@ -28,11 +28,13 @@ public final class LabSwitch {
   private final int number;
   private final String namespace;
   private final boolean dummyPorts;
+  private final String datapathType;
 
-  LabSwitch(NamespaceGroup group, String hub, int number, boolean dummyPorts) {
+  LabSwitch(NamespaceGroup group, String hub, int number, boolean dummyPorts, String datapathType) {
     this.group = group;
     this.number = number;
     this.dummyPorts = dummyPorts;
+    this.datapathType = datapathType;
     this.namespace = group.add(name());
     wire(hub);
     run("mkdir -p \"$OVS_RUNDIR\"; ovsdb-tool create \"$OVS_DBDIR/conf.db\"");
@@ -67,7 +69,11 @@ public final class LabSwitch {
       ip address add %s/24 dev br-phy
       ip link set br-phy up
       """
-            .formatted(SwitchLab.DATAPATH, number, tunnelIp()));
+            .formatted(datapathType, number, tunnelIp()));
+  }
+
+  boolean isInUserspace() {
+    return datapathType.equals(SwitchLab.USERSPACE);
   }
 
   public String name() {
@@ -118,7 +124,7 @@ public final class LabSwitch {
   /** As {@code quorate control join}; then the outside network gets a port in {@code br-int}. */
   public void join(List<JoinOptions.Peer> peers, JoinOptions.@Nullable KeyFiles tls) {
     List<String> inside = List.of("ip", "netns", "exec", namespace);
-    JoinOptions options = new JoinOptions(name(), "", SwitchLab.DATAPATH, tunnelIp(), peers, tls);
+    JoinOptions options = new JoinOptions(name(), "", datapathType, tunnelIp(), peers, tls);
     var _ = SwitchJoin.run(group.shell(), inside, runDirectory(), options);
     run("ovs-vsctl --may-exist add-port br-int " + OUTSIDE_DEVICE);
   }

@@ -19,8 +19,8 @@ public final class SwitchLab implements AutoCloseable {
   /** The hub's address in the outside network, a /24. */
   public static final String OUTSIDE_ADDRESS = "203.0.113.1";
 
-  /** Tests choose {@code system} where the kernel has Open vSwitch's module. */
-  static final String DATAPATH = System.getProperty("quorate.lab.datapath", "netdev");
+  /** Open vSwitch's datapath type that needs no module of the kernel. */
+  public static final String USERSPACE = "netdev";
 
   private static final String HUB =
       """
@@ -44,17 +44,24 @@ public final class SwitchLab implements AutoCloseable {
     group.run(hub, HUB);
   }
 
+  /** Builds a lab on the {@link #USERSPACE} datapath. */
+  public static SwitchLab up(Path runDirectory, int count, boolean dummyPorts) {
+    return up(runDirectory, count, dummyPorts, USERSPACE);
+  }
+
   /**
    * Builds the switches s1, s2 …, which have not joined a controller. A failure leaves nothing.
    *
    * @param dummyPorts true if they should also accept ports of the type {@code dummy}
+   * @param datapathType {@link #USERSPACE}, or {@code system} for the kernel's datapath
    */
-  public static SwitchLab up(Path runDirectory, int count, boolean dummyPorts) {
+  public static SwitchLab up(
+      Path runDirectory, int count, boolean dummyPorts, String datapathType) {
     NamespaceGroup group = NamespaceGroup.open(runDirectory);
     try {
       SwitchLab lab = new SwitchLab(group);
       for (int number = 1; number <= count; number++) {
-        lab.switches.add(new LabSwitch(group, lab.hub, number, dummyPorts));
+        lab.switches.add(new LabSwitch(group, lab.hub, number, dummyPorts, datapathType));
       }
       return lab;
     } catch (TopologyException e) {

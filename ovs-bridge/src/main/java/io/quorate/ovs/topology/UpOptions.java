@@ -26,9 +26,6 @@ public record UpOptions(
 
   public static final String ROOT_VARIABLE = "QUORATE_RUN";
 
-  /** The system property that replaces the default datapath, for tests. */
-  private static final String DATAPATH_PROPERTY = "quorate.datapath";
-
   private static final Path ROOT = Path.of("/run/quorate");
   static final int SOCKET_BUFFER_BYTES = 4 << 20;
 
@@ -41,19 +38,7 @@ public record UpOptions(
         SOCKET_BUFFER_BYTES,
         1,
         null,
-        defaultDatapath());
-  }
-
-  private static DatapathKind defaultDatapath() {
-    String word = System.getProperty(DATAPATH_PROPERTY, DatapathKind.AUTO.word());
-    return DatapathKind.named(word)
-        .orElseThrow(
-            () ->
-                new TopologyException(
-                    DATAPATH_PROPERTY
-                        + "="
-                        + word
-                        + " is unknown; write auto, userspace, xdp or kernel"));
+        DatapathKind.AUTO);
   }
 
   /** {@code /run/quorate}, or what {@link #ROOT_VARIABLE} says. */

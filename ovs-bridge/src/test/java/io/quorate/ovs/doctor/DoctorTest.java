@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
     programs = {"ethtool", "nsenter", "ss", "unshare", "setpriv"})
 final class DoctorTest {
 
-  private static final UpOptions DIRECT = UpOptions.defaults().withLinks(LinkMode.DIRECT);
+  private static final UpOptions DIRECT = Scratch.options().withLinks(LinkMode.DIRECT);
 
   /** What the doctor runs but for Mininet, which takes it long to look at. */
   private static final List<String> PROGRAMS =
@@ -87,7 +87,7 @@ final class DoctorTest {
 
   @Test
   void aSoundFabricHasNoFindings() {
-    LiveFabric live = scratch.up("wan-three-kv", UpOptions.defaults());
+    LiveFabric live = scratch.up("wan-three-kv", Scratch.options());
 
     assertThat(examine(SystemPrograms.ofThisProcess()))
         .filteredOn(each -> each.severity() != Finding.Severity.NOTE)

@@ -16,7 +16,7 @@ import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.UpOptions;
+import io.quorate.ovs.topology.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ public final class TestFabric implements AutoCloseable {
         LiveFabric.up(
             description(file),
             SHIPPED.resolve(file),
-            UpOptions.defaults().withRoot(root).withLinks(links).withSeed(SEED));
+            Scratch.options().withRoot(root).withLinks(links).withSeed(SEED));
     processes = FabricProcesses.sharing(live, options.withServers(serverCommand, ""), faults);
     try {
       before.accept(live);

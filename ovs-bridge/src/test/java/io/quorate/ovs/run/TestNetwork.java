@@ -11,7 +11,6 @@ import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Scratch;
 import io.quorate.ovs.topology.Shell;
-import io.quorate.ovs.topology.UpOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,7 +27,7 @@ final class TestNetwork implements AutoCloseable {
         LiveFabric.up(
             parse(yaml),
             scratch.root(),
-            UpOptions.defaults().withRoot(scratch.root()).withLinks(links));
+            Scratch.options().withRoot(scratch.root()).withLinks(links));
   }
 
   static String campus() throws IOException {

@@ -39,7 +39,7 @@ final class KilledUpTest {
   /** Builds a fabric in the root that it is given, and dies before a step if it is given one. */
   static final class Builder {
     public static void main(String[] arguments) {
-      UpOptions options = UpOptions.defaults().withRoot(Path.of(arguments[0]));
+      UpOptions options = Scratch.options().withRoot(Path.of(arguments[0]));
       LiveFabric.up(
           Scratch.fabric(FABRIC),
           Scratch.file(FABRIC),

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
     programs = {"ethtool", "nsenter", "ss"})
 final class LiveFabricTest {
 
-  private static final UpOptions DIRECT = UpOptions.defaults().withLinks(LinkMode.DIRECT);
+  private static final UpOptions DIRECT = Scratch.options().withLinks(LinkMode.DIRECT);
 
   private final Scratch scratch = new Scratch();
 

@@ -50,7 +50,7 @@ final class LiveLinksTest {
   @Test
   void hostsTalkAndEveryFrameIsCountedAndCaptured() throws IOException {
     Path capture = scratch.root().resolve("wan-three.pcapng");
-    LiveFabric live = scratch.up("wan-three", UpOptions.defaults().withCapture(capture));
+    LiveFabric live = scratch.up("wan-three", Scratch.options().withCapture(capture));
     assertThat(Deployment.open(live.runDirectory()).isCaptured()).isTrue();
     assertThat(live.processes().stream().map(RunningProcess::name))
         .containsExactlyInAnyOrder(LiveFabric.LINKS, OvsDaemons.DATABASE, OvsDaemons.SWITCH);
@@ -72,7 +72,7 @@ final class LiveLinksTest {
 
   @Test
   void faultsActOnTheLinkThatTheyNameAndEnd() throws IOException {
-    LiveFabric live = scratch.up("wan-three", UpOptions.defaults());
+    LiveFabric live = scratch.up("wan-three", Scratch.options());
     normal(live, "S1");
     String link = link(live, "S1", "h1").name();
     try (LinkControl control = live.linkControl()) {
@@ -99,7 +99,7 @@ final class LiveLinksTest {
 
   @Test
   void theSwitchSeesALinkGoDownAndComeUp() {
-    LiveFabric live = scratch.up("wan-three", UpOptions.defaults());
+    LiveFabric live = scratch.up("wan-three", Scratch.options());
     Link link = link(live, "S1", "S2");
     String port = live.names().port("S1", 2);
     try (LinkControl control = live.linkControl()) {
@@ -115,7 +115,7 @@ final class LiveLinksTest {
 
   @Test
   void nonsenseIsAnsweredAndTheConnectionGoesOn() throws IOException {
-    LiveFabric live = scratch.up("wan-three", UpOptions.defaults());
+    LiveFabric live = scratch.up("wan-three", Scratch.options());
     Path socket = live.runDirectory().resolve("links.sock");
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       assertThat(ask(channel, "nonsense")).contains("\"ok\":false", "not JSON");

@@ -42,6 +42,15 @@ public final class Scratch implements AutoCloseable {
     return FabricFile.read(file(name));
   }
 
+  /** The default options, with the datapath that {@code -Dquorate.datapath} names, if any. */
+  public static UpOptions options() {
+    String word = System.getProperty("quorate.datapath", DatapathKind.AUTO.word());
+    return UpOptions.defaults()
+        .withDatapath(
+            DatapathKind.named(word)
+                .orElseThrow(() -> new IllegalArgumentException("unknown datapath " + word)));
+  }
+
   /** Builds a fabric that comes with the project. */
   public LiveFabric up(String name, UpOptions options) {
     return LiveFabric.up(fabric(name), file(name), options.withRoot(root));

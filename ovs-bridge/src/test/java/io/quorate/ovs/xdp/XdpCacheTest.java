@@ -15,7 +15,6 @@ import io.quorate.ovs.openflow.SwitchTables;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Scratch;
-import io.quorate.ovs.topology.UpOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -40,7 +39,7 @@ final class XdpCacheTest {
   void build() {
     scratch = new Scratch();
     assumeTrue(XdpCache.obstacle().isEmpty(), XdpCache::obstacle);
-    live = scratch.up("wan-three", UpOptions.defaults().withLinks(LinkMode.DIRECT));
+    live = scratch.up("wan-three", Scratch.options().withLinks(LinkMode.DIRECT));
     tapped = new TappedSwitch(live, "S1");
   }
 
