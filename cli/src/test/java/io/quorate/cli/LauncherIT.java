@@ -130,6 +130,28 @@ final class LauncherIT {
         temp, List.of("env", "-i", "PATH=" + path, "/bin/bash", launcher.toString(), "--version"));
   }
 
+  /** Bash's trace shows the folder, so the test need not write into the user's own. */
+  @Tag("real")
+  @Test
+  void withoutHomeTheCachesAreInTheHomeOfTheAccount() throws IOException, InterruptedException {
+    Invocation traced =
+        Invocation.of(
+            temp,
+            List.of(
+                "env",
+                "-u",
+                "HOME",
+                "-u",
+                "XDG_CACHE_HOME",
+                "bash",
+                "-x",
+                LAUNCHER.toString(),
+                "--version"));
+
+    assertThat(traced.exitCode()).as(traced.err()).isZero();
+    assertThat(traced.err()).contains(System.getProperty("user.home") + "/.cache/quorate");
+  }
+
   @Test
   void anOlderJavaIsToldInASentence() throws IOException, InterruptedException {
     Path old = Files.createDirectories(temp.resolve("java17/bin"));
