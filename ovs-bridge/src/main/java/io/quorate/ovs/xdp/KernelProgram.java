@@ -10,6 +10,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The fast path's program in the kernel, until this is closed or the process ends. */
@@ -46,9 +47,10 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
   /**
    * Puts the program onto an interface of the calling thread's network namespace, its gate shut.
    *
-   * @throws PortException if the kernel refuses
+   * @throws PortException if the kernel refuses, or the program is not safe on this processor
    */
   public static KernelProgram attach(String interfaceName) {
+    requireOrderedGate(System.getProperty("os.arch"));
     Bpf bpf = new Bpf();
     try (Interfaces present = new Interfaces()) {
       KernelProgram loaded = new KernelProgram(bpf);
@@ -57,6 +59,16 @@ public final class KernelProgram implements LoadedProgram, AutoCloseable {
     } catch (PortException e) {
       bpf.close();
       throw e;
+    }
+  }
+
+  /**
+   * The exchange that opens the gate must order the program's writes, or the replica could miss a
+   * vote in the journal. On riscv64 it did not before Linux commit 20a759df3bba.
+   */
+  static void requireOrderedGate(String processor) {
+    if (!List.of("amd64", "aarch64").contains(processor)) {
+      throw new PortException("it needs an x86-64 or arm64 processor, not " + processor);
     }
   }
 
