@@ -13,7 +13,11 @@ import java.util.stream.Stream;
  * shared between the two directions. Not thread-safe.
  */
 public final class RemoteClock {
-  /** Each of two clocks may be slewed by 500 ppm (RFC 5905, MAXFREQ in appendix A.1.1). */
+  /**
+   * Each of two clocks may be slewed by 500 ppm (RFC 5905, MAXFREQ in appendix A.1.1). chrony's
+   * default allows 83,333 ppm. The bounds hold then too, unless the slew reverses between two
+   * exchanges; to allow for that would widen every operation by tens of milliseconds.
+   */
   private static final long NS_PER_DRIFT_NS = 1_000;
 
   private record Exchange(long sentNs, long remoteNs, long receivedNs) {

@@ -13,8 +13,11 @@ import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.fabric.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WidenedHistoryTest {
   private static final long MS = 1_000_000;
@@ -91,6 +94,23 @@ class WidenedHistoryTest {
     clock.exchanged(999 * MS, 1_000 * MS, 1_001 * MS);
 
     assertThat(clock.latestNs(500 * MS) - clock.earliestNs(500 * MS)).isEqualTo(3 * MS);
+  }
+
+  /** A twelfth is the fastest slew of chrony's default. It begins and ends between exchanges. */
+  @ParameterizedTest
+  @ValueSource(ints = {12, -12})
+  void theBoundsHoldThroughAFastSlewInOneDirection(int nsPerSlewedNs) {
+    LongUnaryOperator shows =
+        realNs -> realNs + (Math.clamp(realNs, 700 * MS, 2_200 * MS) - 700 * MS) / nsPerSlewedNs;
+    RemoteClock clock = new RemoteClock();
+    for (long atNs = 0; atNs <= 3_000 * MS; atNs += 500 * MS) {
+      clock.exchanged(atNs - MS / 10, shows.applyAsLong(atNs), atNs + MS / 10);
+    }
+
+    for (long atNs = 0; atNs <= 3_000 * MS; atNs += 10 * MS) {
+      long remoteNs = shows.applyAsLong(atNs);
+      assertThat(atNs).isBetween(clock.earliestNs(remoteNs), clock.latestNs(remoteNs));
+    }
   }
 
   @Test
