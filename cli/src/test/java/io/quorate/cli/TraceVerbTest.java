@@ -34,18 +34,19 @@ final class TraceVerbTest {
   }
 
   @Test
-  void slotsNodesAndTimesNarrowItDown() {
-    Invocation trace =
-        Invocation.of(
-            "trace", run, "--slot", "5..9", "--node", "S2,S3", "--from", "5ms", "--to", "80ms");
+  void slotsAndNodesNarrowItDown() {
+    Invocation trace = Invocation.of("trace", run, "--slot", "5..9", "--node", "S2,S3");
 
-    List<String> events = events(trace);
-    assertThat(events).isNotEmpty();
-    assertThat(events)
-        .allSatisfy(line -> assertThat(Double.parseDouble(time(line))).isBetween(0.005, 0.080));
     assertThat(trace.out()).contains("slot=5", "slot=9").doesNotContain("slot=4", "slot=10");
     assertThat(events(Invocation.of("trace", run, "--slot", "5..9")))
-        .hasSizeGreaterThan(events.size());
+        .hasSizeGreaterThan(events(trace).size());
+  }
+
+  @Test
+  void timesNarrowItDown() {
+    assertThat(events(Invocation.of("trace", run, "--from", "40ms", "--to", "60ms")))
+        .isNotEmpty()
+        .allSatisfy(line -> assertThat(Double.parseDouble(time(line))).isBetween(0.040, 0.060));
   }
 
   @Test

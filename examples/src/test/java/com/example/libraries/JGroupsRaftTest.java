@@ -1,15 +1,21 @@
 package com.example.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.testkit.Trial;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Trials of jgroups-raft. {@link JGroupsRaftAloneTest} confirms what they find. */
 @Tag("long")
 final class JGroupsRaftTest {
+  private static final int OTHER_FAILURES_MAX = 30;
+  private static final Pattern FAILURE = Pattern.compile("failed with seed (\\d+):\\s+[^:]+");
+
   @TempDir Path runs;
 
   private Trial trial(Supplier<OrderingProtocol> members) {
@@ -42,19 +51,36 @@ final class JGroupsRaftTest {
     assertThat(trial.runs(3).check().answered()).isPositive();
   }
 
+  /** A trial ends at the first of the library's bugs that it meets, so this goes on past others. */
+  private void assertFound(Supplier<OrderingProtocol> members, String... words) {
+    List<String> others = new ArrayList<>();
+    for (long seed = 1; others.size() < OTHER_FAILURES_MAX; ) {
+      Throwable failure = catchThrowable(trial(members).named("from" + seed).seed(seed)::check);
+      assertThat(failure).as("a failure from seed %d on, after %s", seed, others).isNotNull();
+      String message = String.valueOf(failure.getMessage());
+      if (Stream.of(words).allMatch(message::contains)) {
+        return;
+      }
+      Matcher failed = FAILURE.matcher(message);
+      assertThat(failed.find()).as(message).isTrue();
+      others.add(failed.group());
+      seed = Long.parseLong(failed.group(1)) + 1;
+    }
+    fail("no failure has %s: %s", List.of(words), others);
+  }
+
   @Test
   void aStaleReadIsFound() {
-    assertThatThrownBy(trial(JGroupsRaftMember::new)::check).hasMessageContaining("fresh reads: ");
+    assertFound(JGroupsRaftMember::new, "fresh reads: ");
   }
 
   @Test
   void twoValuesInASlotAreFoundIfCommitsAreSentImmediately() {
-    assertThatThrownBy(trial(() -> withoutReads(true))::check).hasMessageContaining("agreement: ");
+    assertFound(() -> withoutReads(true), "agreement: ");
   }
 
   @Test
   void twoLeadersInATermAreFound() {
-    assertThatThrownBy(trial(() -> withoutReads(false))::check)
-        .hasMessageContainingAll("Changing leader", "illegally");
+    assertFound(() -> withoutReads(false), "Changing leader", "illegally");
   }
 }

@@ -3,10 +3,12 @@ package io.quorate.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fixture.Rounds;
+import io.quorate.fixture.Seeds;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.spi.ServiceModel;
@@ -185,9 +187,12 @@ class TrialTest {
 
   @Test
   void aTrialThatCouldNotFailFails() {
-    assertThatThrownBy(
-            quick(Trial.service(Tickets::new)).seed(2).runs(1).longestRun(Duration.ofMillis(1))
-                ::check)
+    Trial brief = quick(Trial.service(Tickets::new)).runs(1).longestRun(Duration.ofMillis(1));
+    long silent =
+        Seeds.first(
+            "no client sends a request", seed -> catchThrowable(brief.seed(seed)::check) != null);
+
+    assertThatThrownBy(brief.seed(silent)::check)
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("is inconclusive: no request was answered");
     assertThat(quick(Trial.service(Tickets::new)).withoutFaults().check().faults()).isZero();

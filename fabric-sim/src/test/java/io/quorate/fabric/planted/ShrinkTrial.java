@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShrinkTrial implements BiFunction<String, Long, List<String>> {
 
   /** Seeds that are tried, should the first not show the bug in today's code. */
-  private static final int SEEDS_MAX = 100;
+  static final int SEEDS_MAX = 100;
 
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(2));
 

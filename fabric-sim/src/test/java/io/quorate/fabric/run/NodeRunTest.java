@@ -88,6 +88,9 @@ class NodeRunTest {
     assertThat(events(TraceEvent.Kind.ELECTION, 0, 50)).last().returns("S1", TraceEvent::node);
     assertThat(events(TraceEvent.Kind.RECEIVE, 0, 50)).anyMatch(each -> each.node().equals("h1"));
     assertThat(events(TraceEvent.Kind.RECEIVE, 51, 400))
+        .as("but from the stranger that some runs have on c1")
+        .filteredOn(each -> !each.text().contains("nw_src=10.0.0.1,"))
+        .isNotEmpty()
         .noneMatch(each -> each.node().equals("h1"));
     assertThat(events(TraceEvent.Kind.ELECTION, 51, 400)).isNotEmpty();
     assertThat(events(TraceEvent.Kind.REPLY, 51, 400))

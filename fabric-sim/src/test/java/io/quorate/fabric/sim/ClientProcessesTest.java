@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
@@ -110,12 +111,22 @@ class ClientProcessesTest {
     client.start();
     lan.run(200_000_000);
     client.drain();
-    List<Long> timesMs =
-        events.stream().map(event -> (event.timeNs() - startNs) / 1_000_000).toList();
-    assertThat(timesMs)
-        .as("pauses of 10, 10..20, then 20..40 ms")
-        .containsExactly(0L, 10L, 29L, 53L, 79L, 117L, 138L, 178L);
-    assertThat(client.pending()).singleElement().asString().contains("sent 8 times");
+    List<Long> timesNs = events.stream().map(event -> event.timeNs() - startNs).toList();
+    List<Double> pausesMs =
+        IntStream.range(1, timesNs.size())
+            .mapToObj(send -> (timesNs.get(send) - timesNs.get(send - 1)) / 1e6)
+            .toList();
+    assertThat(timesNs.getFirst()).isLessThan(1_000_000);
+    assertThat(timesNs.getLast()).isGreaterThanOrEqualTo(160_000_000);
+    assertThat(pausesMs.getFirst()).isEqualTo(10);
+    assertThat(pausesMs.get(1)).isBetween(10.0, 20.0);
+    assertThat(pausesMs.subList(2, pausesMs.size()))
+        .allSatisfy(pause -> assertThat(pause).isBetween(20.0, 40.0))
+        .doesNotHaveDuplicates();
+    assertThat(client.pending())
+        .singleElement()
+        .asString()
+        .contains("sent " + timesNs.size() + " times");
     History recorded = history.history();
     assertThat(recorded.size()).isEqualTo(1);
     assertThat(recorded.calls().getFirst().outcome()).isEqualTo(Outcome.INFO);

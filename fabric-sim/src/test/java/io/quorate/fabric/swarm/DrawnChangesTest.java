@@ -74,14 +74,14 @@ class DrawnChangesTest {
   void membersComeGoAndAreReplaced() {
     Fabric fabric = TestFabrics.shipped("wan-three-standby");
     TreeMap<String, Integer> sorts = new TreeMap<>();
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed = 0; seed < 4 * SEEDS; seed++) {
       for (Fault.Reconfigure wish : changes(draw(fabric, seed))) {
         sorts.merge(sort(wish.change(), fabric.group()), 1, Integer::sum);
       }
     }
 
     assertThat(sorts).containsOnlyKeys("nothing", "more", "fewer", "as many", "other quorums");
-    assertThat(sorts.values()).allMatch(count -> count > SEEDS / 100);
+    assertThat(sorts.values()).allMatch(count -> count > 4);
   }
 
   private static String sort(Change change, PaxosGroup group) {

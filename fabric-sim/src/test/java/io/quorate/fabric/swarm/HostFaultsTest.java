@@ -11,9 +11,10 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fixture.Seeds;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Service hosts fail in about half of the runs, and only in ways that a fabric claims to bear. */
@@ -98,9 +99,14 @@ final class HostFaultsTest {
   void aimedRunsHaveFaultsOfHostsAndOutlastTheirCrashes() {
     FabricScenarios campaign =
         new FabricScenarios(WAN_THREE, Workload.DEFAULT, 2 * SECOND_NS, Protocol.KEY_VALUE);
-    List<Scenario> aimed = LongStream.of(0, 7).mapToObj(campaign).toList();
+    // The first seed of each block of 256 is always aimed.
+    LongFunction<Scenario> ofBlock = block -> campaign.apply(256 * (block - 1));
+    long block =
+        Seeds.first(
+            "a host crashes",
+            each -> !ofHosts(ofBlock.apply(each).faults().faults(), "crash").isEmpty());
+    List<Scenario> aimed = List.of(ofBlock.apply(block), campaign.apply(7));
 
-    assertThat(aimed).anyMatch(each -> !ofHosts(each.faults().faults(), "crash").isEmpty());
     for (Scenario each : aimed) {
       assertThat(ofHosts(each.faults().faults(), "crash"))
           .allMatch(crash -> crash.endNs() <= each.durationNs());
