@@ -88,7 +88,11 @@ class TutorialTest {
     assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "the commands need bash");
     createProject();
     StringBuilder output = new StringBuilder(failure().replace(PROJECT + "/", "") + "\n");
-    for (String command : found("^    \\./quorate (.*?)$", page)) {
+    String seed = found("failed with seed (\\d+)", output.toString()).getFirst();
+    for (Path file : List.of(PAGE, ROOT.resolve("build/pictures"))) {
+      Recorded.parts(file, "SeatsTest\\.followsTheModel-(\\d+)", _ -> seed);
+    }
+    for (String command : found("^    \\./quorate (.*?)$", Files.readString(PAGE))) {
       output.append(quorate(command));
     }
 
