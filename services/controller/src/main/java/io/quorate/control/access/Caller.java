@@ -26,13 +26,9 @@ public record Caller(String project, Role role) {
   /** Refuses the request unless the caller has this role or a higher one. */
   public void require(Role least, String action) {
     if (role.compareTo(least) > 0) {
-      throw forbidden(
+      throw ApiException.forbidden(
           "only %s may %s"
               .formatted(least == Role.ADMIN ? "an administrator" : "a member", action));
     }
-  }
-
-  static ApiException forbidden(String message) {
-    return new ApiException(403, "PolicyNotAuthorized", message);
   }
 }

@@ -1,19 +1,11 @@
 package io.quorate.control.access;
 
-import static io.quorate.control.neutron.NeutronModule.NETWORKS;
-import static io.quorate.control.neutron.NeutronModule.PORTS;
-import static io.quorate.control.neutron.NeutronModule.ROUTERS;
-import static io.quorate.control.neutron.NeutronModule.SECURITY_GROUPS;
-import static io.quorate.control.neutron.NeutronModule.SECURITY_GROUP_RULES;
-import static io.quorate.control.neutron.NeutronModule.SUBNETS;
-
-import io.quorate.control.inventory.Bindings;
-import io.quorate.control.neutron.NeutronModule;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
+import io.quorate.control.resource.MemberRules;
 import io.quorate.control.resource.ResourceAction;
 import io.quorate.control.resource.ResourceType;
 import java.util.ArrayList;
@@ -22,12 +14,11 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The resources of one type, as one caller may see and change them. What the caller may not see
- * gives 404, like what does not exist; what it may see but not change gives 403.
+ * The resources of one type, as one caller may see and change them: an administrator all, and
+ * others by the {@link MemberRules}.
  */
 public final class Policy {
 
@@ -35,87 +26,38 @@ public final class Policy {
 
   private final Caller caller;
   private final ResourceType type;
+  private final MemberRules rules;
 
   public Policy(Caller caller, ResourceType type) {
     this.caller = caller;
     this.type = type;
+    this.rules = new MemberRules(caller.project(), type);
   }
 
-  private Policy of(ResourceType other) {
-    return new Policy(caller, other);
-  }
-
-  private boolean owns(AttributeMap resource) {
-    return caller.isAdmin() || caller.project().equals(resource.get(PROJECT));
-  }
-
-  /** Its own, the parts of its own, shared and external networks, and shared networks' subnets. */
   public boolean sees(RecordSet records, AttributeMap resource) {
-    if (owns(resource)) {
-      return true;
-    }
-    if (type.equals(NETWORKS)) {
-      return resource.flag("shared") || resource.flag("router:external");
-    }
-    return wholes(records, resource)
-        .anyMatch(whole -> owns(whole) || (type.equals(SUBNETS) && whole.flag("shared")));
+    return caller.isAdmin() || rules.sees(records, resource);
   }
 
-  private Stream<AttributeMap> wholes(RecordSet records, AttributeMap part) {
-    return type.parents().entrySet().stream()
-        .filter(parent -> part.has(parent.getKey()))
-        .flatMap(parent -> parent.getValue().find(records, part.text(parent.getKey())).stream());
-  }
-
-  /** The ids of what it {@link #sees}, found by index; empty if it sees everything. */
+  /** The ids of what it {@link #sees}; empty if it sees everything. */
   public Optional<NavigableSet<String>> visibleIds(RecordSet records) {
-    if (caller.isAdmin()) {
-      return Optional.empty();
-    }
-    NavigableSet<String> ids = new TreeSet<>(ownIds(records));
-    List<String> shared = records.ids(NETWORKS.index("shared"), "true");
-    if (type.equals(NETWORKS)) {
-      ids.addAll(shared);
-      ids.addAll(records.ids(NETWORKS.index("router:external"), "true"));
-    } else if (type.equals(SUBNETS)) {
-      shared.forEach(network -> ids.addAll(records.ids(SUBNETS.index("network_id"), network)));
-    }
-    type.parents()
-        .forEach(
-            (attribute, parent) ->
-                of(parent)
-                    .ownIds(records)
-                    .forEach(whole -> ids.addAll(records.ids(type.index(attribute), whole))));
-    return Optional.of(ids);
-  }
-
-  private List<String> ownIds(RecordSet records) {
-    return records.ids(type.index(PROJECT), caller.project());
+    return caller.isAdmin() ? Optional.empty() : Optional.of(rules.visibleIds(records));
   }
 
   public AttributeMap get(RecordSet records, String id) {
-    return type.find(records, id)
-        .filter(resource -> sees(records, resource))
-        .orElseThrow(() -> type.notFound(id));
+    return caller.isAdmin() ? type.get(records, id) : rules.get(records, id);
   }
 
   /** A resource that the caller may change. */
   public AttributeMap getOwn(RecordSet records, String id) {
-    AttributeMap resource = get(records, id);
-    if (!owns(resource)) {
-      throw Caller.forbidden(
-          type.name().replace('_', ' ') + " " + id + " belongs to another project");
-    }
-    return resource;
+    return caller.isAdmin() ? type.get(records, id) : rules.getOwn(records, id);
   }
 
-  public boolean shows(String attribute) {
-    return caller.isAdmin() || !MemberRules.isHidden(attribute);
+  public boolean shows(Attribute attribute) {
+    return caller.isAdmin() || MemberRules.shows(attribute);
   }
 
-  /** Removes from an answer what only administrators see. */
-  public AttributeMap withoutHidden(AttributeMap shown) {
-    shown.keySet().removeIf(attribute -> !shows(attribute));
+  private AttributeMap withoutHidden(AttributeMap shown) {
+    type.attributes().stream().filter(it -> !shows(it)).forEach(it -> shown.remove(it.name()));
     return shown;
   }
 
@@ -123,17 +65,22 @@ public final class Policy {
     return withoutHidden(type.show(records, resource));
   }
 
-  /** Makes what a project has from its start, such as its default security group. */
-  public void prepareList(Edit edit) {
-    if (type.equals(SECURITY_GROUPS) && !caller.project().isEmpty()) {
-      NeutronModule.defaultGroup(edit, caller.project());
-    } else {
-      type.prepareList(edit);
-    }
+  /**
+   * Makes what a project has from its start, such as its default security group.
+   *
+   * @param filtered the project that the list asks for, which counts only for an administrator
+   */
+  public void prepareList(Edit edit, Optional<String> filtered) {
+    String own = caller.project().isEmpty() ? ResourceType.DEFAULT_PROJECT : caller.project();
+    type.prepareList(edit, filtered.filter(_ -> caller.isAdmin()).orElse(own));
   }
 
-  /** Creates all or none, within the quotas. */
-  public List<AttributeMap> create(Edit edit, List<Map<?, ?>> requests) {
+  /**
+   * Creates all or none, within the quotas.
+   *
+   * @param types all there are, since a resource may come with parts that have a quota too
+   */
+  public List<AttributeMap> create(Edit edit, List<Map<?, ?>> requests, List<ResourceType> types) {
     if (!caller.isAdmin()) {
       // A long list is refused before the controller's thread has worked through it.
       Quotas.require(edit, caller, type, caller.project(), requests.size());
@@ -141,77 +88,50 @@ public final class Policy {
     List<AttributeMap> created = new ArrayList<>();
     requests.forEach(
         each -> created.add(type.create(edit, admitted(edit, AttributeMap.from(each)))));
+    List<ResourceType> grown =
+        Stream.concat(Stream.of(type), types.stream().filter(it -> hasParts(edit, created, it)))
+            .toList();
     for (String project : created.stream().map(each -> each.text(PROJECT)).distinct().toList()) {
-      Quotas.require(edit, caller, type, project, 0);
-      if (type.equals(SECURITY_GROUPS)) {
-        Quotas.require(edit, caller, SECURITY_GROUP_RULES, project, 0);
-      }
+      grown.forEach(each -> Quotas.require(edit, caller, each, project, 0));
     }
     return created;
   }
 
+  private boolean hasParts(RecordSet records, List<AttributeMap> wholes, ResourceType parts) {
+    return parts.parents().entrySet().stream()
+        .filter(parent -> parent.getValue().name().equals(type.name()))
+        .map(parent -> parts.index(parent.getKey()))
+        .anyMatch(index -> wholes.stream().anyMatch(it -> !records.ids(index, it.id()).isEmpty()));
+  }
+
+  /** As in Neutron, what names no project is the token's, also if it is a part of another's. */
   private AttributeMap admitted(Edit edit, AttributeMap request) {
     List<Object> named =
         Stream.of(PROJECT, "tenant_id").map(request::get).filter(Objects::nonNull).toList();
     if (caller.isAdmin()) {
-      boolean hasProject = !named.isEmpty() || !type.parents().isEmpty();
-      return hasProject || caller.project().isEmpty()
+      return !named.isEmpty() || caller.project().isEmpty()
           ? request
           : request.with(PROJECT, caller.project());
     }
     if (!named.stream().allMatch(caller.project()::equals)) {
       throw ApiException.malformed("only an administrator may name another project");
     }
-    admit(edit, new AttributeMap(), request);
+    rules.admitWrite(edit, new AttributeMap(), request);
     return request.with(PROJECT, caller.project());
   }
 
   public AttributeMap update(Edit edit, String id, Map<?, ?> request) {
-    AttributeMap before = getOwn(edit, id);
     if (!caller.isAdmin()) {
-      admit(edit, before, AttributeMap.from(request));
+      rules.admitWrite(edit, rules.getOwn(edit, id), AttributeMap.from(request));
     }
     return type.update(edit, id, request);
-  }
-
-  private void admit(Edit edit, AttributeMap before, AttributeMap request) {
-    AttributeMap changes = changes(edit, before, request);
-    type.parents()
-        .forEach(
-            (attribute, parent) -> {
-              if (changes.has(attribute)) {
-                AttributeMap whole = of(parent).get(edit, changes.text(attribute));
-                if (!(type.equals(PORTS) && whole.flag("shared"))) {
-                  of(parent).getOwn(edit, whole.id());
-                }
-              }
-            });
-    new MemberRules(caller, edit, before, changes).check(type);
-    if (type.equals(PORTS) && changes.has("name")) {
-      Bindings.withhold(edit, changes.text("name"));
-    }
-  }
-
-  /**
-   * The values as they would be stored, without those that change nothing: clients such as
-   * Terraform send defaults too.
-   */
-  private AttributeMap changes(RecordSet records, AttributeMap before, AttributeMap request) {
-    AttributeMap changes = type.checked(request);
-    for (Attribute each : type.attributes()) {
-      if (changes.containsKey(each.name())
-          && Objects.equals(changes.get(each.name()), each.value(records, before))) {
-        changes.remove(each.name());
-      }
-    }
-    return changes;
   }
 
   /** Carries out an action on a resource of the caller's. */
   public AttributeMap act(Edit edit, String id, ResourceAction action, AttributeMap request) {
     AttributeMap resource = getOwn(edit, id);
-    if (!caller.isAdmin() && type.equals(ROUTERS) && action.name().equals("add_router_interface")) {
-      new MemberRules(caller, edit, resource, request).checkInterface();
+    if (!caller.isAdmin()) {
+      rules.admitAction(edit, resource, action.name(), request);
     }
     AttributeMap answer = action.handler().apply(edit, resource, request);
     return !caller.isAdmin() && answer.get(type.name()) instanceof Map<?, ?> shown
@@ -219,17 +139,9 @@ public final class Policy {
         : answer;
   }
 
-  /** The owner of a network may delete other projects' ports on it. */
   public void delete(Edit edit, String id) {
-    AttributeMap resource = get(edit, id);
-    if (wholes(edit, resource).noneMatch(this::owns)) {
-      getOwn(edit, id);
-    }
-    if (!caller.isAdmin()
-        && type.equals(SECURITY_GROUPS)
-        && "default".equals(resource.get("name"))) {
-      throw ApiException.conflict(
-          "SecurityGroupCannotRemoveDefault", "only an administrator may delete a default group");
+    if (!caller.isAdmin()) {
+      rules.admitDelete(edit, id);
     }
     type.delete(edit, id);
   }

@@ -38,9 +38,11 @@ public final class Quotas {
 
   /** Sets some, by the names of their types. What the project has already stays. */
   public static void set(Edit edit, String project, AttributeMap limits) {
-    AttributeMap next = stored(edit, project);
-    next.putAll(limits);
-    edit.put(PREFIX + project, next);
+    if (!limits.isEmpty()) {
+      AttributeMap next = stored(edit, project);
+      next.putAll(limits);
+      edit.put(PREFIX + project, next);
+    }
   }
 
   public static void reset(Edit edit, String project) {

@@ -3,7 +3,7 @@
  * {@link io.quorate.control.access.Policy}. Whose token a request has is decided in {@code
  * control.web}.
  *
- * <p>Internal: modules use {@code ResourceType.forMembers}.
+ * <p>Internal: modules declare theirs, from {@code ResourceType.forMembers} on.
  */
 @NullMarked
 package io.quorate.control.access;

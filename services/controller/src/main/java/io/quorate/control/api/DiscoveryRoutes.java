@@ -24,8 +24,8 @@ final class DiscoveryRoutes {
           "allowed-address-pairs binding empty-string-filtering ext-gw-mode external-net extraroute"
               + " extraroute-atomic filter-validation ip-substring-filtering net-mtu"
               + " net-mtu-writable pagination port-security port-security-groups-filtering"
-              + " project-id provider quota_details quotas revision-if-match router"
-              + " security-group sort-key-validation"
+              + " project-id provider quota-check-limit quota_details quotas"
+              + " revision-if-match router security-group sort-key-validation"
               + " sorting standard-attr-description standard-attr-revisions standard-attr-tag"
               + " standard-attr-timestamp",
           " ");

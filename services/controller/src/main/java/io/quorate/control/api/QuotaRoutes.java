@@ -3,6 +3,7 @@ package io.quorate.control.api;
 import static io.quorate.control.api.OpenApi.STRING;
 import static io.quorate.control.api.OpenApi.wrapped;
 import static io.quorate.control.resource.Attribute.chosen;
+import static io.quorate.control.resource.Attribute.optional;
 import static io.quorate.control.resource.Attribute.required;
 
 import io.quorate.control.access.Caller;
@@ -10,6 +11,7 @@ import io.quorate.control.access.Quotas;
 import io.quorate.control.core.ControlCore;
 import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
+import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
 import io.quorate.control.resource.AttributeMap;
 import io.quorate.control.resource.ResourceType;
@@ -31,14 +33,31 @@ final class QuotaRoutes {
           required("used", SwitchRoutes.COUNT, ""),
           required("reserved", SwitchRoutes.COUNT, "Always 0."));
 
+  /** Every Neutron has quotas for these, so clients that set all quotas name them. None is used. */
+  private static final List<ResourceType> UNSUPPORTED =
+      List.of(
+          ResourceType.of("rbac_policy").forMembers(0),
+          ResourceType.of("subnetpool").forMembers(0));
+
+  private static final Attribute CHECK =
+      optional("check_limit", ValueType.FLAG, false, "Refuses a quota below what is used.");
+  private static final Attribute FORCE =
+      optional("force", ValueType.FLAG, false, "Overrides check_limit.");
+
   private final List<ResourceType> types;
   private final ControlCore core;
   private final ValueType limits;
+  private final ValueType change;
 
   QuotaRoutes(List<ResourceType> types, ControlCore core) {
-    this.types = types.stream().filter(type -> type.defaultQuota().isPresent()).toList();
+    List<String> names = types.stream().map(ResourceType::name).toList();
+    this.types =
+        Stream.concat(types.stream(), UNSUPPORTED.stream().filter(it -> !names.contains(it.name())))
+            .filter(type -> type.defaultQuota().isPresent())
+            .toList();
     this.core = core;
     this.limits = byType(LIMIT);
+    this.change = byType(LIMIT, CHECK, FORCE);
   }
 
   private ValueType byType(ValueType value, Attribute... more) {
@@ -74,8 +93,8 @@ final class QuotaRoutes {
         route("GET", ONE + "/details", "Shows how much of them is used.", this::details)
             .giving(200, wrapped("quota", byType(DETAILS)))
             .forProjects(),
-        route("PUT", ONE, "Sets the given quotas, even below what is used.", this::set)
-            .taking(wrapped("quota", limits))
+        route("PUT", ONE, "Sets the given quotas.", this::set)
+            .taking(wrapped("quota", change))
             .giving(200, wrapped("quota", limits)),
         route("DELETE", ONE, "Gives the project the default quotas again.", QuotaRoutes::reset));
   }
@@ -125,9 +144,26 @@ final class QuotaRoutes {
   }
 
   private AttributeMap set(Edit edit, ApiCall call) {
-    AttributeMap body = call.body(ValueType.object(required("quota", limits, "")));
-    Quotas.set(edit, project(call), body.object("quota"));
-    return limits(edit, project(call));
+    String project = project(call);
+    AttributeMap given = call.body(ValueType.object(required("quota", change, ""))).object("quota");
+    if (given.flag(CHECK.name()) && !given.flag(FORCE.name())) {
+      types.stream()
+          .filter(type -> given.has(type.name()))
+          .forEach(type -> requireRoom(edit, type, project, given.number(type.name())));
+    }
+    given.keySet().removeAll(List.of(CHECK.name(), FORCE.name()));
+    Quotas.set(edit, project, given);
+    return limits(edit, project);
+  }
+
+  private static void requireRoom(
+      RecordSet records, ResourceType type, String project, long limit) {
+    long used = Quotas.used(records, type, project);
+    if (limit != Quotas.UNLIMITED && limit < used) {
+      throw ApiException.malformed(
+          "the project uses %d %s, which is more than %d; force the quota to set it anyway"
+              .formatted(used, type.collection(), limit));
+    }
   }
 
   private static AttributeMap reset(Edit edit, ApiCall call) {

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -58,7 +59,7 @@ final class ResourceFilter {
 
   /** A filter or an order would give a hidden value away. */
   void requireShown(Attribute attribute) {
-    if (!policy.shows(attribute.name())) {
+    if (!policy.shows(attribute)) {
       call.caller().require(Caller.Role.ADMIN, "filter or sort by " + attribute.name());
     }
   }
@@ -73,6 +74,21 @@ final class ResourceFilter {
             attributes(type).map(each -> Attribute.chosen(each.name(), values, "")),
             BY_TAGS.stream())
         .toList();
+  }
+
+  /** The first project that it filters by, if a project can have that name. */
+  Optional<String> project() {
+    for (Attribute each : type.attributes()) {
+      if (List.of("project_id", "tenant_id").contains(each.name())
+          && !call.values(each.name()).isEmpty()) {
+        try {
+          return Optional.of(ApiCall.checked(each, call.values(each.name()).getFirst()).toString());
+        } catch (ApiException _) {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   boolean accepts(RecordSet records, AttributeMap resource) {

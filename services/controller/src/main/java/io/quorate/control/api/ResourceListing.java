@@ -7,6 +7,7 @@ import static io.quorate.control.resource.ValueType.listOf;
 
 import io.quorate.base.text.Printable;
 import io.quorate.control.access.Policy;
+import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.Attribute;
@@ -71,7 +72,7 @@ final class ResourceListing {
     AttributeMap shown = new AttributeMap();
     Policy policy = new Policy(call.caller(), type);
     for (Attribute each : type.attributes()) {
-      if ((fields.isEmpty() || fields.contains(each.name())) && policy.shows(each.name())) {
+      if ((fields.isEmpty() || fields.contains(each.name())) && policy.shows(each)) {
         shown.put(each.name(), each.value(records, resource));
       }
     }
@@ -105,6 +106,11 @@ final class ResourceListing {
     return a instanceof Long x && b instanceof Long y
         ? Long.compare(x, y)
         : a.toString().compareTo(b.toString());
+  }
+
+  /** Makes what the project that is listed has from its start. */
+  void prepare(Edit edit) {
+    new Policy(call.caller(), type).prepareList(edit, filter.project());
   }
 
   AttributeMap read(RecordSet records) {

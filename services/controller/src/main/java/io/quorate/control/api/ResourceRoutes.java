@@ -33,13 +33,15 @@ final class ResourceRoutes {
       ValueType.object(required("tags", listOf(ValueType.TEXT), ""));
 
   private final ResourceType type;
+  private final List<ResourceType> types;
   private final ControlCore core;
   private final String all;
   private final String one;
   private final String noun;
 
-  ResourceRoutes(ResourceType type, ControlCore core) {
+  ResourceRoutes(ResourceType type, List<ResourceType> types, ControlCore core) {
     this.type = type;
+    this.types = types;
     this.core = core;
     this.all = path(type);
     this.one = all + "/{id}";
@@ -169,7 +171,7 @@ final class ResourceRoutes {
     ResourceListing listing = new ResourceListing(type, call);
     return core.transact(
             edit -> {
-              policy(call).prepareList(edit);
+              listing.prepare(edit);
               return listing.read(edit);
             })
         .exceptionallyCompose(
@@ -207,7 +209,9 @@ final class ResourceRoutes {
 
   private List<AttributeMap> create(Edit edit, ApiCall call, List<Map<?, ?>> requests) {
     Policy policy = policy(call);
-    return policy.create(edit, requests).stream().map(each -> policy.show(edit, each)).toList();
+    return policy.create(edit, requests, types).stream()
+        .map(each -> policy.show(edit, each))
+        .toList();
   }
 
   /** Neutron takes the items of a list with and without a wrapper. */

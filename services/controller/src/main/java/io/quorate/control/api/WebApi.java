@@ -48,7 +48,7 @@ public final class WebApi {
         throw new IllegalArgumentException(
             "the name " + type.collection() + " is taken; give the module's resource another");
       }
-      routes.addAll(new ResourceRoutes(type, core).routes());
+      routes.addAll(new ResourceRoutes(type, types, core).routes());
     }
     // A module's own resource of that name goes first.
     if (types.stream().noneMatch(type -> type.collection().equals("quotas"))) {

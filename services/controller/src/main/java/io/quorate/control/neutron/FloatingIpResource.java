@@ -17,6 +17,7 @@ import io.quorate.control.records.Edit;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.AttributeMap;
+import io.quorate.control.resource.MemberRequest;
 import io.quorate.control.resource.ResourceChange;
 import io.quorate.control.resource.ResourceType;
 import java.util.Comparator;
@@ -37,7 +38,9 @@ final class FloatingIpResource {
       ResourceType.of(
               "floatingip",
               required(NETWORK, ID, "An external network.").indexed(),
-              chosen(ADDRESS, IPV4.orNull(), "By default the next free one.").indexed(),
+              chosen(ADDRESS, IPV4.orNull(), "By default the next free one.")
+                  .indexed()
+                  .setByAdministrators(),
               chosen(SUBNET, ID.orNull(), "The subnet that the address is from."),
               optional(PORT, ID.orNull(), null, "The port that it leads to; null for none.")
                   .editable()
@@ -52,6 +55,7 @@ final class FloatingIpResource {
                   "ACTIVE if its port and its router's gateway are."),
               Allocation.NUMBER)
           .forMembers(50)
+          .onMemberWrite(FloatingIpResource::admit)
           .onWrite(FloatingIpResource::allocate)
           .onWrite(FloatingIpResource::associate)
           .onDelete(FloatingIpResource::delete);
@@ -103,6 +107,11 @@ final class FloatingIpResource {
                 Stream.of(PortResource.TYPE.get(records, floating.text(PORT))),
                 PortResource.of(records, router, PortRecord.GATEWAY))
             .allMatch(port -> PortResource.status(records, port).equals("ACTIVE")));
+  }
+
+  private static void admit(MemberRequest request) {
+    request.text(NETWORK).ifPresent(id -> request.get(NetworkResource.TYPE, id));
+    request.text(PORT).ifPresent(id -> request.getOwn(PortResource.TYPE, id));
   }
 
   private static void allocate(Edit edit, ResourceChange change) {

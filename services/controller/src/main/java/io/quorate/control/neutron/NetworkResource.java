@@ -48,10 +48,12 @@ final class NetworkResource {
                   .editable(),
               optional(EXTERNAL, FLAG, false, "Whether it has gateways and floating addresses.")
                   .editable()
-                  .indexed(),
+                  .publishing()
+                  .setByAdministrators(),
               optional("shared", FLAG, false, "Whether other projects may have ports on it.")
                   .editable()
-                  .indexed(),
+                  .publishing()
+                  .setByAdministrators(),
               optional(PortRecord.SECURITY, FLAG, true, "The default for its new ports.")
                   .editable(),
               derived(
@@ -88,10 +90,9 @@ final class NetworkResource {
     return network;
   }
 
-  static boolean admits(AttributeMap network, AttributeMap port) {
-    return network.flag("shared")
-        || network.flag(EXTERNAL)
-        || network.text("project_id").equals(port.text("project_id"));
+  private static boolean isGuest(AttributeMap network, AttributeMap port) {
+    return !PortResource.isServicePort(port)
+        && !network.text("project_id").equals(port.text("project_id"));
   }
 
   private static void write(Edit edit, ResourceChange change) {
@@ -110,8 +111,9 @@ final class NetworkResource {
                 .formatted(port.get()));
       }
     }
-    if (change.changes("shared") || change.changes(EXTERNAL)) {
-      Optional<String> port = anyPort(edit, network, each -> !admits(network, each));
+    boolean isPrivate = !network.flag("shared") && !network.flag(EXTERNAL);
+    if (isPrivate && (change.changes("shared") || change.changes(EXTERNAL))) {
+      Optional<String> port = anyPort(edit, network, each -> isGuest(network, each));
       if (port.isPresent()) {
         throw ApiException.conflict(
             "InvalidSharedSetting",

@@ -37,6 +37,7 @@ import io.quorate.control.resource.ResourceChange;
 import io.quorate.control.resource.ResourceType;
 import io.quorate.control.resource.ValueType;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ final class PortResource {
       ResourceType.of(
               "port",
               NeutronValues.NAME,
-              belongsTo(PortRecord.NETWORK, NetworkResource.TYPE),
+              belongsTo(PortRecord.NETWORK, NetworkResource.TYPE).openToAllIf("shared"),
               NeutronValues.ADMIN_STATE,
               chosen(MAC, ValueType.MAC, "Unique in the network.").editable(),
               chosen(
@@ -100,6 +101,8 @@ final class PortResource {
                   "ACTIVE once its interface is up and its switch has confirmed its flows."),
               derived("quorate:switch", TEXT.orNull(), PortResource::switchOf, "Where it is."))
           .forMembers(500)
+          .ownerlessIf(PortResource::isExternal)
+          .onMemberWrite(MemberPorts::admit)
           .onWrite(PortResource::checkOwner)
           .onWrite(PortAddresses::assign)
           .onWrite((_, change) -> keepServiceAddresses(change))
@@ -109,8 +112,8 @@ final class PortResource {
 
   private PortResource() {}
 
-  static boolean isExternal(AttributeMap port) {
-    return port.text(OWNER).equals(GATEWAY) || port.text(OWNER).equals(FLOATING);
+  static boolean isExternal(Map<?, ?> port) {
+    return GATEWAY.equals(port.get(OWNER)) || FLOATING.equals(port.get(OWNER));
   }
 
   /** True if the port stands for a part of a router, or for a floating address. */
@@ -118,14 +121,15 @@ final class PortResource {
     return PortRecord.isVirtual(port.text(OWNER));
   }
 
-  /** Creates the port of a router or a floating address. */
+  /** Creates the port of a router or a floating address. An interface is its router's project's. */
   static AttributeMap createFor(
       Edit edit, AttributeMap device, String owner, String network, List<AttributeMap> fixedIps) {
     AttributeMap request = AttributeMap.of(PortRecord.NETWORK, network);
     if (!fixedIps.isEmpty()) {
       request.put(FIXED_IPS, fixedIps);
     }
-    return TYPE.create(edit, request, AttributeMap.of(OWNER, owner).with(DEVICE, device.id()));
+    AttributeMap own = AttributeMap.of(OWNER, owner).with(DEVICE, device.id());
+    return TYPE.create(edit, request, own.with("project_id", device.get("project_id")));
   }
 
   /** The ports that the server keeps for a device. A client's port may name the device too. */
@@ -146,7 +150,7 @@ final class PortResource {
     if (!isServicePort(port)) {
       return isClosed(records, host, port) ? "DOWN" : Bindings.status(records, port.id());
     }
-    // A gateway port is of the external network's project, but its flows count for the router's.
+    // A gateway port belongs to no project, but its flows count for the router's.
     AttributeMap router = RouterResource.TYPE.get(records, port.text(DEVICE));
     return NeutronValues.activeIf(
         router.flag("admin_state_up")
@@ -218,12 +222,6 @@ final class PortResource {
               .formatted(port.get(OWNER)));
     }
     AttributeMap network = NetworkResource.TYPE.get(edit, port.text(PortRecord.NETWORK));
-    if (change.isNew() && !NetworkResource.admits(network, port)) {
-      throw new ApiException(
-          403,
-          "PolicyNotAuthorized",
-          "network " + network.id() + " belongs to another project and is not shared");
-    }
     change.choose(SECURITY, network.flag(SECURITY) && !port.text(OWNER).startsWith("network:"));
   }
 

@@ -18,6 +18,7 @@ import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.AttributeMap;
+import io.quorate.control.resource.MemberRequest;
 import io.quorate.control.resource.ResourceAction;
 import io.quorate.control.resource.ValueType;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 /** A router's interfaces. Each is a port with one address. */
 final class RouterInterfaces {
 
+  static final String ADD = "add_router_interface";
   private static final String PORT = "port_id";
 
   static final Index BY_SUBNET =
@@ -55,8 +57,7 @@ final class RouterInterfaces {
             required("tenant_id", TEXT, ""),
             required("tags", ValueType.listOf(TEXT), ""));
     return List.of(
-        new ResourceAction(
-            "add_router_interface", "Connects a subnet.", request, answer, RouterInterfaces::add),
+        new ResourceAction(ADD, "Connects a subnet.", request, answer, RouterInterfaces::add),
         new ResourceAction(
             "remove_router_interface",
             "Disconnects a subnet, and deletes the router's port in it.",
@@ -68,6 +69,17 @@ final class RouterInterfaces {
   /** The ports of all routers in a subnet. */
   static Stream<AttributeMap> in(RecordSet records, String subnetId) {
     return PortResource.TYPE.under(records, BY_SUBNET, subnetId);
+  }
+
+  /**
+   * A member's router may join only its project's networks. In a shared one, other projects'
+   * floating addresses could come to depend on it.
+   */
+  static void admit(MemberRequest request) {
+    Stream.concat(
+            request.text(SUBNET).stream().map(id -> request.getOwn(SubnetResource.TYPE, id)),
+            request.text(PORT).stream().map(id -> request.getOwn(PortResource.TYPE, id)))
+        .forEach(part -> request.getOwn(NetworkResource.TYPE, part.text("network_id")));
   }
 
   private static AttributeMap add(Edit edit, AttributeMap router, AttributeMap request) {
@@ -184,8 +196,8 @@ final class RouterInterfaces {
         .with("network_id", port.get(PortRecord.NETWORK))
         .with(SUBNET, subnetOf(port))
         .with("subnet_ids", List.of(subnetOf(port)))
-        .with("project_id", router.get("project_id"))
-        .with("tenant_id", router.get("project_id"))
+        .with("project_id", port.get("project_id"))
+        .with("tenant_id", port.get("project_id"))
         .with("tags", router.get("tags"));
   }
 }

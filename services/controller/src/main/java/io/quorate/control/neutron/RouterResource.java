@@ -17,6 +17,7 @@ import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.AttributeMap;
+import io.quorate.control.resource.MemberRequest;
 import io.quorate.control.resource.ResourceChange;
 import io.quorate.control.resource.ResourceType;
 import io.quorate.control.resource.ValueType;
@@ -69,16 +70,18 @@ final class RouterResource {
                   TEXT.orNull(),
                   (records, router) -> gatewaySwitch(records, router.id()),
                   "Where its gateway is."),
-              constant("distributed", true),
-              constant("ha", false),
+              constant("distributed", true).forAdministrators(),
+              constant("ha", false).forAdministrators(),
               constant("availability_zone_hints", List.of()),
               Allocation.NUMBER)
           .forMembers(10)
+          .onMemberWrite(RouterResource::admit)
           .onWrite(RouterResource::write)
           .onWrite(ExtraRoutes::check)
           .onDelete(RouterResource::delete)
           .with(RouterInterfaces.actions())
-          .with(ExtraRoutes.actions());
+          .with(ExtraRoutes.actions())
+          .onMemberAction(RouterInterfaces.ADD, RouterInterfaces::admit);
 
   private RouterResource() {}
 
@@ -100,6 +103,25 @@ final class RouterResource {
 
   static Stream<AttributeMap> withGatewayOn(RecordSet records, String networkId) {
     return TYPE.under(records, BY_EXTERNAL_NETWORK, networkId);
+  }
+
+  private static void admit(MemberRequest request) {
+    if (!request.changes().has(GATEWAY)) {
+      return;
+    }
+    AttributeMap gateway = request.changes().object(GATEWAY);
+    request.get(NetworkResource.TYPE, gateway.text("network_id"));
+    AttributeMap old =
+        request.before().has(GATEWAY) ? request.before().object(GATEWAY) : new AttributeMap();
+    boolean stays = gateway.text("network_id").equals(old.get("network_id"));
+    if (!gateway.flag("enable_snat") && !(stays && !old.flag("enable_snat"))) {
+      throw ApiException.forbidden("only an administrator may set enable_snat");
+    }
+    if (gateway.has(EXTERNAL_IPS)
+        && !gateway.objects(EXTERNAL_IPS).isEmpty()
+        && !gateway.objects(EXTERNAL_IPS).equals(old.get(EXTERNAL_IPS))) {
+      throw ApiException.forbidden("only an administrator may set " + EXTERNAL_IPS);
+    }
   }
 
   private static void write(Edit edit, ResourceChange change) {

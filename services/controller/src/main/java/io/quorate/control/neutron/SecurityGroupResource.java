@@ -9,6 +9,7 @@ import io.quorate.control.records.Index;
 import io.quorate.control.records.RecordSet;
 import io.quorate.control.resource.ApiException;
 import io.quorate.control.resource.AttributeMap;
+import io.quorate.control.resource.MemberRequest;
 import io.quorate.control.resource.ResourceChange;
 import io.quorate.control.resource.ResourceType;
 import io.quorate.control.resource.ValueType;
@@ -48,7 +49,8 @@ final class SecurityGroupResource {
           .forMembers(10)
           .onWrite(SecurityGroupResource::write)
           .onDelete(SecurityGroupResource::delete)
-          .onList(edit -> defaultOf(edit, ResourceType.DEFAULT_PROJECT));
+          .onMemberDelete(SecurityGroupResource::admitDelete)
+          .onProjectList(SecurityGroupResource::defaultOf);
 
   private SecurityGroupResource() {}
 
@@ -103,6 +105,13 @@ final class SecurityGroupResource {
     for (String ethertype : List.of("IPv4", "IPv6")) {
       own.put(SecurityRuleResource.ETHERTYPE, ethertype);
       SecurityRuleResource.TYPE.create(edit, AttributeMap.of("direction", direction), own);
+    }
+  }
+
+  private static void admitDelete(MemberRequest request) {
+    if (isDefault(request.before())) {
+      throw ApiException.conflict(
+          "SecurityGroupCannotRemoveDefault", "only an administrator may delete a default group");
     }
   }
 

@@ -100,6 +100,10 @@ final class SecurityRuleResource {
                   .indexed(),
               constant("remote_address_group_id", null))
           .forMembers(100)
+          .onMemberWrite(
+              asked ->
+                  asked.text(REMOTE).ifPresent(id -> asked.get(SecurityGroupResource.TYPE, id)))
+          .onProjectList(SecurityGroupResource::defaultOf)
           .onWrite(SecurityRuleResource::write)
           .onDelete(SecurityRuleResource::touchGroup);
 

@@ -5,6 +5,7 @@ import static io.quorate.control.neutron.NeutronValues.number;
 import static io.quorate.control.resource.Attribute.belongsTo;
 import static io.quorate.control.resource.Attribute.chosen;
 import static io.quorate.control.resource.Attribute.constant;
+import static io.quorate.control.resource.Attribute.derived;
 import static io.quorate.control.resource.Attribute.optional;
 import static io.quorate.control.resource.Attribute.required;
 import static io.quorate.control.resource.ValueType.CIDR;
@@ -46,7 +47,9 @@ final class SubnetResource {
       ResourceType.of(
               "subnet",
               NeutronValues.NAME,
-              belongsTo("network_id", NetworkResource.TYPE),
+              belongsTo("network_id", NetworkResource.TYPE)
+                  .seenByAllIf("shared")
+                  .managedWithWhole(),
               optional(
                   "ip_version",
                   ValueType.number(4, 4).after(SubnetResource::notIpv6),
@@ -61,10 +64,16 @@ final class SubnetResource {
               optional("dns_nameservers", listOf(IPV4, 5), List.of(), "Sent by DHCP.").editable(),
               optional("host_routes", listOf(NeutronValues.ROUTE, 20), List.of(), "Sent by DHCP.")
                   .editable(),
+              derived(
+                  "shared",
+                  FLAG,
+                  (records, subnet) ->
+                      NetworkResource.TYPE.get(records, subnet.text("network_id")).get("shared"),
+                  "Whether its network is."),
               constant("ipv6_address_mode", null),
               constant("ipv6_ra_mode", null),
               constant("subnetpool_id", null),
-              constant("segment_id", null),
+              constant("segment_id", null).forAdministrators(),
               constant("service_types", List.of()))
           .forMembers(100)
           .onWrite(SubnetResource::write)

@@ -25,6 +25,11 @@ public final class ApiException extends RuntimeException {
     return new ApiException(400, "InvalidInput", message);
   }
 
+  /** Status 403, for what the caller may not do. */
+  public static ApiException forbidden(String message) {
+    return new ApiException(403, "PolicyNotAuthorized", message);
+  }
+
   /** Status 409, for something that is taken or in use. */
   public static ApiException conflict(String type, String message) {
     return new ApiException(409, type, message);

@@ -24,6 +24,13 @@ public final class Attribute {
     SERVER
   }
 
+  /** What members may do with it. */
+  enum Access {
+    WRITE,
+    READ,
+    NONE
+  }
+
   private final String name;
   private final ValueType type;
   private final String description;
@@ -33,12 +40,22 @@ public final class Attribute {
   private @Nullable ResourceType parent;
   private boolean isEditable;
   private boolean isIndexed;
+  private Access access;
+  private boolean isPublishing;
+  private boolean isManaged;
+  private @Nullable String seenIf;
+  private @Nullable String openIf;
 
   private Attribute(String name, ValueType type, String description, Source source) {
     this.name = name;
     this.type = type;
     this.description = description;
     this.source = source;
+    boolean isOfMachines =
+        name.startsWith("provider:")
+            || name.startsWith("quorate:")
+            || (name.startsWith("binding:") && !name.equals("binding:vnic_type"));
+    this.access = isOfMachines ? Access.NONE : Access.WRITE;
   }
 
   /** The client must give it. */
@@ -91,8 +108,9 @@ public final class Attribute {
   }
 
   /**
-   * The id of the resource that this one is part of. It must exist, its project is this one's
-   * default, and deleting it deletes this one. Required and indexed.
+   * The id of the resource that this one is part of. It must exist, and deleting it deletes this
+   * one. Its members see this one and may delete it, and its project is this one's if neither the
+   * request nor the token has one. Required and indexed.
    */
   public static Attribute belongsTo(String name, ResourceType parent) {
     Attribute attribute =
@@ -115,6 +133,73 @@ public final class Attribute {
     return copy;
   }
 
+  /** Members see it, but only administrators give it another value than it has by default. */
+  public Attribute setByAdministrators() {
+    Attribute copy = copy();
+    copy.access = access == Access.NONE ? access : Access.READ;
+    return copy;
+  }
+
+  /**
+   * Only administrators set and see it, and filter or sort by it. As in Neutron, that holds anyway
+   * for names that begin with {@code provider:} or {@code binding:}, and for {@code quorate:}.
+   */
+  public Attribute forAdministrators() {
+    Attribute copy = copy();
+    copy.access = Access.NONE;
+    return copy;
+  }
+
+  /** For a stored flag: while it is true, all projects see the resource. Indexed. */
+  public Attribute publishing() {
+    if (!isFlag()) {
+      throw new IllegalArgumentException(name + " must be a stored flag to publish its resource");
+    }
+    Attribute copy = indexed();
+    copy.isPublishing = true;
+    return copy;
+  }
+
+  /** For {@link #belongsTo}: all projects see the part while this flag of the whole is true. */
+  public Attribute seenByAllIf(String flag) {
+    Attribute copy = copy();
+    copy.seenIf = publishingFlag(flag);
+    return copy;
+  }
+
+  /** For {@link #belongsTo}: all projects may make parts while this flag of the whole is true. */
+  public Attribute openToAllIf(String flag) {
+    Attribute copy = copy();
+    copy.openIf = publishingFlag(flag);
+    return copy;
+  }
+
+  /** For {@link #belongsTo}: the whole's members may change the part, whoever's it is. */
+  public Attribute managedWithWhole() {
+    whole();
+    Attribute copy = copy();
+    copy.isManaged = true;
+    return copy;
+  }
+
+  private boolean isFlag() {
+    return isStored() && "boolean".equals(type.schema().get("type"));
+  }
+
+  private ResourceType whole() {
+    if (parent == null) {
+      throw new IllegalArgumentException(name + " must be declared by belongsTo");
+    }
+    return parent;
+  }
+
+  private String publishingFlag(String flag) {
+    if (!named(whole().attributes(), flag).isPublishing) {
+      throw new IllegalArgumentException(flag + " of " + whole().name() + " must be publishing");
+    }
+    return flag;
+  }
+
   Attribute computedBy(BiFunction<RecordSet, AttributeMap, @Nullable Object> function) {
     Attribute copy = copy();
     copy.derivation = function;
@@ -128,6 +213,11 @@ public final class Attribute {
     copy.parent = parent;
     copy.isEditable = isEditable;
     copy.isIndexed = isIndexed;
+    copy.access = access;
+    copy.isPublishing = isPublishing;
+    copy.isManaged = isManaged;
+    copy.seenIf = seenIf;
+    copy.openIf = openIf;
     return copy;
   }
 
@@ -172,6 +262,26 @@ public final class Attribute {
 
   @Nullable ResourceType parent() {
     return parent;
+  }
+
+  Access access() {
+    return access;
+  }
+
+  boolean isPublishing() {
+    return isPublishing;
+  }
+
+  boolean isManaged() {
+    return isManaged;
+  }
+
+  @Nullable String seenIf() {
+    return seenIf;
+  }
+
+  @Nullable String openIf() {
+    return openIf;
   }
 
   /** Checks and normalizes the values that a client has sent. */

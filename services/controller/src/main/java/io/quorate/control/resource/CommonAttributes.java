@@ -28,7 +28,8 @@ final class CommonAttributes {
           Attribute.chosen(
                   "project_id",
                   PROJECT,
-                  "By default that of what it belongs to, or the token's, or \"default\".")
+                  "By default the token's, or that of what it belongs to, or \"default\"."
+                      + " Empty for one that belongs to no project.")
               .indexed(),
           Attribute.chosen("tenant_id", PROJECT, "Another name for project_id.")
               .computedBy((_, resource) -> resource.get("project_id")),

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +40,11 @@ public final class ResourceType {
   private List<ResourceAction> actions = List.of();
   private BiConsumer<Edit, ResourceChange> onWrite = (_, _) -> {};
   private BiConsumer<Edit, AttributeMap> onDelete = (_, _) -> {};
-  private Consumer<Edit> onList = _ -> {};
+  private BiConsumer<Edit, String> onList = (_, _) -> {};
+  private Consumer<MemberRequest> onMemberWrite = _ -> {};
+  private Consumer<MemberRequest> onMemberDelete = _ -> {};
+  private BiConsumer<String, MemberRequest> onMemberAction = (_, _) -> {};
+  private Predicate<Map<?, ?>> isOwnerless = _ -> false;
   private OptionalLong defaultQuota = OptionalLong.empty();
 
   private ResourceType(String name, List<Attribute> attributes) {
@@ -81,6 +86,11 @@ public final class ResourceType {
 
   /** Adds a hook that runs before a client lists the collection. */
   public ResourceType onList(Consumer<Edit> hook) {
+    return onProjectList((edit, _) -> hook.accept(edit));
+  }
+
+  /** As {@link #onList}, with the token's project, or the one that an administrator filters by. */
+  public ResourceType onProjectList(BiConsumer<Edit, String> hook) {
     ResourceType copy = copy();
     copy.onList = onList.andThen(hook);
     return copy;
@@ -95,7 +105,8 @@ public final class ResourceType {
   /**
    * Opens the collection to the members of projects; otherwise it is for administrators. A member
    * gets the project's own resources, and can make them {@linkplain Attribute#belongsTo belong}
-   * only to others of its own. Further ids in them are for the hooks to check.
+   * only to others of its own. Each {@link Attribute} can say otherwise. Further ids in them are
+   * for {@link #onMemberWrite} to check.
    *
    * @param quota how many a project may have, unless an administrator sets another number
    */
@@ -106,6 +117,59 @@ public final class ResourceType {
     ResourceType copy = copy();
     copy.defaultQuota = OptionalLong.of(quota);
     return copy;
+  }
+
+  /** Adds a hook that checks a member's request to create or update one, before all others. */
+  public ResourceType onMemberWrite(Consumer<MemberRequest> hook) {
+    ResourceType copy = copy();
+    copy.onMemberWrite = onMemberWrite.andThen(hook);
+    return copy;
+  }
+
+  /** Adds a hook that checks a member's request to delete one. */
+  public ResourceType onMemberDelete(Consumer<MemberRequest> hook) {
+    ResourceType copy = copy();
+    copy.onMemberDelete = onMemberDelete.andThen(hook);
+    return copy;
+  }
+
+  /** Adds a hook that checks a member's request for an action, which it must have already. */
+  public ResourceType onMemberAction(String action, Consumer<MemberRequest> hook) {
+    if (actions.stream().noneMatch(each -> each.name().equals(action))) {
+      throw new IllegalArgumentException(name + " has no action " + action + "; add that first");
+    }
+    ResourceType copy = copy();
+    copy.onMemberAction =
+        onMemberAction.andThen(
+            (asked, request) -> {
+              if (asked.equals(action)) {
+                hook.accept(request);
+              }
+            });
+    return copy;
+  }
+
+  /**
+   * Resources whose stored fields pass the test belong to no project, whichever they were stored
+   * with: their {@code project_id} is empty, and they count for no quota. The test should read only
+   * fields that members cannot set.
+   */
+  public ResourceType ownerlessIf(Predicate<Map<?, ?>> test) {
+    ResourceType copy = copy();
+    copy.isOwnerless = isOwnerless.or(test);
+    return copy;
+  }
+
+  Consumer<MemberRequest> memberWriteHook() {
+    return onMemberWrite;
+  }
+
+  Consumer<MemberRequest> memberDeleteHook() {
+    return onMemberDelete;
+  }
+
+  BiConsumer<String, MemberRequest> memberActionHook() {
+    return onMemberAction;
   }
 
   /** Empty unless it is {@linkplain #forMembers for members}. */
@@ -136,6 +200,10 @@ public final class ResourceType {
     copy.onWrite = onWrite;
     copy.onDelete = onDelete;
     copy.onList = onList;
+    copy.onMemberWrite = onMemberWrite;
+    copy.onMemberDelete = onMemberDelete;
+    copy.onMemberAction = onMemberAction;
+    copy.isOwnerless = isOwnerless;
     copy.defaultQuota = defaultQuota;
     return copy;
   }
@@ -177,7 +245,13 @@ public final class ResourceType {
     if (!Attribute.named(attributes, attribute).isIndexed()) {
       throw new IllegalArgumentException(attribute + " of " + name + " is not indexed");
     }
-    return Index.of(collection, attribute);
+    Index stored = Index.of(collection, attribute);
+    return attribute.equals("project_id")
+        ? new Index(
+            collection,
+            attribute,
+            fields -> isOwnerless.test(fields) ? List.of() : stored.values().apply(fields))
+        : stored;
   }
 
   /** Those of its indexed attributes. */
@@ -209,7 +283,12 @@ public final class ResourceType {
   /** A resource as it is stored. */
   public Optional<AttributeMap> find(RecordSet records, String id) {
     return Optional.ofNullable(records.get(key(id)))
-        .map(json -> AttributeMap.from((Map<?, ?>) Objects.requireNonNull(JsonText.parse(json))));
+        .map(json -> AttributeMap.from((Map<?, ?>) Objects.requireNonNull(JsonText.parse(json))))
+        .map(this::withOwner);
+  }
+
+  private AttributeMap withOwner(AttributeMap resource) {
+    return isOwnerless.test(resource) ? resource.with("project_id", "") : resource;
   }
 
   /** As {@link #find}, but refuses the request with status 404 if there is none. */
@@ -241,7 +320,12 @@ public final class ResourceType {
 
   /** Runs the hooks of {@link #onList}. */
   public void prepareList(Edit edit) {
-    onList.accept(edit);
+    prepareList(edit, DEFAULT_PROJECT);
+  }
+
+  /** Runs the hooks of {@link #onList} and {@link #onProjectList}. */
+  public void prepareList(Edit edit, String project) {
+    onList.accept(edit, project);
   }
 
   /** Creates a resource as a client would, and returns it as it is stored. */
@@ -260,7 +344,7 @@ public final class ResourceType {
     all.putAll(own);
     AttributeMap next = wellFormed(() -> Attribute.completed(attributes, all));
     next.putIfAbsent("project_id", project(edit, given));
-    write(edit, new ResourceChange(next, new AttributeMap(), given));
+    write(edit, new ResourceChange(withOwner(next), new AttributeMap(), given));
     return next;
   }
 
@@ -277,7 +361,7 @@ public final class ResourceType {
         projects.add(parent.get(records, given.text(each.name())).text("project_id"));
       }
     }
-    return projects.isEmpty() ? DEFAULT_PROJECT : projects.getFirst();
+    return projects.stream().filter(each -> !each.isEmpty()).findFirst().orElse(DEFAULT_PROJECT);
   }
 
   /** Updates a resource as a client would. If nothing changes, its revision stays. */

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{id: string, name: string, project_id: string}} Resource
- * @typedef {Resource & {mtu: number, 'router:external': boolean, 'provider:network_type': string,
+ * @typedef {Resource & {mtu: number, subnets: string[], 'router:external': boolean, 'provider:network_type': string,
  *   'provider:physical_network': ?string, 'provider:segmentation_id': ?number}} Network
  * @typedef {Resource & {network_id: string, cidr: string, gateway_ip: ?string}} Subnet
  * @typedef {Resource & {network_id: string, mac_address: string, fixed_ips: {ip_address: string}[], status: string,

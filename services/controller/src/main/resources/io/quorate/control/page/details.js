@@ -32,7 +32,6 @@ function ofPort(all, port) {
 
 /** @param {Inventory} all @param {Network} network */
 function ofNetwork(all, network) {
-  const subnets = all.subnets.filter((each) => each.network_id === network.id);
   return [
     heading(`${network['router:external'] ? 'External network' : 'Network'} ${label(network)}`),
     facts([
@@ -45,7 +44,10 @@ function ofNetwork(all, network) {
     heading('Subnets'),
     table(
       ['name', 'range', 'gateway'],
-      subnets.map((each) => [label(each), each.cidr, each.gateway_ip ?? '']),
+      network.subnets.map((id) => {
+        const seen = all.subnets.find((each) => each.id === id);
+        return seen ? [label(seen), seen.cidr, seen.gateway_ip ?? ''] : [id, 'hidden', ''];
+      }),
     ),
   ];
 }

@@ -56,7 +56,8 @@ function partOf(part, whole, what) {
 
 /** @param {Inventory} all */
 function drawSummary(all) {
-  const tenants = [...new Set([...all.networks, ...all.ports].map((each) => each.project_id))].sort(ORDER.compare);
+  const projects = [...all.networks, ...all.ports].map((each) => each.project_id);
+  const tenants = [...new Set(projects)].filter((each) => each !== '').sort(ORDER.compare);
   const chosen = tenants.includes(tenant.value) ? tenant.value : '';
   tenant.replaceChildren(new Option('All tenants', ''), ...tenants.map((each) => new Option(each, each)));
   tenant.value = chosen;

@@ -58,7 +58,8 @@ class Layout {
 
 /** @param {Inventory} all @param {Network} network @param {number} row @returns {Omit<Box, 'x'>} */
 function networkBox(all, network, row) {
-  const cidr = all.subnets.find((each) => each.network_id === network.id)?.cidr ?? 'no subnet';
+  const unseen = network.subnets.length ? 'subnet hidden' : 'no subnet';
+  const cidr = all.subnets.find((each) => each.network_id === network.id)?.cidr ?? unseen;
   return { kind: 'networks', id: network.id, row, lines: [label(network), cidr], className: '' };
 }
 

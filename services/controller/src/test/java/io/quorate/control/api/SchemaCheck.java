@@ -72,6 +72,7 @@ record SchemaCheck(AttributeMap schemas) {
       case "ipv4" -> "\\d+(\\.\\d+){3}";
       case "ipv4-cidr" -> "\\d+(\\.\\d+){3}/\\d+";
       case "date-time" -> "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ";
+      case "project" -> "(?s).*";
       default -> "(?s).+";
     };
   }

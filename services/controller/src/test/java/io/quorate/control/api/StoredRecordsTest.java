@@ -129,4 +129,20 @@ final class StoredRecordsTest {
         .containsEntry("limit", format == 1 ? 100L : 2L)
         .containsEntry("used", format == 1 ? 0L : 1L);
   }
+
+  @Test
+  void thePortsOfItsGatewayAndFloatingAddressBelongToNoProject() {
+    api.as(new Caller("default", Caller.Role.MEMBER));
+
+    assertThat(api.list("port", "network_id=" + named("network", "public").id()))
+        .hasSize(2)
+        .allSatisfy(
+            port -> {
+              assertThat(stored.get("ports/" + port.id())).contains("\"project_id\":\"default\"");
+              assertThat(port).containsEntry("project_id", "");
+              api.put("port", port, "'admin_state_up':false").is(403);
+            });
+    assertThat(api.get("quotas/default/details").is(200).object("quota").object("port"))
+        .containsEntry("used", 5L);
+  }
 }

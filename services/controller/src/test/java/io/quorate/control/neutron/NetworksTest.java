@@ -153,13 +153,10 @@ final class NetworksTest {
   }
 
   @Test
-  void otherProjectsHavePortsOnlyOnASharedNetwork() {
-    AttributeMap network = api.create("network", "'tenant_id':'red'");
-    String blue = "'network_id':@,'project_id':'blue'";
-    api.post("port", blue, network).isError(403, "PolicyNotAuthorized");
+  void aNetworkStaysSharedWhileAnotherProjectHasAPortOnIt() {
+    AttributeMap network = api.create("network", "'tenant_id':'red','shared':true");
+    api.create("port", "'network_id':@,'project_id':'blue'", network);
 
-    api.update("network", network, "'shared':true");
-    api.create("port", blue, network);
     api.put("network", network, "'shared':false").isError(409, "InvalidSharedSetting");
   }
 }

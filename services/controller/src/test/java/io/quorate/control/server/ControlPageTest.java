@@ -102,15 +102,22 @@ final class ControlPageTest {
     assertThat(browser.text("#topology")).contains("blue").doesNotContain("red");
   }
 
-  private static void seeAsMember(Browser browser) throws IOException {
+  private void seeAsMember(Browser browser) throws Exception {
+    String outside = create("network", "{'project_id':'lab','router:external':true}");
+    create("subnet", "{'network_id':'%s','cidr':'192.0.2.0/24'}".formatted(outside));
+    create("floatingip", "{'floating_network_id':'%s','project_id':'lab'}".formatted(outside));
+    await(browser, "#topology", "192.0.2.0/24");
+    await(browser, "#facts", "3 networks");
+    assertThat(browser.text("#facts")).contains("2 tenants");
+
     browser.evaluate("sessionStorage.setItem('token', 'for-the-shop')");
     browser.reload();
     await(browser, "#headline", "Ports active: 2 of 2");
     submit(browser, "packet", "10.1.0.6");
     await(browser, "#steps", "to port db");
     assertThat(browser.evaluate("document.body.innerText"))
-        .contains("blue")
-        .doesNotContain("s1", "br-int", "onerror", "undefined", "Switches");
+        .contains("blue", "subnet hidden")
+        .doesNotContain("no subnet", "s1", "br-int", "onerror", "undefined", "Switches");
   }
 
   private static int count(Browser browser, String selector) {
