@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -43,7 +44,17 @@ public final class Keystone implements AutoCloseable {
   private static final int QUESTIONS_MAX = 64;
   private static final int ANSWER_BYTES_MAX = 1 << 20;
 
-  private record Validation(Caller caller, Instant until) {}
+  private record Validation(Caller caller, Optional<AccessRules> rules, Instant until) {
+    Caller admit(String method, String path) {
+      rules.ifPresent(each -> each.require(method, path));
+      return caller;
+    }
+
+    /** Ten rules count as another token that is remembered. */
+    int weight() {
+      return 1 + rules.map(each -> each.rules().size() / 10).orElse(0);
+    }
+  }
 
   private final URI validations;
   private final HttpClient http;
@@ -53,7 +64,8 @@ public final class Keystone implements AutoCloseable {
 
   // Both by the token's digest.
   private final SequencedMap<String, Validation> remembered = new LinkedHashMap<>();
-  private final Map<String, CompletableFuture<Caller>> asked = new HashMap<>();
+  private final Map<String, CompletableFuture<Validation>> asked = new HashMap<>();
+  private int rememberedWeight;
 
   /**
    * Does not connect yet.
@@ -86,28 +98,32 @@ public final class Keystone implements AutoCloseable {
     return url;
   }
 
-  /** Fails with an {@link ApiException}. */
-  synchronized CompletableFuture<Caller> identify(String token) {
+  /** Fails with an {@link ApiException}, also if the token's access rules forbid the request. */
+  CompletableFuture<Caller> identify(String token, String method, String path) {
+    return validate(token).thenApply(found -> found.admit(method, path));
+  }
+
+  private synchronized CompletableFuture<Validation> validate(String token) {
     String key = Tokens.digest(token);
     Validation known = remembered.get(key);
     if (known != null && clock.instant().isBefore(known.until())) {
-      return CompletableFuture.completedFuture(known.caller());
+      return CompletableFuture.completedFuture(known);
     }
-    CompletableFuture<Caller> answer = asked.get(key);
+    CompletableFuture<Validation> answer = asked.get(key);
     if (answer != null) {
       return answer;
     }
     if (asked.size() >= QUESTIONS_MAX) {
       return CompletableFuture.failedFuture(WebServer.busy());
     }
-    CompletableFuture<Caller> result = new CompletableFuture<>();
+    CompletableFuture<Validation> result = new CompletableFuture<>();
     asked.put(key, result);
     Thread.startVirtualThread(
         () -> {
           try {
             Validation found = ask(token);
             finish(key, found);
-            result.complete(found.caller());
+            result.complete(found);
           } catch (RuntimeException e) {
             finish(key, null);
             result.completeExceptionally(e);
@@ -119,9 +135,10 @@ public final class Keystone implements AutoCloseable {
   private synchronized void finish(String key, @Nullable Validation found) {
     asked.remove(key);
     if (found != null) {
-      remembered.putLast(key, found);
-      if (remembered.size() > REMEMBERED_MAX) {
-        remembered.pollFirstEntry();
+      Validation former = remembered.putLast(key, found);
+      rememberedWeight += found.weight() - (former == null ? 0 : former.weight());
+      while (rememberedWeight > REMEMBERED_MAX) {
+        rememberedWeight -= remembered.pollFirstEntry().getValue().weight();
       }
     }
   }
@@ -142,7 +159,8 @@ public final class Keystone implements AutoCloseable {
       if (isFailing.getAndSet(false)) {
         log.accept("Keystone answers again");
       }
-      return new Validation(caller(found), expiry.isBefore(until) ? expiry : until);
+      return new Validation(
+          caller(found), AccessRules.of(found), expiry.isBefore(until) ? expiry : until);
     } catch (IllegalArgumentException | DateTimeException _) {
       throw unavailable("its answer is not a token of the API v3");
     }
@@ -152,6 +170,8 @@ public final class Keystone implements AutoCloseable {
     HttpRequest request =
         HttpRequest.newBuilder(validations)
             .headers("X-Auth-Token", token, "X-Subject-Token", token, "Accept", "application/json")
+            // Keystone validates a token with access rules only for a service that enforces them.
+            .header("OpenStack-Identity-Access-Rules", "1")
             .build();
     var answer =
         http.sendAsync(
@@ -184,7 +204,12 @@ public final class Keystone implements AutoCloseable {
         .orElseThrow(
             () ->
                 new ApiException(
-                    403, "HTTPForbidden", "the token needs the role admin, member or reader"));
+                    403,
+                    "HTTPForbidden",
+                    "the token needs the role admin, member or reader"
+                        + (roles.contains("SERVICE")
+                            ? "; the role service is not supported"
+                            : "")));
   }
 
   private ApiException unavailable(String reason) {

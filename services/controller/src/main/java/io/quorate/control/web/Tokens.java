@@ -37,14 +37,14 @@ public final class Tokens {
     return !listed.isEmpty() || keystone != null;
   }
 
-  /** Fails with an {@link ApiException}. */
-  CompletableFuture<Caller> identify(String token) {
+  /** The caller of a request, whose path has no query. Fails with an {@link ApiException}. */
+  CompletableFuture<Caller> identify(String token, String method, String path) {
     Caller known = areRequired() ? listed.get(digest(token)) : Caller.ADMINISTRATOR;
     if (known != null) {
       return CompletableFuture.completedFuture(known);
     }
     return keystone != null && isWellFormed(token)
-        ? keystone.identify(token)
+        ? keystone.identify(token, method, path)
         : CompletableFuture.failedFuture(unknown());
   }
 

@@ -63,11 +63,13 @@ final class WebGuard {
     }
   }
 
-  CompletableFuture<Caller> identify(HttpExchange exchange) {
+  CompletableFuture<Caller> identify(HttpExchange exchange, String path) {
     String authorization = header(exchange, HttpHeaderNames.AUTHORIZATION);
     boolean isBearer = authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
     return tokens.identify(
-        isBearer ? authorization.substring(BEARER.length()).strip() : header(exchange, TOKEN));
+        isBearer ? authorization.substring(BEARER.length()).strip() : header(exchange, TOKEN),
+        exchange.method(),
+        path);
   }
 
   /**

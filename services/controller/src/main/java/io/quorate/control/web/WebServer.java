@@ -164,7 +164,7 @@ public final class WebServer implements AutoCloseable {
       CompletableFuture<Caller> caller =
           isRead && WITHOUT_TOKEN.contains(path)
               ? CompletableFuture.completedFuture(anybody("none", exchange))
-              : guard.identify(exchange);
+              : guard.identify(exchange, path);
       if (caller.isCompletedExceptionally()) {
         throw refusal(caller.exceptionNow());
       }

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -60,31 +61,58 @@ final class KeystoneTest {
             .formatted(scope, roles)
             .replace('\'', '"')
             .getBytes(UTF_8);
+    boolean isWithheld =
+        scope.contains("access_rules")
+            && !exchange.getRequestHeaders().containsKey("OpenStack-Identity-Access-Rules");
     try (exchange) {
-      exchange.sendResponseHeaders(status, body.length);
+      exchange.sendResponseHeaders(isWithheld ? 404 : status, body.length);
       exchange.getResponseBody().write(body);
     }
   }
 
+  private Caller callerOf(String token) {
+    return tokens.identify(token, "GET", "/v2.0/networks").join();
+  }
+
+  /** The status, and the message of a refusal. */
+  private String answerTo(String token, String method, String path) {
+    CompletableFuture<Caller> caller = tokens.identify(token, method, path);
+    if (caller.handle((_, failure) -> failure == null).join()) {
+      return "200";
+    }
+    ApiException refusal = (ApiException) caller.exceptionNow();
+    return refusal.status() + " " + refusal.getMessage();
+  }
+
   private int statusFor(String token) {
-    return tokens
-        .identify(token)
-        .handle(
-            (_, failure) ->
-                failure instanceof ApiException refusal
-                    ? refusal.status()
-                    : failure == null ? 200 : 500)
-        .join();
+    return Integer.parseInt(answerTo(token, "GET", "/v2.0/networks").substring(0, 3));
   }
 
   @Test
   void theHighestKnownRoleCountsInTheTokensProject() {
-    assertThat(tokens.identify("reader,Admin").join())
-        .isEqualTo(new Caller("p1", Caller.Role.ADMIN));
-    assertThat(tokens.identify("_member_").join()).isEqualTo(new Caller("p1", Caller.Role.MEMBER));
-    assertThat(tokens.identify("other,reader").join())
-        .isEqualTo(new Caller("p1", Caller.Role.READER));
+    assertThat(callerOf("reader,Admin")).isEqualTo(new Caller("p1", Caller.Role.ADMIN));
+    assertThat(callerOf("_member_")).isEqualTo(new Caller("p1", Caller.Role.MEMBER));
+    assertThat(callerOf("other,reader")).isEqualTo(new Caller("p1", Caller.Role.READER));
     assertThat(statusFor("load-balancer_admin")).isEqualTo(403);
+  }
+
+  @Test
+  void theRoleServiceIsRefusedByName() {
+    assertThat(answerTo("service", "GET", "/v2.0/networks"))
+        .startsWith("403")
+        .endsWith("the role service is not supported");
+  }
+
+  @Test
+  void aRememberedTokenIsHeldToItsAccessRules() {
+    scope =
+        "'project':{'id':'p1'},'application_credential':{'access_rules':"
+            + "[{'service':'network','method':'GET','path':'/v2.0/networks'}]}";
+
+    assertThat(answerTo("admin", "GET", "/v2.0/networks")).isEqualTo("200");
+    assertThat(answerTo("admin", "POST", "/v2.0/networks")).matches("401 .* no access rule .*");
+    assertThat(answerTo("admin", "GET", "/v2.0/ports")).startsWith("401");
+    assertThat(questions).hasValue(1);
   }
 
   @Test

@@ -1,25 +1,18 @@
 package io.quorate.control.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.control.server.ControlConfig;
 import io.quorate.control.server.ControlServer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The unmodified client. One process runs all commands, because its start takes seconds. */
+/** The unmodified client. */
 @Tag("long")
 final class OpenstackClientTest {
 
-  private static final Path CLIENT = Path.of("/usr/bin/openstack");
-
-  /** After an arrow stands what a command must print. Only those with "error" may fail. */
   private static final String SESSION =
       """
       network create blue --tag lab --mtu 1400 -f value -c mtu => 1400
@@ -55,48 +48,15 @@ final class OpenstackClientTest {
       network delete blue out
       """;
 
-  private static final String SHELL =
-      """
-      import sys
-      from openstackclient.shell import OpenStackShell
-      for line in sys.stdin:
-          status = OpenStackShell().run(line.split())
-          print("error" if status else "done", "\\f", flush=True)
-      """;
-
   @Test
   void itBuildsATenantAndTakesItDown(@TempDir Path folder) throws Exception {
-    assumeTrue(Files.isExecutable(CLIENT), "python3-openstackclient is not installed");
-    List<String> lines = SESSION.lines().toList();
-    Path in = Files.writeString(folder.resolve("in"), SESSION.replaceAll(" => .*", ""));
-    Path out = folder.resolve("out");
-    try (ControlServer server = ControlServer.open(ControlConfig.temporary())) {
+    try (OpenstackShell shell = new OpenstackShell(folder);
+        ControlServer server = ControlServer.open(ControlConfig.temporary())) {
       server.ready().get();
-      ProcessBuilder builder = new ProcessBuilder("/usr/bin/python3", "-u", "-c", SHELL);
-      builder.environment().clear();
-      builder.environment().put("HOME", folder.toString());
-      builder.environment().put("OS_AUTH_TYPE", "none");
-      builder.environment().put("OS_ENDPOINT", server.endpoint());
-      builder.redirectInput(in.toFile()).redirectOutput(out.toFile()).redirectErrorStream(true);
-      Process client = builder.start();
-      try {
-        assertThat(client.waitFor(5, TimeUnit.MINUTES)).isTrue();
-      } finally {
-        client.destroyForcibly();
-      }
-      assertThat(server.transact(edit -> edit.under("subnets/").size()).get())
-          .as(Files.readString(out))
-          .isZero();
-    }
 
-    String[] outputs = Files.readString(out).split("\f", -1);
-    assertThat(outputs).hasSize(lines.size() + 1);
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
-      assertThat(outputs[i].strip())
-          .as(line)
-          .endsWith(line.contains("=> error") ? "error" : "done")
-          .contains(line.replaceFirst(".*?( => (error )?|$)", ""));
+      shell.expect("--os-auth-type none --os-endpoint " + server.endpoint(), SESSION);
+
+      assertThat(server.transact(edit -> edit.under("subnets/").size()).get()).isZero();
     }
   }
 }
