@@ -9,6 +9,8 @@ import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.lab.LabSwitch;
 import io.quorate.ovs.lab.SwitchLab;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,44 @@ final class ControlGatewaysTest extends TwoTenantLab {
       regainController(former);
     }
     traffic.assertReaches(near.host().namespace(), SwitchLab.OUTSIDE_ADDRESS);
+  }
+
+  /** Only the kernel's datapath outlives the daemon; build/kernel-guest runs this on it. */
+  @Test
+  void aGatewayWhoseDaemonStopsSendsOnlyUntilTheManualsCommandHasRun() throws IOException {
+    String command =
+        Files.readString(Invocation.ROOT.resolve("docs/built-on/logical-networks.md"))
+            .replaceFirst("(?s).*ExecStopPost=-(.*?)\n.*", "$1");
+    LabSwitch former = gateway();
+    String near = boot(red, "stopped", "10.1.0.46", former).host().namespace();
+    String far = bootAwayFrom(former, "running", "10.1.0.47").host().namespace();
+    String mac = gatewayMac();
+    String forget = "ip link set %s-outside type bridge_slave fdb_flush".formatted(former.name());
+    try (SteadyPing _ = traffic.steadyPing(near, SwitchLab.OUTSIDE_ADDRESS)) {
+      lab.group().run(near, "ip neighbour change 10.1.0.1 dev eth0 nud permanent");
+      former.daemon("ovs-vswitchd").end(false);
+      try {
+        Patience.until("the router does not move", () -> hasLeft(former));
+        if (!DATAPATH.equals(SwitchLab.USERSPACE)) {
+          lab.group().run(lab.hub(), forget);
+          Patience.until(
+              "the old gateway is silent", () -> placeOutside(mac).equals(former.name()));
+          former.run(command);
+        }
+        traffic.assertReaches(far, SwitchLab.OUTSIDE_ADDRESS);
+
+        traffic.assertIsolated(near, SwitchLab.OUTSIDE_ADDRESS);
+        assertThat(placeOutside(mac)).isEqualTo(gateway().name());
+      } finally {
+        former.startSwitchDaemon();
+      }
+    }
+    traffic.assertReaches(near, SwitchLab.OUTSIDE_ADDRESS);
+  }
+
+  private boolean hasLeft(LabSwitch former) {
+    JsonObject router = api.call("GET", "routers/" + red.router(), "").object("router");
+    return router.has("quorate:switch") && !router.text("quorate:switch").equals(former.name());
   }
 
   @Test
