@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +34,9 @@ final class Peer implements Connection.Owner {
   private volatile PeerConfig config;
   private volatile @Nullable Session session;
   private volatile String downReason = "not connected yet";
+
+  /** Kept until the peer is up, since further attempts may end before they learn the reason. */
+  private volatile @Nullable String certificateProblem;
 
   /** The established connection or, without a session, the one that is being dialed. */
   private @Nullable Connection connection;
@@ -191,6 +195,7 @@ final class Peer implements Connection.Owner {
 
   private void establish(Connection chosen, Greeting greeting) {
     connection = chosen;
+    certificateProblem = null;
     preferredOwnDial = false;
     upSinceNanos = System.nanoTime();
     counters.connections.incrementAndGet();
@@ -204,6 +209,9 @@ final class Peer implements Connection.Owner {
   public void closed(Connection ended, String reason) {
     if (ended.equals(connection)) {
       connection = null;
+      if (reason.contains(Refusal.WRONG_CERTIFICATE.label() + ":")) {
+        certificateProblem = "no connection to peer %d at %s: %s".formatted(id(), dialed, reason);
+      }
       endSession(reason);
       retry(reason);
       onDown.accept(this);
@@ -233,6 +241,10 @@ final class Peer implements Connection.Owner {
     }
     LOG.info("trunk {}: peer {} is down: {}", trunk.config().id(), id(), reason);
     trunk.notifyListener(listener -> listener.down(id(), reason));
+  }
+
+  Optional<String> certificateProblem() {
+    return Optional.ofNullable(certificateProblem);
   }
 
   PeerStats stats() {

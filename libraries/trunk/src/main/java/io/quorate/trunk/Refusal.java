@@ -7,11 +7,11 @@ import java.util.Locale;
  * most.
  */
 public enum Refusal {
-  /** The other end does not speak the trunk protocol, or only one end uses TLS. */
+  /** The other end does not speak the trunk protocol, or the two do not agree on TLS. */
   WRONG_PROTOCOL,
   /** The two ends run different applications, or share no version. */
   INCOMPATIBLE,
-  /** The TLS handshake failed, or the certificate is for another id. */
+  /** One end does not accept the other's certificate, or that is for another id. */
   WRONG_CERTIFICATE,
   /** The id is neither configured nor admitted. */
   UNKNOWN_PEER,

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -242,11 +243,15 @@ public final class Trunk implements AutoCloseable {
   }
 
   /**
-   * What is wrong with this trunk's certificates: one has expired or does so within 14 days, or
-   * changed files cannot be loaded. Usable files are loaded within a second, for later connections.
+   * What is wrong with certificates: one of this trunk's has expired or does so within 14 days,
+   * changed files cannot be loaded, or a peer is down since one end has refused the other's. Usable
+   * files are loaded within a second, for later connections.
    */
   public Optional<String> certificateProblem() {
-    return certificates.problem();
+    return Stream.concat(
+            certificates.problem().stream(),
+            peers.all().stream().flatMap(peer -> peer.certificateProblem().stream()))
+        .reduce((first, second) -> first + "; " + second);
   }
 
   /** The current counters. */

@@ -160,6 +160,19 @@ final class TlsTest {
 
     assertThat(a.warnings).singleElement().asString().startsWith("wrong certificate");
     assertThat(a.events).isEmpty();
+    awaitProblem(strangerDials ? stranger : a, "another authority");
+  }
+
+  @Test
+  void aRefusedCertificateIsAProblemUntilThePeerIsUp() {
+    End a = secure(1);
+    End foreign = trunks.open(config(2).withTls(named(directory, "next-2", "ca")));
+    a.dial(foreign);
+    awaitProblem(a, "no connection to peer 2 at " + foreign.trunk.address());
+
+    foreign.trunk.close();
+    connect(a, secure(2));
+    assertThat(a.trunk.certificateProblem()).isEmpty();
   }
 
   @ParameterizedTest
