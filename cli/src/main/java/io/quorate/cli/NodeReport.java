@@ -70,6 +70,13 @@ final class NodeReport implements Document {
 
   /** Adds a store that was restored or imported at some nodes. */
   NodeReport founded(StoreContents.Founded store, List<Integer> nodes, boolean isFirst) {
+    return begun(store)
+        .fact("founders", "founders", store.group().founders())
+        .next(store.group(), store.token(), nodes, isFirst);
+  }
+
+  /** Adds the revision and the cluster id of such a store. */
+  NodeReport begun(StoreContents.Founded store) {
     NodeReport report = fact("revision", "revision", store.revision());
     if (store.revision() >= RevisionClock.SMALL_MAX) {
       report =
@@ -77,10 +84,7 @@ final class NodeReport implements Document {
               "WARNING",
               "revisions have 16 digits, which some clients round; the old ones were large already, or this machine's clock is far behind");
     }
-    return report
-        .fact("cluster", "clusterId", hex(store.group().clusterId()))
-        .fact("founders", "founders", store.group().founders())
-        .next(store.group(), store.token(), nodes, isFirst);
+    return report.fact("cluster", "clusterId", hex(store.group().clusterId()));
   }
 
   private NodeReport next(NewGroup group, String token, List<Integer> nodes, boolean isFirst) {

@@ -4,6 +4,8 @@ import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.StoreConfig;
+import io.quorate.store.flags.EtcdRestore;
+import io.quorate.store.service.RestoredMembers;
 import io.quorate.store.transfer.EtcdCopy;
 import io.quorate.store.transfer.EtcdGateway;
 import io.quorate.store.transfer.StoreContents;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,6 +47,16 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
     return members.stream().map(member -> member.node().orElseThrow()).toList();
   }
 
+  /** The only member that the options describe must not be started as one of several. */
+  StoreContents.Founded found(
+      StoreContents contents, List<NodeConfig> nodes, @Nullable String token) {
+    StoreContents.Founded founded = contents.found(nodes, token);
+    if (files.isEmpty()) {
+      RestoredMembers.UNNAMED.writeTo(nodes.getFirst().data());
+    }
+    return founded;
+  }
+
   static List<Integer> ids(List<NodeConfig> nodes) {
     return nodes.stream().map(NodeConfig::id).sorted().toList();
   }
@@ -70,17 +83,52 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
         description = "What the first founder's restore printed.")
     private @Nullable String token;
 
+    @Mixin private EtcdRestoreOptions etcd = new EtcdRestoreOptions();
+
     Restore(Console console) {
       super(console);
     }
 
     @Override
     NodeReport report() {
+      NodeReport report = etcd.restore(data).map(this::asEtcd).orElseGet(this::byFiles);
+      return etcd.hasNeedless()
+          ? report.line(
+              "note",
+              "whatever the flags say, a restore checks the backup, draws a new cluster id, and compacts at a revision that no client has seen")
+          : report;
+    }
+
+    private NodeReport asEtcd(EtcdRestore restore) {
+      if (token != null || !files.isEmpty()) {
+        throw new IllegalArgumentException(
+            "etcd's flags describe the members; leave out --token and FILE");
+      }
+      StoreContents contents = StoreContents.read(backup);
+      RestoredMembers members = restore.members();
+      NodeReport report =
+          new NodeReport()
+              .fact("keys", "keys", contents.keys())
+              .fact("directory", "directory", restore.data().toString());
+      if (members.self() == RestoredMembers.FIRST) {
+        NodeConfig node = StoreConfig.of(restore.data()).node().orElseThrow();
+        report.begun(contents.found(List.of(node), null));
+      }
+      members.writeTo(restore.data());
+      return report.line(
+          "next",
+          members.isAlone()
+              ? "start the member"
+              : "restore and start all members; they get the keys from the backup that %s has restored"
+                  .formatted(members.member(RestoredMembers.FIRST).name()));
+    }
+
+    private NodeReport byFiles() {
       List<NodeConfig> nodes = founders();
       StoreContents contents = StoreContents.read(backup);
       return new NodeReport()
           .fact("keys", "keys", contents.keys())
-          .founded(contents.found(nodes, token), ids(nodes), token == null);
+          .founded(found(contents, nodes, token), ids(nodes), token == null);
     }
   }
 
@@ -141,7 +189,7 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
                 .formatted(nodes.getFirst().founders()));
       }
       EtcdCopy copy = copy();
-      return describe(copy).founded(copy.contents().found(nodes, null), ids(nodes), true);
+      return describe(copy).founded(found(copy.contents(), nodes, null), ids(nodes), true);
     }
 
     private NodeReport write(Path backup) {

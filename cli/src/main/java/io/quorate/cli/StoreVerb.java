@@ -138,7 +138,10 @@ final class StoreVerb implements Callable<Integer> {
     Store store;
     List<String> notes = new ArrayList<>();
     try {
-      store = Store.open(config(notes));
+      etcd.addVariables(System.getenv());
+      EtcdMember member = new EtcdMember(etcd, notes::add, JOINING_TIME);
+      store = Store.open(config(member));
+      member.noteIfAlone(store.status());
     } catch (ConfigException
         | IllegalArgumentException
         | IllegalStateException
@@ -200,8 +203,7 @@ final class StoreVerb implements Callable<Integer> {
     }
   }
 
-  private StoreConfig config(List<String> notes) {
-    etcd.addVariables(System.getenv());
+  private StoreConfig config(EtcdMember member) {
     Optional<String> described =
         hasEtcdDefaults ? Optional.of("--etcd-defaults") : etcd.describingMember();
     if (described.isPresent() && file != null) {
@@ -210,7 +212,6 @@ final class StoreVerb implements Callable<Integer> {
           "it describes the member, and so does " + described.get(),
           "use only one of them");
     }
-    EtcdMember member = new EtcdMember(etcd, notes::add, JOINING_TIME);
     StoreConfig config;
     if (described.isPresent()) {
       if (data != null) {
@@ -219,7 +220,9 @@ final class StoreVerb implements Callable<Integer> {
       if (listen != null) {
         etcd.add("listen-client-urls", "--listen", listen);
       }
-      if (!hasEtcdDefaults) {
+      if (hasEtcdDefaults) {
+        member.noteIfLeaving(USUAL_DATA);
+      } else {
         member.keepTo(USUAL_DATA);
       }
       config = member.config();

@@ -86,6 +86,7 @@ public final class NodeConfig {
   /** Changed only before a configuration is made from it. */
   private static final class Settings {
     List<Integer> founders = List.of();
+    Map<Integer, String> peerNames = Map.of();
     boolean autoCreate = true;
     boolean hostCertificates;
     Duration requestTimeout = Duration.ofSeconds(10);
@@ -102,6 +103,7 @@ public final class NodeConfig {
     Settings copy() {
       Settings copy = new Settings();
       copy.founders = founders;
+      copy.peerNames = peerNames;
       copy.autoCreate = autoCreate;
       copy.hostCertificates = hostCertificates;
       copy.requestTimeout = requestTimeout;
@@ -217,6 +219,15 @@ public final class NodeConfig {
 
   public NodeConfig withFounders(Collection<Integer> founders) {
     return with(next -> next.founders = Roster.requireFounders(founders));
+  }
+
+  /** What operators call the peers, by id, for messages; none by default. */
+  public Map<Integer, String> peerNames() {
+    return settings.peerNames;
+  }
+
+  public NodeConfig withPeerNames(Map<Integer, String> names) {
+    return with(next -> next.peerNames = Map.copyOf(names));
   }
 
   /**

@@ -218,7 +218,7 @@ public final class Discovery {
   private String awaited() {
     if (own.founders().contains(group.self()) && !takesForNew()) {
       return group.node().config().autoCreate()
-          ? "waiting for the peers " + silentPeers() + " to say whether they have the group"
+          ? "waiting for the peers " + named(silentPeers()) + " to say whether they have the group"
           : "no peer has described the group, and auto-create is off; call create() if it is new";
     }
     List<Integer> missing = new ArrayList<>();
@@ -234,7 +234,19 @@ public final class Discovery {
     return missing.isEmpty()
         ? "waiting for node " + own.founders().getFirst() + " to create the group"
         : "waiting for the founders "
-            + missing
+            + named(missing)
             + " to join and confirm that the group is new, or for a member to add this node";
+  }
+
+  /** The ids, and then the names and addresses by which an operator finds these nodes. */
+  private String named(List<Integer> nodes) {
+    Map<Integer, String> names = group.node().config().peerNames();
+    List<String> places = new ArrayList<>();
+    group
+        .peers()
+        .addressesOf(nodes)
+        .forEach(
+            (id, at) -> places.add(names.getOrDefault(id, "node " + id) + " at " + at.address()));
+    return places.isEmpty() ? nodes.toString() : nodes + " (" + String.join(", ", places) + ")";
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.store;
 
 import io.quorate.net.http.HttpServer;
 import io.quorate.node.NodeConfig;
+import io.quorate.store.service.StoreLimits;
 
 /**
  * How a member divides Java's heap. Beside the keys, about half of the rest is given out here; the
@@ -41,6 +42,14 @@ record MemoryBudget(long heapBytes, long storedBytes) {
   /** For connections, calls, watches, requests and answers. */
   long clientBytes() {
     return Math.max(HttpServer.Capacity.MEMORY_BYTES_MIN, 5 * sixteenthOfRest());
+  }
+
+  /**
+   * The longest write. Twice its length fits the share of requests even beside the most keys that a
+   * heap may hold, and it is no more than etcd advises.
+   */
+  static int requestBytesMax(long heapBytes) {
+    return Math.clamp(heapBytes / 48, StoreLimits.USUAL_REQUEST_BYTES, 10 << 20);
   }
 
   /** For the present state together with the older ones that answers and snapshots still need. */

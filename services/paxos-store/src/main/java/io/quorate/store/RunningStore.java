@@ -12,6 +12,7 @@ import io.quorate.store.rpc.RpcRoutes;
 import io.quorate.store.service.Backend;
 import io.quorate.store.service.CallCounts;
 import io.quorate.store.service.Compactor;
+import io.quorate.store.service.Gathering;
 import io.quorate.store.service.LeaderGuard;
 import io.quorate.store.service.MetricsPage;
 import io.quorate.store.service.PeerUrls;
@@ -19,8 +20,10 @@ import io.quorate.store.service.RemovalWatch;
 import io.quorate.store.service.Services;
 import io.quorate.store.service.StoreLimits;
 import io.quorate.store.service.StoreMeters;
+import io.quorate.store.service.StoredPeerUrl;
 import io.quorate.store.service.Url;
 import io.quorate.store.status.EtcdError;
+import io.quorate.trunk.config.Address;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -70,9 +73,10 @@ final class RunningStore {
           config.probePorts(tls).map(ports -> ports.listen("quorate-probes", PROBES).server());
       probes.ifPresent(each -> closing.push(each::close));
       NodeConfig nodeConfig = config.budget().limit(config.node().orElseGet(this::temporaryNode));
-      Node node = Node.open(nodeConfig);
-      closing.push(node::close);
+      Optional<Gathering> gathering = Gathering.of(nodeConfig);
+      Node node = open(nodeConfig, config.peerAddress());
       Backend backend = new Backend(node, limits);
+      gathering.ifPresent(each -> each.start(backend));
       backend.machine().compactedHistory().setRoom(config.budget().stateBytes());
       this.services =
           Services.of(
@@ -107,6 +111,14 @@ final class RunningStore {
     }
   }
 
+  private Node open(NodeConfig config, Optional<Address> advertised) {
+    Node node = Node.open(config);
+    closing.push(node::close);
+    advertised.ifPresent(
+        address -> new StoredPeerUrl(config.trunk().listen(), address).writeTo(config.data()));
+    return node;
+  }
+
   /** Those of clients, so far with the meters only. Probes are served from now on. */
   private RpcRoutes routes(Node node, NodeConfig config, Optional<HttpServer> probes) {
     Backend backend = services.backend();
@@ -116,15 +128,19 @@ final class RunningStore {
             () -> new StoreMeters(node, backend, calls, server),
             pool("metrics", 1, WAITING_SCRAPES_MAX));
     Backlogs backlogs = backlogs();
+    int requestBytes = backend.limits().requestBytes();
     probes.ifPresent(
         each -> {
-          RpcRoutes pages = new RpcRoutes(_ -> {}, backlogs);
+          RpcRoutes pages = new RpcRoutes(_ -> {}, backlogs, requestBytes);
           pages.page("/metrics", meters);
           services.addHealthTo(pages);
           each.serve(pages);
         });
     RpcRoutes routes =
-        new RpcRoutes(calls.andThen(new LeaderGuard(backend, config.electionTimeout())), backlogs);
+        new RpcRoutes(
+            calls.andThen(new LeaderGuard(backend, config.electionTimeout())),
+            backlogs,
+            requestBytes);
     routes.page("/metrics", meters);
     return routes;
   }

@@ -196,14 +196,14 @@ public final class Store implements AutoCloseable {
   }
 
   /** Starts a request at once, and gives the same kind of failure whenever it fails. */
-  private static <T, R> CompletableFuture<R> call(
+  private <T, R> CompletableFuture<R> call(
       Supplier<CompletableFuture<T>> request, Function<T, R> result) {
     return CompletableFuture.completedFuture(request)
         .thenCompose(Supplier::get)
         .handleAsync(
             (response, failure) -> {
               if (failure != null) {
-                throw StoreException.of(failure);
+                throw StoreException.of(failure, status().problem());
               }
               return result.apply(response);
             },

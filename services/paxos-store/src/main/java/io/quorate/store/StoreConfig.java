@@ -108,6 +108,7 @@ public final class StoreConfig {
     boolean insecure;
     boolean servesClients = true;
     long memoryBytes = Math.min(2L << 30, Runtime.getRuntime().maxMemory() / 2);
+    int requestBytes = StoreLimits.USUAL_REQUEST_BYTES;
     int txnOperations = 128;
     int connections = 10_000;
     int streams = 10_000;
@@ -342,6 +343,21 @@ public final class StoreConfig {
     return with(next -> next.txnOperations = (int) positive("txn-operations", operations));
   }
 
+  /** The highest {@linkplain #withRequestBytes limit on a write}: 10 MiB, or 1/48 of the heap. */
+  public static int requestBytesMax() {
+    return MemoryBudget.requestBytesMax(Runtime.getRuntime().maxMemory());
+  }
+
+  /** The longest write, up to {@link #requestBytesMax}; 1.5 MiB by default. */
+  public StoreConfig withRequestBytes(int bytes) {
+    if (bytes < 1 || bytes > requestBytesMax()) {
+      throw new IllegalArgumentException(
+          "with this heap, the limit on a write must be 1 to %d bytes, not %d"
+              .formatted(requestBytesMax(), bytes));
+    }
+    return with(next -> next.requestBytes = bytes);
+  }
+
   /** The most client connections; 10,000 by default. */
   public StoreConfig withConnections(int connections) {
     return with(next -> next.connections = (int) positive("connections", connections));
@@ -472,7 +488,8 @@ public final class StoreConfig {
           "a store of %d MiB does not fit into two thirds of Java's heap of %d MiB; lower its memory, or raise -Xmx"
               .formatted(settings.memoryBytes >> 20, heapBytes >> 20));
     }
-    return new StoreLimits(settings.memoryBytes, settings.txnOperations, settings.watches);
+    return new StoreLimits(
+        settings.memoryBytes, settings.txnOperations, settings.watches, settings.requestBytes);
   }
 
   HttpServer.Capacity capacity() {

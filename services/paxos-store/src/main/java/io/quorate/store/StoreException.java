@@ -3,17 +3,22 @@ package io.quorate.store;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import io.quorate.store.status.StatusException;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
-/** A direct call of a {@link Store} has failed. The message is the one that etcd's clients get. */
+/**
+ * A direct call of a {@link Store} has failed. The message is the one that etcd's clients get; if
+ * the member is unavailable and knows why, the cause says so.
+ */
 public final class StoreException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
   private final int code;
 
-  private StoreException(Code code, Throwable cause) {
-    super(cause.getMessage(), cause instanceof StatusException ? null : cause);
+  private StoreException(Code code, @Nullable String message, @Nullable Throwable cause) {
+    super(message, cause);
     this.code = code.number();
   }
 
@@ -21,8 +26,18 @@ public final class StoreException extends RuntimeException {
     if (failure instanceof CompletionException && failure.getCause() != null) {
       return of(failure.getCause());
     }
-    return new StoreException(
-        failure instanceof StatusException status ? status.code() : Code.INTERNAL, failure);
+    return failure instanceof StatusException status
+        ? new StoreException(status.code(), status.getMessage(), null)
+        : new StoreException(Code.INTERNAL, failure.getMessage(), failure);
+  }
+
+  /** etcd's words leave no room for why a member is unavailable, so that becomes the cause. */
+  static StoreException of(Throwable failure, Optional<String> problem) {
+    StoreException plain = of(failure);
+    return plain.code == Code.UNAVAILABLE.number() && problem.isPresent()
+        ? new StoreException(
+            Code.UNAVAILABLE, plain.getMessage(), new IllegalStateException(problem.get()))
+        : plain;
   }
 
   /** gRPC's status code. */

@@ -26,6 +26,8 @@ public final class EtcdFlags {
 
   static final String VARIABLE = "ETCD_";
 
+  private static final String FILE_VARIABLE = VARIABLE + "CONFIG_FILE";
+
   private final Map<String, Flag> flags = new LinkedHashMap<>();
   private final List<String> unknown = new ArrayList<>();
 
@@ -54,23 +56,32 @@ public final class EtcdFlags {
 
   /** Adds the variables that are not empty. As in etcd, a file replaces them and all flags. */
   public void addVariables(Map<String, String> environment) {
+    String path = environment.getOrDefault(FILE_VARIABLE, "");
+    Optional<Flag> file =
+        find("config-file")
+            .or(() -> Optional.of(new Flag(FILE_VARIABLE, path)).filter(_ -> !path.isEmpty()));
     new TreeMap<>(environment)
         .forEach(
             (variable, value) -> {
-              if (variable.startsWith(VARIABLE) && !value.isEmpty()) {
+              if (!variable.startsWith(VARIABLE) || value.isEmpty()) {
+                return;
+              }
+              if (file.isEmpty()) {
                 String name = variable.substring(VARIABLE.length()).replace('_', '-');
                 add(name.toLowerCase(Locale.ROOT), variable, value);
+              } else if (!variable.equals(file.get().origin())) {
+                unknown.add(variable);
               }
             });
-    find("config-file")
-        .ifPresent(
-            file -> {
-              flags.remove("config-file");
-              flags.values().forEach(replaced -> unknown.add(replaced.origin()));
-              flags.clear();
-              flags.put("config-file", file);
-              addAll("", ConfigValue.read(file.path()));
-            });
+    file.ifPresent(this::replaceBy);
+  }
+
+  private void replaceBy(Flag file) {
+    flags.remove("config-file");
+    flags.values().forEach(replaced -> unknown.add(replaced.origin()));
+    flags.clear();
+    flags.put("config-file", file);
+    addAll("", ConfigValue.read(file.path()));
   }
 
   private void addAll(String prefix, ConfigValue mapping) {
@@ -78,7 +89,8 @@ public final class EtcdFlags {
         .map()
         .forEach(
             (key, value) -> {
-              switch (key) {
+              // Go matches keys whatever their case.
+              switch (key.toLowerCase(Locale.ROOT)) {
                 case "client-transport-security" -> addAll("", value);
                 case "peer-transport-security" -> addAll("peer-", value);
                 default -> add(prefix + key, value);
@@ -89,14 +101,20 @@ public final class EtcdFlags {
   private void add(String key, ConfigValue value) {
     // In the file, these two have lost a part of the flag's name.
     String name =
-        key.replaceFirst(
-            "^(peer-)?allowed-",
-            key.startsWith("peer-") ? "peer-cert-allowed-" : "client-cert-allowed-");
+        key.toLowerCase(Locale.ROOT)
+            .replaceFirst(
+                "^(peer-)?allowed-",
+                key.startsWith("peer-") ? "peer-cert-allowed-" : "client-cert-allowed-");
     String origin = value.position() + ": " + key;
     if (!isKnown(name)) {
       unknown.add(origin);
-    } else if (!value.isEmpty()) {
-      add(name, origin, value.list().stream().map(ConfigValue::text).collect(joining(",")));
+      return;
+    }
+    String text =
+        value.isEmpty() ? "" : value.list().stream().map(ConfigValue::text).collect(joining(","));
+    String asFlag = FileValues.asFlag(plain(name), text);
+    if (!asFlag.isEmpty()) {
+      add(name, origin, asFlag);
     }
   }
 
@@ -170,6 +188,7 @@ public final class EtcdFlags {
   List<String> ignored() {
     List<String> origins = new ArrayList<>();
     names(Kind.IGNORED).forEach(name -> find(name).map(Flag::origin).ifPresent(origins::add));
+    find(KnownFlags.TOKEN_TTL).map(Flag::origin).ifPresent(origins::add);
     origins.addAll(unknown);
     return origins;
   }

@@ -1,7 +1,9 @@
 package io.quorate.store.flags;
 
+import io.quorate.node.GroupStatus;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.access.Passwords;
+import io.quorate.store.service.RestoredMembers;
 import io.quorate.store.service.Url;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +15,8 @@ import java.util.function.Consumer;
 
 /** The configuration that etcd's flags mean. A mistake is an IllegalArgumentException. */
 public final class EtcdMember {
+
+  private static final Duration PROGRESS_INTERVAL_MIN = Duration.ofMillis(100);
 
   private final EtcdFlags flags;
   private final Consumer<String> notes;
@@ -62,11 +66,38 @@ public final class EtcdMember {
     }
   }
 
+  /** For a start that must do as etcd: notes it if that founds a store beside the usual one. */
+  public void noteIfLeaving(Path usual) {
+    Path data = flags.dataDirectory().path();
+    if (flags.find("data-dir").isEmpty()
+        && InitialCluster.hasStore(usual)
+        && !InitialCluster.hasStore(data)) {
+      notes.accept(
+          "without --data-dir the member begins in the empty %s, though %s has a store"
+              .formatted(data, usual));
+    }
+  }
+
   /** A member with etcd's defaults. One that joins a store asks the others for its id. */
   public StoreConfig config() {
     Flag name = flags.name();
-    StoreConfig member = new InitialCluster(flags, name.text(), notes).config(patience);
+    StoreConfig member = new InitialCluster(flags, notes).config(patience);
     return withSettings(withClients(name.check(() -> member.withName(name.text()))));
+  }
+
+  /**
+   * Notes it if the started member is the only one of its store, though the flags name others. As
+   * in etcd, that is no error: they may have been removed, or be about to be added.
+   */
+  public void noteIfAlone(GroupStatus status) {
+    if (MemberList.namesSeveral(flags)
+        && status.voters().equals(List.of(status.self()))
+        && status.learners().isEmpty()
+        && RestoredMembers.in(flags.dataDirectory().path()).isEmpty()) {
+      notes.accept(
+          "%s names other members, but by its data this member is a store of its own"
+              .formatted(MemberList.flag(flags).origin()));
+    }
   }
 
   private StoreConfig withClients(StoreConfig config) {
@@ -133,19 +164,43 @@ public final class EtcdMember {
     StoreConfig config =
         set(member, "listen-metrics-urls", (to, flag) -> to.withProbeUrls(flag.list()));
     config = set(config, "max-txn-ops", (to, flag) -> to.withTxnOperations(flag.limit()));
-    config = set(config, "max-concurrent-streams", (to, flag) -> to.withStreams(flag.limit()));
-    config = set(config, "quota-backend-bytes", this::withQuota);
-    config = set(config, "bcrypt-cost", this::withPasswordCost);
     config =
         set(
             config,
-            "watch-progress-notify-interval",
-            (to, flag) -> flag.duration().isZero() ? to : to.withProgressInterval(flag.duration()));
+            "max-concurrent-streams",
+            (to, flag) -> flag.number(0) == 0 ? to : to.withStreams(flag.limit()));
+    config = set(config, "max-request-bytes", this::withRequestBytes);
+    config = set(config, "quota-backend-bytes", this::withQuota);
+    config = set(config, "bcrypt-cost", this::withPasswordCost);
+    config = set(config, "watch-progress-notify-interval", this::withProgressInterval);
     Flag mode = flags.get("auto-compaction-mode", "periodic");
     if (!List.of("periodic", "revision").contains(mode.text())) {
       throw mode.expected("periodic or revision");
     }
     return set(config, "auto-compaction-retention", (to, flag) -> withHistory(to, mode, flag));
+  }
+
+  private StoreConfig withRequestBytes(StoreConfig config, Flag flag) {
+    int most = StoreConfig.requestBytesMax();
+    if (flag.limit() > most) {
+      notes.accept(
+          "%s: the limit is %d bytes, since a write may have 1/48 of Java's heap, and 10 MiB at most"
+              .formatted(flag.origin(), most));
+    }
+    return config.withRequestBytes(Math.min(flag.limit(), most));
+  }
+
+  /** As in etcd, 0 means the default, and a very short time is raised. */
+  private StoreConfig withProgressInterval(StoreConfig config, Flag flag) {
+    Duration interval = flag.duration();
+    if (interval.isZero()) {
+      return config;
+    }
+    if (interval.compareTo(PROGRESS_INTERVAL_MIN) < 0) {
+      notes.accept("%s: %s is raised to 100ms".formatted(flag.origin(), flag.text()));
+      return config.withProgressInterval(PROGRESS_INTERVAL_MIN);
+    }
+    return config.withProgressInterval(interval);
   }
 
   /** As in etcd, a cost that bcrypt lacks stands for the default. */

@@ -6,6 +6,8 @@ import io.quorate.node.DataDirectory;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.service.Backend;
+import io.quorate.store.service.RestoredMembers;
+import io.quorate.store.service.RestoredMembers.Named;
 import io.quorate.store.service.Url;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.PeerConfig;
@@ -18,9 +20,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A member with data has its id and its peers' addresses there. As etcd, it then ignores
- *       {@code --initial-cluster}, which tools rewrite freely.
+ *       {@code --initial-cluster}, which tools rewrite freely. So does one that was restored.
  *   <li>The founders of a new store are numbered in the order of their names.
  *   <li>A member that was added {@linkplain Joining asks the others}.
  * </ul>
@@ -39,19 +39,15 @@ import org.jspecify.annotations.Nullable;
 final class InitialCluster {
 
   private final EtcdFlags flags;
-  private final String name;
-  private final Consumer<String> notes;
-  private final Flag data;
-  private final Optional<Url> advertised;
+  private final Path data;
+  private final PeerPort port;
   private final Url listen;
 
-  InitialCluster(EtcdFlags flags, String name, Consumer<String> notes) {
+  InitialCluster(EtcdFlags flags, Consumer<String> notes) {
     this.flags = flags;
-    this.name = name;
-    this.notes = notes;
-    this.data = flags.dataDirectory();
-    this.advertised = flags.find("initial-advertise-peer-urls").map(InitialCluster::onlyUrl);
-    this.listen = listenUrl();
+    this.data = dataDirectory(flags);
+    this.port = PeerPort.of(flags, notes);
+    this.listen = port.url();
     if (!listen.isSecure()) {
       flags
           .find("peer-cert-file")
@@ -61,30 +57,21 @@ final class InitialCluster {
     }
   }
 
-  private static Url onlyUrl(Flag flag) {
-    List<Url> urls = EtcdMember.urls(flag);
-    if (urls.size() > 1) {
-      throw flag.error("a member of the store has only one peer URL");
+  static Path dataDirectory(EtcdFlags flags) {
+    Flag flag = flags.dataDirectory();
+    Path path = flag.path();
+    if (Files.exists(path.resolve("member/wal")) || Files.exists(path.resolve("member/snap"))) {
+      throw flag.error(
+          path
+              + " has etcd's own data, which the store cannot read; copy the running etcd to another directory with `quorate store import`");
     }
-    return urls.getFirst();
+    return path;
   }
 
-  /** Peers use only the advertised URL, so a further one has no use. */
-  private Url listenUrl() {
-    Flag flag = flags.get("listen-peer-urls", "http://localhost:2380");
-    List<Url> urls = EtcdMember.urls(flag);
-    if (urls.size() == 1) {
-      return urls.getFirst();
-    }
-    Url used =
-        advertised
-            .filter(urls::contains)
-            .orElseThrow(
-                () ->
-                    flag.error(
-                        "a member listens for peers at one URL; name only the one that they use"));
-    notes.accept(flag.origin() + ": the member listens for peers only at " + used);
-    return used;
+  /** False also if an earlier start has ended before the store was founded or found. */
+  static boolean hasStore(Path path) {
+    DataDirectory directory = DataDirectory.of(path);
+    return directory.exists() && directory.groups().contains(Backend.GROUP);
   }
 
   /** A member with this node, and otherwise with default settings. */
@@ -93,88 +80,69 @@ final class InitialCluster {
     if (!List.of("new", "existing").contains(state.text())) {
       throw state.expected("new or existing");
     }
-    Optional<Integer> stored = storedId();
-    if (stored.isPresent()) {
-      return member(node(stored.get(), Map.of(), null));
+    Optional<RestoredMembers> restored = RestoredMembers.in(data);
+    if (restored.filter(RestoredMembers::isAlone).isPresent() && MemberList.namesSeveral(flags)) {
+      throw MemberList.flag(flags)
+          .error(
+              "it names other members, but %s was restored or imported as a store of its own; restore each member with --name and --initial-cluster, or start this one alone and add the others"
+                  .formatted(data));
     }
-    SortedMap<String, Address> members = members();
+    if (hasStore(data)) {
+      return member(node(DataDirectory.of(data).node(), Map.of(), null));
+    }
+    if (restored.isPresent() && restored.get().self() != RestoredMembers.FIRST) {
+      return member(following(restored.get()));
+    }
+    MemberList members = members();
     if (state.text().equals("new")) {
       return member(founder(members)).withNewStore(true);
     }
+    List<Address> addresses = List.copyOf(members.addresses().values());
     Joining.Found found =
-        new Joining(node(1, Map.of(), null), own(members), List.copyOf(members.values()))
-            .find(patience);
+        new Joining(node(1, Map.of(), null), members.own().address(), addresses).find(patience);
     return member(node(found.id(), found.peers(), null));
   }
 
   private StoreConfig member(NodeConfig node) {
     StoreConfig member = StoreConfig.of(node);
-    return advertised.map(url -> member.withPeerAddress(url.address())).orElse(member);
+    return port.advertised().map(member::withPeerAddress).orElse(member);
   }
 
-  /** Empty also if an earlier start has ended before the store was founded or found. */
-  private Optional<Integer> storedId() {
-    Path path = data.path();
-    if (Files.exists(path.resolve("member/wal")) || Files.exists(path.resolve("member/snap"))) {
-      throw data.error(
-          path
-              + " has etcd's own data, which the store cannot read; copy the running etcd to another directory with `quorate store import`");
-    }
-    return hasStore(path) ? Optional.of(DataDirectory.of(path).node()) : Optional.empty();
-  }
-
-  static boolean hasStore(Path path) {
-    DataDirectory directory = DataDirectory.of(path);
-    return directory.exists() && directory.groups().contains(Backend.GROUP);
-  }
-
-  private SortedMap<String, Address> members() {
-    Flag flag = flags.get("initial-cluster", name + "=" + advertised.orElse(listen));
-    SortedMap<String, Address> members = new TreeMap<>();
-    for (String item : flag.list()) {
-      String[] parts = item.split("=", 2);
-      if (parts.length < 2) {
-        throw flag.expected("a list of NAME=URL");
-      }
-      Url url = flag.check(() -> Url.parse(parts[1]));
+  private MemberList members() {
+    MemberList members = MemberList.of(flags, listen);
+    for (Url url : members.urls().values()) {
       if (url.isSecure() != listen.isSecure()) {
-        throw flag.error(
-            "%s and %s differ; all peers must use TLS, or none".formatted(url, listen));
+        throw MemberList.flag(flags)
+            .error("%s and %s differ; all peers must use TLS, or none".formatted(url, listen));
       }
-      // Members that were added and have not started are listed without a name.
-      String key = parts[0].isEmpty() ? url.toString() : parts[0];
-      if (members.containsValue(url.address()) || members.put(key, url.address()) != null) {
-        throw flag.error(
-            item + " repeats a name or a URL; a member of the store has only one peer URL");
-      }
-    }
-    if (members.size() > 1 && members.values().stream().anyMatch(each -> each.port() == 0)) {
-      throw flag.error("members cannot reach each other at port 0");
-    }
-    Address own = members.get(name);
-    if (own == null) {
-      throw flag.error("it has no member " + name + "; give this member's --name");
-    }
-    if (advertised.isPresent() && !Joining.isSame(own, advertised.get().address())) {
-      throw flag.error(
-          "it has %s at %s, but that member advertises %s".formatted(name, own, advertised.get()));
     }
     return members;
   }
 
-  private Address own(Map<String, Address> members) {
-    return Objects.requireNonNull(members.get(name));
-  }
-
   /** Founders whose lists or tokens differ would number each other wrongly, so they never meet. */
-  private NodeConfig founder(SortedMap<String, Address> members) {
-    Map<Integer, Address> byId = new TreeMap<>();
-    members.values().forEach(address -> byId.put(byId.size() + 1, address));
+  private NodeConfig founder(MemberList members) {
     String token = flags.get("initial-cluster-token", "etcd-cluster").text();
     CRC32 sum = new CRC32();
-    sum.update((token + members).getBytes(UTF_8));
+    sum.update((token + members.addresses()).getBytes(UTF_8));
     String cluster = "token-and-members-%08x".formatted(sum.getValue());
-    return node(members.headMap(name).size() + 1, byId, cluster);
+    return among(members.inOrder(), members.ownId(), cluster);
+  }
+
+  /** It asks only the member with the keys, since others may still run the old store. */
+  private NodeConfig following(RestoredMembers members) {
+    return among(List.of(members.member(RestoredMembers.FIRST)), members.self(), null)
+        .withFounders(List.of(RestoredMembers.FIRST));
+  }
+
+  /** The peers have the ids from 1. */
+  private NodeConfig among(List<Named> peers, int id, @Nullable String cluster) {
+    Map<Integer, Address> addresses = new TreeMap<>();
+    Map<Integer, String> names = new TreeMap<>();
+    for (Named peer : peers) {
+      addresses.put(addresses.size() + 1, peer.address());
+      names.put(names.size() + 1, peer.name());
+    }
+    return node(id, addresses, cluster).withPeerNames(names);
   }
 
   private NodeConfig node(int id, Map<Integer, Address> peers, @Nullable String cluster) {
@@ -189,8 +157,7 @@ final class InitialCluster {
             .withCluster(cluster)
             .withTls(listen.isSecure() ? tls() : null)
             .withInsecure(!listen.isSecure());
-    NodeConfig node =
-        NodeConfig.of(trunk, data.path()).withAutoCreate(false).withHostCertificates(true);
+    NodeConfig node = NodeConfig.of(trunk, data).withAutoCreate(false).withHostCertificates(true);
     Flag timeout = flags.get("election-timeout", "1000");
     Duration election = Duration.ofMillis(timeout.number(1));
     // As in etcd, a request outlasts an election.

@@ -24,6 +24,9 @@ final class KnownFlags {
   /** etcd has dropped this from the names of flags over time. */
   static final String EXPERIMENTAL = "experimental-";
 
+  /** Its default passes, but is not what the store does. */
+  static final String TOKEN_TTL = "auth-token-ttl";
+
   private static final Set<String> MEMBER =
       words(
           """
@@ -38,13 +41,14 @@ final class KnownFlags {
           """
           listen-metrics-urls auto-compaction-mode auto-compaction-retention max-txn-ops
           quota-backend-bytes max-concurrent-streams watch-progress-notify-interval bcrypt-cost
+          max-request-bytes
           """);
 
   private static final Set<String> IGNORED =
       words(
           """
           snapshot-count snapshot-catchup-entries heartbeat-interval max-snapshots max-wals
-          backend-batch-interval backend-batch-limit backend-bbolt-freelist-type max-request-bytes
+          backend-batch-interval backend-batch-limit backend-bbolt-freelist-type
           grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout raft-read-timeout
           raft-write-timeout v2-deprecation metrics logger log-level log-format
           log-outputs log-output log-package-levels log-rotation-config-json feature-gates
@@ -54,7 +58,8 @@ final class KnownFlags {
           self-signed-cert-validity proxy-failure-wait proxy-refresh-interval proxy-dial-timeout
           proxy-write-timeout proxy-read-timeout distributed-tracing-address
           distributed-tracing-service-name distributed-tracing-instance-id
-          distributed-tracing-sampling-rate
+          distributed-tracing-sampling-rate discovery-dial-timeout discovery-request-timeout
+          discovery-keepalive-time discovery-keepalive-timeout
           """);
 
   private static final Set<String> IGNORED_SWITCHES =
@@ -65,6 +70,8 @@ final class KnownFlags {
           initial-corrupt-check compact-hash-check-enabled enable-lease-checkpoint
           enable-lease-checkpoint-persist enable-distributed-tracing stop-grpc-service-on-defrag
           txn-mode-write-with-shared-buffer peer-skip-client-san-verification
+          next-cluster-version-compatible discovery-insecure-transport
+          discovery-insecure-skip-tls-verify
           """);
 
   /** Those that the store lacks unless they are empty. */
@@ -74,8 +81,9 @@ final class KnownFlags {
           wal-dir discovery discovery-proxy discovery-srv discovery-srv-name discovery-token
           discovery-endpoints client-crl-file peer-crl-file client-cert-allowed-hostname
           peer-cert-allowed-cn peer-cert-allowed-hostname client-cert-file client-key-file
-          peer-client-cert-file peer-client-key-file cipher-suites auth-token-ttl enable-v2v3
-          ca-file peer-ca-file
+          peer-client-cert-file peer-client-key-file cipher-suites enable-v2v3
+          ca-file peer-ca-file discovery-cert discovery-key discovery-cacert discovery-user
+          discovery-password
           """);
 
   /** Those that it lacks unless they have this value. */
@@ -88,6 +96,7 @@ final class KnownFlags {
           entry("enable-grpc-gateway", "true"),
           entry("proxy", "off"),
           entry("auth-token", "simple"),
+          entry(TOKEN_TTL, "300"),
           entry("cors", "*"),
           entry("host-whitelist", "*"),
           entry("tls-min-version", "TLS1.2"),

@@ -2,7 +2,8 @@
  * Starts a member from etcd's flags. {@code EtcdFlags} collects them from the command line, the
  * environment or etcd's file, and {@code KnownFlags} says which are obeyed, ignored or refused.
  * {@code EtcdMember} turns them into a configuration, for which {@code InitialCluster} finds the
- * node's id and its peers. {@code docs/built-on/etcd-flags.md} is the manual.
+ * node's id and its peers. {@code EtcdRestore} reads those of a restore. {@code
+ * docs/built-on/etcd-flags.md} is the manual.
  *
  * <p><b>Flags about members, data or security</b> stop the start with exit code 2, unless they have
  * etcd's default:

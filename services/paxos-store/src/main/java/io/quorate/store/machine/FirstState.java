@@ -21,7 +21,7 @@ public final class FirstState {
         ttlSeconds.entrySet().stream()
             .map(lease -> started(lease.getKey(), lease.getValue(), 0))
             .toList();
-    return machine(new StoreImage(0, Access.DISABLED, Cluster.NEW, leases, keys));
+    return machine(new StoreImage(0, Access.DISABLED, Cluster.NEW, leases, keys, List.of()));
   }
 
   /**
@@ -37,7 +37,8 @@ public final class FirstState {
     List<Lease> leases =
         image.leases().stream().map(each -> started(each.id(), each.ttlSeconds(), nowMs)).toList();
     return machine(
-        new StoreImage(nowMs, image.access(), Cluster.NEW, leases, image.keys().compact(revision)));
+        new StoreImage(
+            nowMs, image.access(), Cluster.NEW, leases, image.keys().compact(revision), List.of()));
   }
 
   private static Lease started(long id, long ttlSeconds, long nowMs) {

@@ -60,6 +60,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   private volatile ObjLongConsumer<Message> largeAnswers = (_, _) -> {};
   private volatile Consumer<Keyspace> beforeCompaction = _ -> {};
   private Leases leases = new Leases();
+  private CommandParts parts = new CommandParts(List.of());
   private long timeMs;
   private volatile Keyspace keys = Keyspace.EMPTY;
   private volatile Access access = Access.DISABLED;
@@ -112,12 +113,21 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   /** For a host whose log has no time: each command brings its own. */
   @Override
   public byte[] apply(byte[] command) {
-    return answer(command, parsed -> execute(parsed, parsed.getTimeMs()));
+    return applyWhole(command, timeMs, parsed -> execute(parsed, parsed.getTimeMs()));
   }
 
   @Override
   public byte[] apply(byte[] command, Stamp stamp) {
-    return answer(command, parsed -> execute(parsed, stamp.timeMs()));
+    return applyWhole(command, stamp.timeMs(), parsed -> execute(parsed, stamp.timeMs()));
+  }
+
+  private byte[] applyWhole(byte[] entry, long nowMs, Function<StoreCommand, Message> action) {
+    try {
+      byte[] command = CommandParts.isPart(entry) ? parts.add(entry, nowMs) : entry;
+      return command == null ? Results.of(done()) : answer(command, action);
+    } catch (StatusException e) {
+      return Results.of(e);
+    }
   }
 
   @Override
@@ -145,6 +155,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   private Message execute(StoreCommand command, long nowMs) {
     timeMs = Math.clamp(nowMs, Math.min(timeMs, TIME_MS_MAX), TIME_MS_MAX);
     expireLeases();
+    parts.dropAbandoned(timeMs);
     try {
       return write(authorized(command));
     } finally {
@@ -352,7 +363,8 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
     int ofRest =
         Arrays.hashCode(
             access.state().toByteString().concat(cluster.state().toByteString()).toByteArray());
-    return KeyVersion.mix(KeyVersion.mix(KeyVersion.mix(ofKeys, leases.digest()), timeMs), ofRest);
+    return parts.digest(
+        KeyVersion.mix(KeyVersion.mix(KeyVersion.mix(ofKeys, leases.digest()), timeMs), ofRest));
   }
 
   @Override
@@ -361,7 +373,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
   }
 
   StoreImage image() {
-    return new StoreImage(timeMs, access, cluster, List.copyOf(leases.all()), keys);
+    return new StoreImage(timeMs, access, cluster, List.copyOf(leases.all()), keys, parts.begun());
   }
 
   @Override
@@ -389,6 +401,7 @@ public final class StoreMachine implements StreamingStateMachine, StampedStateMa
       }
     }
     compactedHistory.drop(storedBytes());
+    parts = new CommandParts(image.parts());
     timeMs = image.timeMs();
     access = image.access();
     cluster = image.cluster();

@@ -11,12 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** How the messages and the status of one call are written in its HTTP exchange. */
 sealed interface Framing permits GrpcFraming, JsonFraming {
 
-  /** The longest request in its binary form, as in etcd. */
-  int REQUEST_BYTES_MAX = 2 << 20;
-
-  static StatusException tooLarge(long bytes) {
+  static StatusException tooLarge(long bytes, int bytesMax) {
     return Code.RESOURCE_EXHAUSTED.with(
-        "grpc: received message larger than max (%d vs. %d)".formatted(bytes, REQUEST_BYTES_MAX));
+        "grpc: received message larger than max (%d vs. %d)".formatted(bytes, bytesMax));
   }
 
   /** A request is held as a command, for which a collector may take twice its length. */

@@ -38,6 +38,7 @@ final class GrpcFraming implements Framing {
   private static final int COUNTED_BYTES_MIN = 1 << 10;
 
   private final HttpExchange exchange;
+  private final int requestBytesMax;
   private boolean hasBegun;
   private long requestMemory;
 
@@ -55,7 +56,8 @@ final class GrpcFraming implements Framing {
     return bare.equals("application/grpc") || bare.equals("application/grpc+proto");
   }
 
-  GrpcFraming(HttpExchange exchange) {
+  GrpcFraming(HttpExchange exchange, int requestBytesMax) {
+    this.requestBytesMax = requestBytesMax;
     this.exchange = exchange;
   }
 
@@ -68,8 +70,8 @@ final class GrpcFraming implements Framing {
   public @Nullable Message read(ByteBuf body, boolean isEnd, Message prototype) {
     int start = body.readerIndex();
     long length = body.readableBytes() < PREFIX_BYTES ? 0 : body.getUnsignedInt(start + 1);
-    if (length > REQUEST_BYTES_MAX) {
-      throw Framing.tooLarge(length);
+    if (length > requestBytesMax) {
+      throw Framing.tooLarge(length, requestBytesMax);
     }
     if (body.readableBytes() < PREFIX_BYTES + length) {
       if (isEnd && body.isReadable()) {

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonFraming implements Framing {
 
-  /** Room for the longest request in base64, and for generous white space. */
-  private static final int TEXT_BYTES_MAX = 4 * REQUEST_BYTES_MAX;
+  /** Room for a request in base64, and for generous white space. */
+  private static final int GROWTH_AS_TEXT = 4;
 
   /** Some clients parse each chunk of a stream as one message, so these are split late. */
   private static final int STREAM_PIECE_BYTES = 4 << 20;
@@ -41,6 +41,7 @@ final class JsonFraming implements Framing {
 
   private final HttpExchange exchange;
   private final boolean isStream;
+  private final int requestBytesMax;
   private final JsonObjects objects = new JsonObjects();
   private boolean hasRead;
   private boolean hasBegun;
@@ -49,7 +50,8 @@ final class JsonFraming implements Framing {
   /** What is left of the reply that is being written. */
   private @Nullable JsonPieces rest;
 
-  JsonFraming(HttpExchange exchange, boolean isStream) {
+  JsonFraming(HttpExchange exchange, boolean isStream, int requestBytesMax) {
+    this.requestBytesMax = requestBytesMax;
     this.exchange = exchange;
     this.isStream = isStream;
   }
@@ -66,8 +68,8 @@ final class JsonFraming implements Framing {
   @Override
   public @Nullable Message read(ByteBuf body, boolean isEnd, Message prototype) {
     int length = objects.nextLength(body);
-    if (Math.max(length, objects.scanned()) > TEXT_BYTES_MAX) {
-      throw Framing.tooLarge(body.readableBytes());
+    if (Math.max(length, objects.scanned()) > GROWTH_AS_TEXT * requestBytesMax) {
+      throw Framing.tooLarge(body.readableBytes(), requestBytesMax);
     }
     if (length == 0 && isEnd && objects.isInside()) {
       throw Code.INVALID_ARGUMENT.with("the request's JSON ends too early");
@@ -107,8 +109,8 @@ final class JsonFraming implements Framing {
           cause.substring(0, Math.min(cause.length(), CAUSE_CHARACTERS_MAX)));
     }
     Message request = builder.build();
-    if (request.getSerializedSize() > REQUEST_BYTES_MAX) {
-      throw Framing.tooLarge(request.getSerializedSize());
+    if (request.getSerializedSize() > requestBytesMax) {
+      throw Framing.tooLarge(request.getSerializedSize(), requestBytesMax);
     }
     return request;
   }

@@ -30,6 +30,9 @@ public final class RpcRoutes implements HttpServer.Handler {
     }
   }
 
+  /** As in etcd, a request may be so much longer than the longest write before it is cut off. */
+  private static final int OVERHEAD_BYTES = 512 << 10;
+
   private static final Pattern OLD_PREFIX = Pattern.compile("^/v3(?:beta|alpha)/");
 
   private final Map<String, Method<?>> byGrpcPath = new HashMap<>();
@@ -37,14 +40,17 @@ public final class RpcRoutes implements HttpServer.Handler {
   private final Map<String, Consumer<HttpExchange>> pages = new HashMap<>();
   private final Consumer<RpcCall> admission;
   private final Backlogs backlogs;
+  private final int requestBytesMax;
 
   /**
    * Starts without routes; all must be added before the first request.
    *
    * @param admission sees each call first, and may throw the status that refuses it
    * @param backlogs for replies that are read from a state which may be compacted
+   * @param writeBytesMax the longest write
    */
-  public RpcRoutes(Consumer<RpcCall> admission, Backlogs backlogs) {
+  public RpcRoutes(Consumer<RpcCall> admission, Backlogs backlogs, int writeBytesMax) {
+    this.requestBytesMax = writeBytesMax + OVERHEAD_BYTES;
     this.admission = admission;
     this.backlogs = backlogs;
   }
@@ -95,7 +101,7 @@ public final class RpcRoutes implements HttpServer.Handler {
           HttpHeaderValues.TEXT_PLAIN,
           "gRPC needs POST over HTTP/2, with the content type application/grpc\n".getBytes(UTF_8));
     } else {
-      new JsonFraming(exchange, false).end(Code.NOT_FOUND.with("Not Found"));
+      new JsonFraming(exchange, false, requestBytesMax).end(Code.NOT_FOUND.with("Not Found"));
     }
     return HttpExchange.Listener.NONE;
   }
@@ -103,12 +109,14 @@ public final class RpcRoutes implements HttpServer.Handler {
   @Override
   public void refuse(HttpExchange exchange) {
     Framing framing =
-        GrpcFraming.isCall(exchange) ? new GrpcFraming(exchange) : new JsonFraming(exchange, false);
+        GrpcFraming.isCall(exchange)
+            ? new GrpcFraming(exchange, requestBytesMax)
+            : new JsonFraming(exchange, false, requestBytesMax);
     framing.end(EtcdError.TOO_MANY_REQUESTS.exception());
   }
 
   private HttpExchange.Listener openGrpc(HttpExchange exchange) {
-    Framing framing = new GrpcFraming(exchange);
+    Framing framing = new GrpcFraming(exchange, requestBytesMax);
     Method<?> method = byGrpcPath.get(exchange.uri());
     if (method == null) {
       framing.end(Code.UNIMPLEMENTED.with("unknown method " + Printable.quoted(exchange.uri())));
@@ -119,7 +127,8 @@ public final class RpcRoutes implements HttpServer.Handler {
 
   /** Browsers name an origin, and any page that one shows could otherwise reach a local store. */
   private HttpExchange.Listener openJson(HttpExchange exchange, Method<?> method) {
-    Framing framing = new JsonFraming(exchange, method.descriptor().isServerStreaming());
+    Framing framing =
+        new JsonFraming(exchange, method.descriptor().isServerStreaming(), requestBytesMax);
     if (exchange.header(HttpHeaderNames.ORIGIN) != null) {
       framing.end(Code.PERMISSION_DENIED.with("requests from web pages are not accepted"));
       return HttpExchange.Listener.NONE;

@@ -39,7 +39,6 @@ public final class Backend {
   /** The group's name in its nodes. */
   public static final String GROUP = "store";
 
-  private static final int COMMAND_BYTES_MAX = 1536 << 10;
   private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
   private final StoreLimits limits;
@@ -47,9 +46,12 @@ public final class Backend {
   private final Group group;
   private final StopGuard stopGuard;
   private final LargeAnswers largeAnswers;
+  private final LongCommands longCommands;
   private final List<Consumer<Keyspace>> compactionListeners = new CopyOnWriteArrayList<>();
   private final LongAdder failedCommands = new LongAdder();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
+
+  private volatile boolean isWaiting;
 
   /** The header without its revision. */
   private volatile ResponseHeader identity;
@@ -82,6 +84,7 @@ public final class Backend {
     this.identity = ResponseHeader.newBuilder().setMemberId(id).build();
     this.machine = machine;
     this.group = group;
+    this.longCommands = new LongCommands(id, group, machine);
     machine.beforeCompaction(keys -> compactionListeners.forEach(each -> each.accept(keys)));
     group.onChange(_ -> refreshIdentity());
     this.stopGuard = new StopGuard(group, failure);
@@ -134,7 +137,18 @@ public final class Backend {
   }
 
   public boolean hasLeader() {
-    return group.status().leader() != 0;
+    return !isWaiting && group.status().leader() != 0;
+  }
+
+  /** While it waits, the member answers as one without a leader. */
+  void setWaiting(boolean isWaiting) {
+    this.isWaiting = isWaiting;
+  }
+
+  private <T> CompletableFuture<T> unlessWaiting(Supplier<CompletableFuture<T>> request) {
+    return isWaiting
+        ? CompletableFuture.failedFuture(EtcdError.NO_LEADER.exception())
+        : request.get();
   }
 
   /** For the only member: waits until it has made itself the leader, or has failed to in time. */
@@ -189,20 +203,30 @@ public final class Backend {
       Origin from, StoreCommand.Builder command, R prototype) {
     long ticket = largeAnswers.ticketFor(command);
     byte[] bytes = encode(from, command.setQuotaBytes(quotaBytes()).setTicket(ticket));
-    if (bytes.length > COMMAND_BYTES_MAX) {
+    if (bytes.length > requestBytesMax(from)) {
       throw EtcdError.REQUEST_TOO_LARGE.exception();
     }
     CompletableFuture<?> ready = readyFor(from, command);
     if (ready.isDone() && !ready.isCompletedExceptionally()) {
-      return response(from, ticket, () -> log(bytes), prototype);
+      return response(from, ticket, () -> log(from, bytes), prototype);
     }
     return ready.thenComposeAsync(
-        _ -> from.ifWaiting(() -> response(from, ticket, () -> log(bytes), prototype)),
+        _ -> from.ifWaiting(() -> response(from, ticket, () -> log(from, bytes), prototype)),
         from.executor());
   }
 
-  private CompletableFuture<byte[]> log(byte[] command) {
-    CompletableFuture<byte[]> result = group.propose(command);
+  /** A low limit for clients must not stop the member's own commands. */
+  private int requestBytesMax(Origin from) {
+    return from.caller().getIsLocal()
+        ? Math.max(limits.requestBytes(), StoreLimits.USUAL_REQUEST_BYTES)
+        : limits.requestBytes();
+  }
+
+  private CompletableFuture<byte[]> log(Origin from, byte[] command) {
+    CompletableFuture<byte[]> result =
+        command.length <= Group.COMMAND_BYTES_MAX
+            ? group.propose(command)
+            : longCommands.propose(from, command);
     var _ =
         result.whenComplete(
             (_, thrown) -> {
@@ -262,8 +286,7 @@ public final class Backend {
   private <R extends Message> CompletableFuture<R> response(
       Origin from, long ticket, Supplier<CompletableFuture<byte[]>> request, R prototype) {
     largeAnswers.expect(ticket);
-    return request
-        .get()
+    return unlessWaiting(request)
         .handleAsync(
             (result, failure) -> {
               R large = largeAnswers.take(ticket, prototype);
@@ -284,7 +307,7 @@ public final class Backend {
       stopGuard.requireRunning();
       return CompletableFuture.completedFuture(machine.keys());
     }
-    return await(from, group.barrier()).thenApply(_ -> machine.keys());
+    return await(from, unlessWaiting(group::barrier)).thenApply(_ -> machine.keys());
   }
 
   /** Moves a request of the group to the caller's executor, and gives it etcd's errors. */
@@ -303,6 +326,9 @@ public final class Backend {
   StatusException status(Throwable failure) {
     if (failure instanceof CompletionException && failure.getCause() != null) {
       return status(failure.getCause());
+    }
+    if (failure instanceof StatusException status) {
+      return status;
     }
     if (!(failure instanceof RefusedException refusal)) {
       return EtcdError.TIMED_OUT.exception();

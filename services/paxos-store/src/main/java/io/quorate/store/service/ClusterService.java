@@ -72,7 +72,7 @@ final class ClusterService {
     Optional<Member> published =
         member.id() == self.getID()
             ? Optional.of(self)
-            : backend.machine().cluster().member(member.id());
+            : backend.machine().cluster().member(member.id()).map(LongCommands::plain);
     return published.orElse(Member.getDefaultInstance()).toBuilder()
         .setID(member.id())
         .addAllPeerURLs(member.address().map(peerUrls::of).stream().toList())

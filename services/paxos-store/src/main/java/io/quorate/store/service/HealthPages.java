@@ -60,6 +60,11 @@ final class HealthPages {
       answer.accept("RAFT NO LEADER");
       return;
     }
+    // A member that is still looking for its group has nothing to report, but it runs.
+    if (isLocal && backend.group().status().voters().isEmpty() && !backend.failure().isDone()) {
+      answer.accept("");
+      return;
+    }
     CompletableFuture<?> read = isLocal ? backend.group().report() : backend.group().barrier();
     var _ =
         read.whenCompleteAsync(

@@ -27,7 +27,7 @@ final class Housekeeping {
 
   Housekeeping(Backend backend, Member self) {
     this.backend = backend;
-    this.self = self;
+    this.self = LongCommands.announcing(self);
   }
 
   /** Runs until the timer is shut down. */

@@ -200,6 +200,7 @@ final class EtcdFlagsTest {
           --force-new-cluster                          | --force-new-cluster: the store does not support this
           --peer-cert-allowed-cn=a                     | --peer-cert-allowed-cn: the store does not support this
           --auth-token jwt,pub-key=a                   | or set it to simple
+          --auth-token-ttl=60                          | or set it to 300
           --name=b                                     | --name: ETCD_NAME is set too
           --auto-tls=maybe                             | expected true or false
           --max-txn-ops=0                              | --max-txn-ops: expected a whole number of at least 1
@@ -272,6 +273,17 @@ final class EtcdFlagsTest {
         assertThat(e.getMessage()).as("%s", line).matches("(--|with these)\\P{C}+");
       }
     }
+  }
+
+  @Test
+  @Tag("real")
+  void aFounderLivesWhileAnotherIsMissingAndNamesIt() throws InterruptedException {
+    Store early = member("a0", "new", "a0", "b1");
+
+    assertThat(Gateway.of(early).get("/livez")).startsWith("200 ok");
+    assertThat(Gateway.of(early).get("/health?serializable=true")).startsWith("200");
+    assertThat(Gateway.of(early).get("/readyz")).startsWith("503");
+    await(() -> early.status().problem().orElse(""), "founders [2] (b1 at " + ports.get(1) + ")");
   }
 
   @Test

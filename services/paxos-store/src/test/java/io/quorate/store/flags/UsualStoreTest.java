@@ -78,4 +78,18 @@ final class UsualStoreTest {
     assertThat(directory("ETCD_DATA_DIR=" + usual + "/.", usual).normalize()).isEqualTo(usual);
     assertThat(notes).isEmpty();
   }
+
+  @Test
+  void aStartAsEtcdSaysThatItLeavesIt() {
+    EtcdFlags flags = new EtcdFlags();
+    EtcdMember member = new EtcdMember(flags, notes::add, Duration.ZERO);
+    member.noteIfLeaving(usual);
+    flags.take(List.of("--data-dir=chosen"));
+    member.noteIfLeaving(usual);
+
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .contains("the empty default.etcd, though " + usual);
+  }
 }

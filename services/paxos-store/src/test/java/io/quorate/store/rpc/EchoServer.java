@@ -9,6 +9,7 @@ import io.quorate.store.proto.LeaseProto;
 import io.quorate.store.proto.LeaseResponse;
 import io.quorate.store.proto.RangeRequest;
 import io.quorate.store.proto.RangeResponse;
+import io.quorate.store.service.StoreLimits;
 import io.quorate.store.status.Code;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,7 +42,8 @@ final class EchoServer implements AutoCloseable {
               openCalls.incrementAndGet();
               call.whenClosed(openCalls::decrementAndGet);
             },
-            backlogs);
+            backlogs,
+            StoreLimits.USUAL_REQUEST_BYTES);
     routes.add(
         KvProto.getDescriptor().findServiceByName("KV").findMethodByName("Range"),
         RangeRequest.getDefaultInstance(),
