@@ -61,7 +61,7 @@ public final class EtcdMember {
               .formatted(cause.origin(), usual, data));
     } else if (cause.isVariable()) {
       throw cause.error(
-          "with it the data would be in %s, but %s has a store; unset it, or choose one with --data-dir"
+          "with it the data would be in %s, but %s has a store; unset it, or give it as a flag instead"
               .formatted(data, usual));
     }
   }
