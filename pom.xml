@@ -98,7 +98,7 @@
 
     <jspecify.version>1.0.1</jspecify.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <clojure.version>1.12.7</clojure.version>
@@ -110,16 +110,16 @@
     <archunit.version>1.5.1</archunit.version>
     <pcap4j.version>1.8.2</pcap4j.version>
     <jna.version>5.19.1</jna.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <jedis.version>8.0.2</jedis.version>
     <zookeeper.version>3.10.0</zookeeper.version>
     <jetcd.version>0.8.7</jetcd.version>
     <gson.version>2.15.0</gson.version>
-    <lz4.version>1.14.1</lz4.version>
+    <lz4.version>1.16.0</lz4.version>
     <openflowj.version>3.6.605</openflowj.version>
     <guava.version>33.8.0-jre</guava.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jmh.version>1.37</jmh.version>
@@ -129,8 +129,8 @@
     <aeron.version>1.51.0</aeron.version>
     <ratis.version>3.3.0</ratis.version>
     <jraft.version>1.4.1</jraft.version>
-    <opensearch.version>3.8.0</opensearch.version>
-    <lucene.version>10.5.0</lucene.version>
+    <opensearch.version>3.9.0</opensearch.version>
+    <lucene.version>10.5.1</lucene.version>
     <log4j.version>2.26.1</log4j.version>
 
     <errorprone.version>2.50.0</errorprone.version>
@@ -639,7 +639,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.8.0</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
