@@ -144,8 +144,9 @@
 
     <format.skip>false</format.skip>
 
-    <!-- Kinds of tests that are left out, see the script "test". -->
-    <excludedGroups>long,planted</excludedGroups>
+    <!-- Maven runs the tests of ./test, with as few rounds; see docs/internals/testing.md. -->
+    <excludedGroups>real,live,browser,slow,long,planted</excludedGroups>
+    <quorate.short>true</quorate.short>
 
     <!-- JVMs that share a module's test classes. One where tests need the machine to themselves. -->
     <forkCount>2</forkCount>
@@ -526,6 +527,7 @@
             </additionalClasspathElements>
             <systemPropertyVariables>
               <quorate.root>${quorate.root}</quorate.root>
+              <quorate.short>${quorate.short}</quorate.short>
               <!-- Each JVM's own: two that write one file spoil it. -->
               <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
             </systemPropertyVariables>
@@ -561,7 +563,8 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile</arg>
+            <!-- The code that protoc generates falls through; in ours, Error Prone finds that. -->
+            <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile,-fallthrough</arg>
             <arg>-Werror</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
@@ -676,7 +679,7 @@
   </build>
 
   <profiles>
-    <!-- Whoever names tests gets them, also long ones. -->
+    <!-- Whoever names tests gets them in full, also long ones. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -686,6 +689,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <quorate.short>false</quorate.short>
       </properties>
     </profile>
     <!-- Beside each library its sources, its Javadoc and its former version; build/install uses it. -->

@@ -1,9 +1,14 @@
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -26,13 +31,21 @@ public final class Lint {
               + " -XepOpt:NullAway:AssertsEnabled=true"
               + " -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start");
 
-  public static void main(String[] modules) throws IOException {
-    List<String> failed = new ArrayList<>();
-    for (String module : modules) {
-      if (!isClean(Path.of(module))) {
-        failed.add(module);
-      }
-    }
+  public static void main(String[] modules) throws InterruptedException {
+    Queue<String> left = new ConcurrentLinkedQueue<>(List.of(modules));
+    Set<String> failed = new ConcurrentSkipListSet<>(left);
+    // A module counts as failed until it is found clean, also if its thread dies.
+    Runnable lint =
+        () -> {
+          for (String module = left.poll(); module != null; module = left.poll()) {
+            if (isClean(Path.of(module))) {
+              failed.remove(module);
+            }
+          }
+        };
+    Thread helper = Thread.ofPlatform().daemon().start(lint);
+    lint.run();
+    helper.join();
     System.out.println(
         failed.isEmpty()
             ? "lint: Error Prone, modules: " + modules.length
@@ -40,10 +53,18 @@ public final class Lint {
     System.exit(failed.isEmpty() ? 0 : 1);
   }
 
-  private static boolean isClean(Path module) throws IOException {
+  private static boolean isClean(Path module) {
+    try {
+      return areSourcesClean(module);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean areSourcesClean(Path module) throws IOException {
     Path classPath = module.resolve("target/test-class-path");
     if (Files.notExists(classPath)) {
-      System.err.println(classPath + " is missing: run ./test --quick first");
+      System.err.println(classPath + " is missing: run ./test first");
       return false;
     }
     String path =

@@ -1,4 +1,4 @@
-"""`quorate attach --mininet` on networks of all shapes. AttachNetworksIT runs each test by itself."""
+"""`quorate attach --mininet` on networks of all shapes. The Attach*IT classes run each test by itself."""
 
 import os
 import re

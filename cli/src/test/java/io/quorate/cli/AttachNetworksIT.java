@@ -2,20 +2,13 @@ package io.quorate.cli;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code attach} without options on many networks, and with the shipped fault files. */
+/** The roles, paths and faults that {@code attach} chooses in a network. */
+@Tag("long")
 final class AttachNetworksIT extends BesideMininet {
-  private static final String ALL = "quorate.networks";
-  private static final String WHY = "these networks take minutes; -D" + ALL + "=all runs them";
 
-  private void onNetwork(String name) throws IOException, InterruptedException {
-    python(CASES.resolve("test_networks.py"), name);
-  }
-
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -26,29 +19,9 @@ final class AttachNetworksIT extends BesideMininet {
         "Faults.test_a_partition_cuts_a_member_off"
       })
   void theFirstThingsThatUsersTry(String name) throws IOException, InterruptedException {
-    onNetwork(name);
+    python(CASES.resolve("test_networks.py"), name);
   }
 
-  @EnabledIfSystemProperty(named = ALL, matches = "all", disabledReason = WHY)
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "minimal",
-        "single",
-        "linear_2",
-        "linear_8",
-        "tree",
-        "torus",
-        "fat_tree",
-        "linuxrouter",
-        "nat",
-        "controllers"
-      })
-  void withNoOptions(String network) throws IOException, InterruptedException {
-    onNetwork("NoOptions.test_" + network);
-  }
-
-  @EnabledIfSystemProperty(named = ALL, matches = "all", disabledReason = WHY)
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -61,23 +34,6 @@ final class AttachNetworksIT extends BesideMininet {
         "Faults.test_random_faults_go_on_in_the_simulator"
       })
   void rolesPathsAndFaults(String name) throws IOException, InterruptedException {
-    onNetwork(name);
-  }
-
-  @EnabledIfSystemProperty(named = ALL, matches = "all", disabledReason = WHY)
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "clock_runs_away",
-        "everything_live",
-        "hosts_fail",
-        "leader_dies",
-        "power_cut",
-        "replace_a_switch",
-        "rolling_reboots",
-        "rough_weather"
-      })
-  void aShippedFaultFilePlays(String name) throws IOException, InterruptedException {
-    onNetwork("Faults.test_" + name);
+    python(CASES.resolve("test_networks.py"), name);
   }
 }

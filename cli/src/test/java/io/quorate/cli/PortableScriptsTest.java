@@ -25,6 +25,7 @@ final class PortableScriptsTest {
   @ValueSource(
       strings = {
         "quorate",
+        "test",
         "tools/etcd/etcd",
         "benchmarks/run",
         "build/api",
@@ -32,12 +33,16 @@ final class PortableScriptsTest {
         "build/install",
         "build/jdk",
         "build/lint",
+        "build/lint-java",
         "build/modules",
         "build/mvn",
         "build/outdated",
         "build/package",
         "build/pictures",
-        "build/site"
+        "build/site",
+        "build/test-build",
+        "build/test-needs",
+        "build/test-only"
       })
   void aScriptNeedsNeitherANewerBashNorGnuTools(String script) throws IOException {
     assertThat(Files.readAllLines(Invocation.ROOT.resolve(script)))

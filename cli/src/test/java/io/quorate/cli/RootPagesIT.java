@@ -1,15 +1,12 @@
 package io.quorate.cli;
 
 import java.io.IOException;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual's commands that need root or start a server work as they are written. */
-@EnabledIfSystemProperty(
-    named = "quorate.pages",
-    matches = "all",
-    disabledReason = "these pages take minutes; -Dquorate.pages=all runs them")
+@Tag("long")
 final class RootPagesIT extends BesideMininet {
 
   @ParameterizedTest

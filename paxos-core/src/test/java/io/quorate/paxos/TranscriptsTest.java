@@ -2,7 +2,6 @@ package io.quorate.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fixture.Recorded;
 import io.quorate.paxos.cluster.Transcript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +42,11 @@ final class TranscriptsTest {
   }
 
   private static void play(Path file) throws IOException {
-    Recorded.file(file, Transcript.run(Files.readString(file)));
+    String now = Transcript.run(Files.readString(file));
+    // The core's tests use no other module, and so not the fixtures' recorder.
+    if (Boolean.getBoolean("quorate.rewrite") || Boolean.getBoolean("transcripts.rewrite")) {
+      Files.writeString(file, now);
+    }
+    assertThat(file).as("if the change is intended, run ./test --rewrite").hasContent(now);
   }
 }

@@ -5,27 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code demo}, from a directory that has nothing, with the files that are in the jar. */
-@Tag("slow")
-final class DemoVerbTest {
+/**
+ * {@code demo} through the launcher, from a directory that has nothing. These are the only
+ * processes that the first tier starts.
+ */
+final class DemoIT {
 
   @TempDir private static Path temp = Path.of("");
   private static Invocation demo;
 
   @BeforeAll
   static void runDemo() throws IOException, InterruptedException {
-    demo = Invocation.inFreshJvm(temp, Invocation.BRIEF, "demo");
+    demo = launch("demo");
+  }
+
+  private static Invocation launch(Object... args) throws IOException, InterruptedException {
+    String java = "JAVA_HOME=" + System.getProperty("java.home");
+    Stream<Object> launcher = Stream.of("env", java, Invocation.ROOT.resolve("quorate"));
+    return Invocation.of(
+        temp, Stream.concat(launcher, Stream.of(args)).map(Object::toString).toList());
   }
 
   @Test
-  @Tag("long")
   void itsCommandRepeatsIt() throws IOException, InterruptedException {
-    Invocation replay = Invocation.inFreshJvm(temp, Invocation.BRIEF, demo.command("run it again"));
+    Invocation replay = launch(demo.command("run it again"));
 
     assertThat(replay.exitCode()).as(replay.err()).isZero();
     assertThat(replay.field("digest")).isEqualTo(demo.field("digest"));
