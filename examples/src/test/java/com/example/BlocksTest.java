@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ final class BlocksTest {
         .join();
   }
 
+  @Tag("real")
   @Test
   void aJarAddsItsResourceAndItsApp(@TempDir Path folder) throws Exception {
     pack(folder.resolve("blocks.jar"));

@@ -18,7 +18,6 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import org.junit.jupiter.api.Assertions;
 
 /** {@link SeatsProperties} before the fix: jqwik finds the bug and shrinks the requests. */
-@Tag("slow")
 class BuggySeatsProperties {
 
   @Provide

@@ -1,8 +1,10 @@
 package com.example;
 
 import io.quorate.testkit.Trial;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SeatsTest {
 
   @Test

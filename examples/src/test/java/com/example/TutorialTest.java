@@ -81,9 +81,9 @@ class TutorialTest {
   }
 
   /** Blocks of type {@code text} quote output. */
+  @Tag("real")
   @Test
   @Tag("recorded")
-  @Tag("slow")
   void theBugIsFoundAndTheCommandsPrintWhatIsShown() throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "the commands need bash");
     createProject();

@@ -27,7 +27,6 @@ import net.jqwik.api.Tag;
  * Whatever a system answers to changes, the verdict is right, or there is none. The draws are the
  * same each time, for of 100,000 such small histories a few read as those of another system.
  */
-@Tag("slow")
 class AnswerStylesProperties {
   private static final Budget AMPLE = Budget.of(Duration.ofMinutes(1));
 

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CheckerTest {
@@ -154,6 +155,7 @@ class CheckerTest {
                 + " effect");
   }
 
+  @Tag("slow")
   @Test
   void memoryThatRunsOutIsUnknown() {
     Budget small = AMPLE.withMemoryBytes(4 << 20);

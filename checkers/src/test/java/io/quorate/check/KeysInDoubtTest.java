@@ -24,6 +24,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +155,7 @@ class KeysInDoubtTest {
     return recorder.history();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, true", "false, false"})
   void noDrawnHistoryIsJudgedWrongly(boolean keepsToKey, boolean broken) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The code that docs/test/checkers.md shows, compiled and run. */
@@ -25,6 +26,7 @@ class LibraryExampleTest {
   private static final String BEGIN = "// shown in docs/test/checkers.md";
   private static final String END = "// until here";
 
+  @Tag("real")
   @Test
   void aRecordedHistoryIsJudged() {
     assertThatThrownBy(LibraryExampleTest::judge)

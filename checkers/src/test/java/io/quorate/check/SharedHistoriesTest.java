@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories of other people's systems get the verdicts that other people's checkers gave them. */
+@Tag("slow")
 class SharedHistoriesTest {
   private static final int FILES = 127;
   private static final int FILES_OF_OBJECTS = 119;

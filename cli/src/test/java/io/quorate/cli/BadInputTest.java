@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Whatever a user gets wrong: exit code 2, one line on standard error that names it, nothing on
  * standard output, nothing left behind.
  */
-@Tag("slow")
 final class BadInputTest {
 
   private static final String WAN_THREE = "fabrics/wan-three.yaml";
@@ -60,6 +59,7 @@ final class BadInputTest {
     Files.writeString(temp.resolve(name), text);
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -212,6 +212,7 @@ final class BadInputTest {
     assertThat(width.err()).contains("--width 7: out of range");
   }
 
+  @Tag("slow")
   @Test
   void aDamagedTimelineIsToldBeforeAnythingIsDrawn() throws IOException {
     Path run = temp.resolve("run");

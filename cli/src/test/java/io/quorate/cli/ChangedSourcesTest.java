@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ final class ChangedSourcesTest {
     return new ChangedSources(List.of(out, module.resolve("target/classes"))).compile();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"return 3, return 4, A", "P = 2, P = 5, A", "N = 1, N = 6, A B C D"})
   void otherFilesAreCompiledOnlyIfTheyCanSeeTheChange(String before, String after, String expected)

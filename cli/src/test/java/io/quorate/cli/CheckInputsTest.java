@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ final class CheckInputsTest {
     fine = Files.writeString(temp.resolve("fine.edn"), FINE);
   }
 
+  @Tag("slow")
   @Test
   void whatARunRecordedIsLinearizable() {
     Path run = temp.resolve("run");
@@ -45,6 +47,7 @@ final class CheckInputsTest {
     assertThat(Invocation.of("check", "../pom.xml.edn").err()).contains("no such file");
   }
 
+  @Tag("slow")
   @Test
   void aTamperedHistoryIsNot() throws IOException {
     Path run = temp.resolve("run");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ final class CheckPageTest {
     assertThat(link).isSymbolicLink();
   }
 
+  @Tag("real")
   @Test
   void aPageReplacesNothingButARegularFile() throws IOException, InterruptedException {
     Path fifo = temp.resolve("fifo");

@@ -29,6 +29,7 @@ final class CheckersPageTest {
 
   @TempDir private Path temp = Path.of("");
 
+  @Tag("real")
   @Test
   @Tag("recorded")
   void everyTranscriptIsWhatTheCommandPrints() throws IOException, InterruptedException {

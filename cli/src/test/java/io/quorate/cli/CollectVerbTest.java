@@ -36,6 +36,7 @@ final class CollectVerbTest {
     return run;
   }
 
+  @Tag("real")
   @Test
   void aRunSendsAndRecordsSamplesAndCountersAndKeepsItsDigest() throws IOException {
     try (CollectorSocket socket = CollectorSocket.bind(new Endpoint("127.0.0.1", 0))) {
@@ -70,6 +71,7 @@ final class CollectVerbTest {
   }
 
   @Tag("long")
+  @Tag("real")
   @Test
   void itPrintsTablesUntilInterruptedAndThenTheTotal() throws IOException {
     Path log = directory.resolve("log");
@@ -132,6 +134,7 @@ final class CollectVerbTest {
         .contains("has no sFlow", "samples.pcapng");
   }
 
+  @Tag("slow")
   @Test
   void theManualsSampleActionLeavesPingsAnswered() throws IOException {
     String example =
@@ -169,6 +172,7 @@ final class CollectVerbTest {
     assertThat(Statistic.values()).allMatch(each -> manual.contains("`" + each.word() + "`"));
   }
 
+  @Tag("real")
   @Test
   void badInputIsRefusedInOneLine() {
     try (CollectorSocket taken = CollectorSocket.bind(new Endpoint("127.0.0.1", 0))) {

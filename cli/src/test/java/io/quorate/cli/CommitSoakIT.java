@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * it.
  */
 @Tag("long")
+@Tag("real")
 final class CommitSoakIT {
   private static final int SEEDS = 24;
 

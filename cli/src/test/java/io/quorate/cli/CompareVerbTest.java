@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ final class CompareVerbTest {
         .contains("all compared", "20 values the same", "runs           agree");
   }
 
+  @Tag("slow")
   @Test
   void aRunWithAnotherRequestDiffers() {
     Path one = run("one", 20);

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Live(
     openVSwitch = true,
     programs = {"udhcpc", "ethtool", "ping"})
-@Tag("long")
 @Timeout(300)
 final class ControlDemoTest {
   private static final Path DIRECTORY = UpOptions.defaults().runDirectory("control-demo");

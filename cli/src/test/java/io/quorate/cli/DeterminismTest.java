@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same scenario, in JVMs that have as little in common as they can. */
-@Tag("slow")
+@Tag("real")
 final class DeterminismTest {
 
   @TempDir private Path temp = Path.of("");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ final class ExplainVerbTest {
     assertThat(cause.objects("story").getFirst().number("time-ns")).isEqualTo(9);
   }
 
+  @Tag("slow")
   @Test
   void aStaleReadIsTracedToItsLeaseAndItsFaults() {
     Path run = ShrinkVerbTest.staleRead(temp);

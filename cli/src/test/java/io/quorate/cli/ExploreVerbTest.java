@@ -9,11 +9,13 @@ import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ExploreVerbTest {
 
+  @Tag("slow")
   @Test
   void aSmallScopeEndsWithItsNumberOfStates() {
     Invocation explore = Invocation.of("explore", "--losses", "any", "--reorderings", "any");

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The changes that docs/internals/extending.md shows fit the source as it is, and all modules
  * compile.
  */
-@Tag("slow")
 final class ExtendingPageTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));

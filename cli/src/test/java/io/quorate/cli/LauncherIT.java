@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher and the jar that was just packaged. */
-@Tag("slow")
+@Tag("real")
 final class LauncherIT {
 
   private static final Path LAUNCHER = Invocation.ROOT.resolve("quorate");
@@ -131,7 +131,6 @@ final class LauncherIT {
   }
 
   /** Bash's trace shows the folder, so the test need not write into the user's own. */
-  @Tag("real")
   @Test
   void withoutHomeTheCachesAreInTheHomeOfTheAccount() throws IOException, InterruptedException {
     Invocation traced =

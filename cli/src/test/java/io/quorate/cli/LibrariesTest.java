@@ -15,12 +15,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a program finds that uses the libraries: their versions, and their Javadoc. */
+@Tag("slow")
 final class LibrariesTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));

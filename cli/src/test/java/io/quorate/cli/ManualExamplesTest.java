@@ -50,6 +50,7 @@ final class ManualExamplesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void everyCommandLineIsUnderstood() throws IOException {
     List<String> lines = new ArrayList<>();
@@ -68,6 +69,7 @@ final class ManualExamplesTest {
     }
   }
 
+  @Tag("real")
   @Test
   @Tag("long")
   void theSimulatedCommandsEndAsThePagesSay() throws IOException, InterruptedException {
@@ -170,8 +172,8 @@ final class ManualExamplesTest {
     assertThat(RelayConfig.read(folder.resolve("b.yaml")).targets()).containsOnlyKeys(53);
   }
 
+  @Tag("real")
   @Test
-  @Tag("slow")
   void theCertificatesOfTheTrunksPageServeATrunkAndAController()
       throws IOException, InterruptedException {
     Programs.assumeOnPath("openssl");

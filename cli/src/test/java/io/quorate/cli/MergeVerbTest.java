@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ final class MergeVerbTest {
     return Files.writeString(temp.resolve(name), soak.out());
   }
 
+  @Tag("slow")
   @Test
   void rangesMergeIntoTheReportOfOneCampaignForEachFabric() throws IOException {
     String fabrics = "fabrics/wan-three-kv*.yaml";
@@ -50,6 +52,7 @@ final class MergeVerbTest {
     assertThat(Invocation.of("merge", again).out()).isEqualTo(merged.out());
   }
 
+  @Tag("slow")
   @Test
   void theLowestFailureEndsTheMergedReport() throws IOException {
     Path faults =
@@ -66,6 +69,7 @@ final class MergeVerbTest {
         .isEqualTo(timeless(soak("wan-three", "3..6", "--faults", faults).out()));
   }
 
+  @Tag("slow")
   @Test
   void gapsOverlapsAndDifferencesAreNamed() throws IOException {
     Invocation first = soak(FABRIC, "0..1", "--json");

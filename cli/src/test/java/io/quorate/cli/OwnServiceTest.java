@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ final class OwnServiceTest {
     return Invocation.of(words.toArray());
   }
 
+  @Tag("slow")
   @Test
   void aServiceAndItsModelAreNamedByTheirClasses() throws URISyntaxException {
     Path place = temp.resolve("run");

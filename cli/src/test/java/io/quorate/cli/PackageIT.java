@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code quorate package} makes, unpacked elsewhere and called from an empty folder. */
-@Tag("long")
+@Tag("real")
 final class PackageIT {
 
   @TempDir private static Path packed = Path.of("");
@@ -120,6 +120,7 @@ final class PackageIT {
     Files.setPosixFilePermissions(place, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
+  @Tag("long")
   @Test
   void theDebianPackageRuns() throws IOException, InterruptedException {
     Programs.assumeOnPath("dpkg-deb");
@@ -138,6 +139,7 @@ final class PackageIT {
     worksFromAnEmptyFolder(root.resolve("usr/bin/quorate"));
   }
 
+  @Tag("long")
   @Test
   void messagesNameTheCommandAsItWasCalled() throws IOException, InterruptedException {
     preventCaches();
@@ -155,6 +157,7 @@ final class PackageIT {
   }
 
   /** Python plays systemd, since Java has no datagrams on Unix sockets. */
+  @Tag("long")
   @Test
   void theLauncherNamedEtcdStartsAsDebiansUnitDoes() throws IOException, InterruptedException {
     Programs.assumeOnPath("python3");
@@ -191,6 +194,7 @@ final class PackageIT {
     assertThat(call(temp, link.toString(), "--version").out()).startsWith("etcd Version: 3.");
   }
 
+  @Tag("long")
   @Test
   void anOlderJavaIsToldInASentence() throws IOException, InterruptedException {
     Path place = unpacked();
@@ -215,6 +219,7 @@ final class PackageIT {
     return unpacked().resolve("share/doc/quorate/site");
   }
 
+  @Tag("long")
   @Test
   void everyLinkOfTheSiteLeadsToItsPlaceAndNothingIsFetched()
       throws IOException, InterruptedException {
@@ -251,6 +256,7 @@ final class PackageIT {
         });
   }
 
+  @Tag("long")
   @Test
   @Tag("browser")
   @Timeout(300)
@@ -281,6 +287,7 @@ final class PackageIT {
     }
   }
 
+  @Tag("long")
   @Test
   void everyBundledLibraryIsCredited() throws IOException, InterruptedException {
     Path place = unpacked();
@@ -300,6 +307,7 @@ final class PackageIT {
     assertThat(bundled).allSatisfy(group -> assertThat(credits).contains("`" + group + "`"));
   }
 
+  @Tag("long")
   @Test
   void theManualAndTheCompletionKnowEveryVerb() throws IOException, InterruptedException {
     Path place = unpacked();

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ping} and {@code path}, and the other verbs on a plain network. */
-@Tag("slow")
 final class PlainNetworkVerbsTest {
 
   private static final String CAMPUS = "fabrics/campus.yaml";
@@ -26,6 +25,7 @@ final class PlainNetworkVerbsTest {
     return Files.writeString(directory.resolve("edited.yaml"), campus.replace(text, replacement));
   }
 
+  @Tag("slow")
   @Test
   @Tag("recorded")
   void theManualShowsWhatTheCommandsPrint() {
@@ -72,6 +72,7 @@ final class PlainNetworkVerbsTest {
             "core-westdown,compared:\\d+,differences:\\[\\{from:h3,to:h1,port:icmp,reached:false");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -94,6 +95,7 @@ final class PlainNetworkVerbsTest {
     assertThat(path.out()).contains(shown);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -145,6 +147,7 @@ final class PlainNetworkVerbsTest {
         .containsPattern("nearest miss +priority=60001.*\n +packet has +tp_dst=54\n +=> dropped");
   }
 
+  @Tag("slow")
   @Test
   void pathSeesWhatAnEarlierPacketTaughtTheSwitch() throws IOException {
     Path file =
@@ -179,6 +182,7 @@ final class PlainNetworkVerbsTest {
         .contains("g2 got no DHCP lease", "=> warned so far: app \"DHCP\": ");
   }
 
+  @Tag("slow")
   @Test
   void aRunReplaysAndIsDrawnButIsNotShrunkOrCompared() {
     Path run = directory.resolve("run");
@@ -192,6 +196,7 @@ final class PlainNetworkVerbsTest {
     assertRefused(Invocation.of("compare", run, run), "plain network");
   }
 
+  @Tag("slow")
   @Test
   void soakAndFlowsTakeAPlainNetwork() {
     assertThat(
@@ -202,6 +207,7 @@ final class PlainNetworkVerbsTest {
         .contains("learn(");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

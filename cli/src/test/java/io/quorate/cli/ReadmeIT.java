@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The README's commands work as written and in order; those for root are left out. */
 @Tag("long")
+@Tag("real")
 final class ReadmeIT {
 
   @Test

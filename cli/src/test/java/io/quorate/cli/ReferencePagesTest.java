@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The generated pages are current. */
 @Tag("recorded")
+@Tag("slow")
 final class ReferencePagesTest {
 
   @Test

@@ -30,9 +30,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The command lines, files and programs that a release showed, as Git has them, still work. */
-@Tag("long")
 @ParameterizedClass
 @ValueSource(strings = {"8906a56", "e45452b7", "32a25b8c", "e70acd71"})
+@Tag("real")
 final class ReleasedExamplesTest {
 
   private static final Pattern COMMAND =

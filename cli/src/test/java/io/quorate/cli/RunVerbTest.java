@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code run} and {@code replay}. */
-@Tag("slow")
 final class RunVerbTest {
 
   private static final String WAN_THREE = "fabrics/wan-three.yaml";
 
   @TempDir private Path temp = Path.of("");
 
+  @Tag("slow")
   @Test
   void aRunLeavesADirectoryAndSaysWhatCameOfIt() {
     Path place = temp.resolve("run");
@@ -39,6 +39,7 @@ final class RunVerbTest {
         .isDirectoryContaining(file -> file.endsWith("trace.pcapng"));
   }
 
+  @Tag("slow")
   @Test
   void theCommandAtTheEndOfARunRepeatsIt() {
     Path place = temp.resolve("run");
@@ -62,6 +63,7 @@ final class RunVerbTest {
     assertThat(again.field("replay")).startsWith("the same digest as recorded");
   }
 
+  @Tag("slow")
   @Test
   void aReplayLeavesTheSameDirectoryWhereOneIsWanted() throws IOException {
     Path place = temp.resolve("run");
@@ -77,6 +79,7 @@ final class RunVerbTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aReplayThatDiffersIsAViolation() throws IOException {
     Path place = temp.resolve("run");
@@ -90,6 +93,7 @@ final class RunVerbTest {
     assertThat(again.field("replay")).startsWith("DIFFERS");
   }
 
+  @Tag("slow")
   @Test
   void ofAnotherVersionItIsUnknown() throws IOException {
     Path place = temp.resolve("run");
@@ -152,6 +156,7 @@ final class RunVerbTest {
     assertThat(one.field("digest")).isNotEqualTo(other.field("digest"));
   }
 
+  @Tag("slow")
   @Test
   void jsonIsOneObjectAndNothingElse() throws IOException {
     Path place = temp.resolve("run");
@@ -172,6 +177,7 @@ final class RunVerbTest {
     assertThat(replay.err()).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void aServiceHostThatMissesAPacketIsFoundOut() throws IOException {
     Path faults = temp.resolve("deaf.yaml");
@@ -219,6 +225,7 @@ final class RunVerbTest {
         .contains("before the read a client had seen slot");
   }
 
+  @Tag("real")
   @Test
   @Tag("long")
   void runsAtTheSameTimeDoNotStandInEachOthersWay() throws Exception {
@@ -251,6 +258,7 @@ final class RunVerbTest {
         .contains("warning: " + faults + ": 1 of 2 faults never happen, the first at 9s");
   }
 
+  @Tag("real")
   @Test
   void aRunThatIsInterruptedLeavesNothing() throws Exception {
     Process run = fresh("run", Invocation.ROOT.resolve(WAN_THREE), "--duration", "1000s");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The store and the controller with small heaps, as the launcher starts them. */
 @Tag("long")
 @Timeout(600)
+@Tag("real")
 final class ServerMemoryIT {
 
   @TempDir private Path folder = Path.of("");

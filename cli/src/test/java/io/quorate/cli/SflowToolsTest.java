@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** nfdump and pmacct find the same flows and totals in a run's datagrams as our collector. */
 @Tag("long")
+@Tag("real")
 final class SflowToolsTest {
   @TempDir private Path directory;
   private final List<byte[]> datagrams = new ArrayList<>();

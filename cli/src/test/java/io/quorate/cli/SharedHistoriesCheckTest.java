@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Histories that nobody in this project wrote get from the command the verdicts that their table
  * expects. They lie beside the checkout on some machines; elsewhere this is skipped.
  */
+@Tag("slow")
 final class SharedHistoriesCheckTest {
 
   private static final int FILES = 127;
@@ -55,6 +57,7 @@ final class SharedHistoriesCheckTest {
     }
   }
 
+  @Tag("long")
   @Test
   void everyFileGetsItsVerdict() throws IOException {
     List<Row> rows = rows();

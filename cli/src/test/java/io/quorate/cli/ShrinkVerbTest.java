@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ final class ShrinkVerbTest {
     return place;
   }
 
+  @Tag("slow")
   @Test
   void aFailedRunIsToldAndThenMadeSmaller() throws IOException {
     Path run = staleRead(temp);
@@ -64,6 +66,7 @@ final class ShrinkVerbTest {
     assertThat(Files.readString(Path.of(run + "-shrunk", "faults.yaml"))).contains("clock-rate");
   }
 
+  @Tag("long")
   @Test
   void theSameRunsGiveTheSameResultAndItsNeededFaults() {
     Path run = staleRead(temp);

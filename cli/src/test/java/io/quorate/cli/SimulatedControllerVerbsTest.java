@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ final class SimulatedControllerVerbsTest {
 
   @TempDir private Path temp = Path.of("");
 
+  @Tag("long")
   @Test
   void aRunIsKeptAndReplayed() throws IOException {
     Path place = temp.resolve("run");
@@ -30,6 +32,7 @@ final class SimulatedControllerVerbsTest {
     assertThat(replay.field("replay")).startsWith("the same digest");
   }
 
+  @Tag("slow")
   @Test
   void aSoakSaysWhatItHasChecked() {
     Invocation soak = Invocation.of("soak", FABRIC, "--seeds", "0..1", "--duration", "4s");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ final class SimulatedStoreVerbsTest {
     assertThat(replay.field("replay")).startsWith("the same digest");
   }
 
+  @Tag("slow")
   @Test
   void aSoakPasses() {
     Invocation soak = Invocation.of("soak", FABRIC, "--seeds", "0..2", "--duration", "2s");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ final class SoakVerbTest {
 
   @TempDir private Path temp = Path.of("");
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv", "leaf-spine-five"})
   void someSeedsOfEachShippedFabricFindNothing(String fabric) {
@@ -62,6 +64,7 @@ final class SoakVerbTest {
     assertThat(again.out()).contains(problem.substring(problem.indexOf(": ") + 2));
   }
 
+  @Tag("slow")
   @Test
   void severalFabricsAreSoakedOneAfterTheOtherInTheTimeThereIs() {
     Invocation soak =
@@ -83,6 +86,7 @@ final class SoakVerbTest {
     assertThat(soak.out().lines().filter(line -> line.startsWith("verdicts"))).hasSize(2);
   }
 
+  @Tag("slow")
   @Test
   void aBudgetThatIsSpentIsUnknownAndNamesTheSeeds() {
     Invocation soak = Invocation.of("soak", "--seeds", "0..1", "--budget", "0s");
@@ -92,6 +96,7 @@ final class SoakVerbTest {
     assertThat(soak.field("unknown")).startsWith("seed 0: ./quorate run ");
   }
 
+  @Tag("slow")
   @Test
   void aSeedOfACampaignIsTheRunThatItsCommandMakes() {
     Invocation soak = Invocation.of("soak", "--seeds", 5, "--budget", "0s", "--jobs", 1);
@@ -104,6 +109,7 @@ final class SoakVerbTest {
     assertThat(soak.field("simulator")).startsWith(events + ",");
   }
 
+  @Tag("slow")
   @Test
   void asWrittenNothingButTheFaultsIsDrawn() {
     Invocation soak =
@@ -126,6 +132,7 @@ final class SoakVerbTest {
     assertThat(soak.field("seeds")).startsWith("3 of -1..1");
   }
 
+  @Tag("real")
   @Test
   void anInterruptedCampaignPrintsItsReport() throws Exception {
     List<String> command =

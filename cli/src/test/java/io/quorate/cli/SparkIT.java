@@ -49,6 +49,7 @@ final class SparkIT {
     children.forEach(ProcessHandle::destroyForcibly);
   }
 
+  @Tag("real")
   @Test
   @Timeout(900)
   void aKilledWorkerLosesNoSeedAndAFailureComesBackAsARun()

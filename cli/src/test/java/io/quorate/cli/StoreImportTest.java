@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies Debian's etcd. */
-@Tag("slow")
+@Tag("real")
 final class StoreImportTest {
 
   @TempDir private Path folder;

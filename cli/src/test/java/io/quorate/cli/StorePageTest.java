@@ -63,6 +63,7 @@ final class StorePageTest {
     }
   }
 
+  @Tag("real")
   @Test
   void theProgramIsTheOneThatRunsHere() throws Exception {
     assertThat(read("cli/src/test/java/io/quorate/cli/StorePageTest.java"))
@@ -92,8 +93,8 @@ final class StorePageTest {
                 .toList());
   }
 
+  @Tag("real")
   @Test
-  @Tag("slow")
   void theCommandsWork() throws Exception {
     Programs.assumeOnPath("etcdctl", "curl");
     for (int id = 1; id <= 3; id++) {

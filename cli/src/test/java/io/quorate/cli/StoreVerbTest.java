@@ -97,6 +97,7 @@ final class StoreVerbTest {
     assertThat(folder.resolve("data")).doesNotExist();
   }
 
+  @Tag("real")
   @Test
   void theToolsOfNodesTakeAMembersFileAndWhatIsInUseIsRefused() {
     String address;
@@ -119,6 +120,7 @@ final class StoreVerbTest {
         .matches(done -> done.exitCode() == 0 && done.out().startsWith("serving clients on"));
   }
 
+  @Tag("real")
   @Test
   void aProgramsOwnGroupMayHaveTheStoresName() throws IOException {
     Files.writeString(folder.resolve("own.yaml"), "id: 1\nlisten: 127.0.0.1:0\ndata: own");
@@ -131,8 +133,8 @@ final class StoreVerbTest {
     assertThat(call("node restore @own.backup @own.yaml").exitCode()).isZero();
   }
 
+  @Tag("real")
   @Test
-  @Tag("slow")
   void theProcessLogsAndExitsWhenItsDiskIsLost() throws Exception {
     FutureTask<Invocation> process =
         new FutureTask<>(

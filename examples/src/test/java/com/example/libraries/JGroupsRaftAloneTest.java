@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 @Timeout(120)
+@Tag("real")
 final class JGroupsRaftAloneTest {
   private final List<Member> members = new ArrayList<>();
   private final Queue<Message> held = new ConcurrentLinkedQueue<>();

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A trial with default settings finds each mistake, and passes the Raft that makes none. */
-@Tag("slow")
 final class RaftTest {
   private static final List<Long> STARTS =
       LongStream.of(0, 100_000, 200_000)
@@ -45,11 +44,13 @@ final class RaftTest {
     return Trial.protocol(members).named("raft").keptIn(runs);
   }
 
+  @Tag("long")
   @Test
   void theRightRaftPasses() {
     assertThat(trial(Raft::new).runs(Rounds.of(100)).check().answered()).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void theRightRaftPassesWithAllFeatures() {
     Trial trial = trial(() -> new Raft(Set.of(Feature.values())));
@@ -114,6 +115,7 @@ final class RaftTest {
   }
 
   /** Rewrites the mistake's row, which ends in the figures of the hunt. */
+  @Tag("planted")
   @ParameterizedTest
   @EnumSource
   @EnabledIfSystemProperty(named = "planted", matches = "all|raft")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.paxos.Durability;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class DurabilityTest {
         .isEqualTo(new Latency.Exponential(1_000_000, 2_000_000));
   }
 
+  @Tag("slow")
   @Test
   void theShippedFabricsSayWhatTheirMembersKeep() {
     assertThat(TestFabrics.shipped("wan-three").group().durability()).isEqualTo(Durability.DURABLE);

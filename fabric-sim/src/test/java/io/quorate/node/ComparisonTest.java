@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -101,6 +102,7 @@ final class ComparisonTest {
     assertThat(cluster.founders).extracting(this::problemAt).containsOnly("");
   }
 
+  @Tag("slow")
   @Test
   void aMemberThatDivergesIsNamedEvenIfItLeadsAnIdleGroup() {
     found(Digested::new);

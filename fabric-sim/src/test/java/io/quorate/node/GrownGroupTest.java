@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ final class GrownGroupTest {
 
   private final VirtualCluster cluster = new VirtualCluster();
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void foundersThatLostTheirDisksWaitForTheirPeersHoweverLong(int count) {
@@ -128,6 +130,7 @@ final class GrownGroupTest {
     cluster.refusal(Reason.INVALID_CHANGE, cluster.group(1).add(3, address(3)));
   }
 
+  @Tag("slow")
   @Test
   void foundersReportAFileThatNoLongerNamesAMajority() {
     cluster.found();

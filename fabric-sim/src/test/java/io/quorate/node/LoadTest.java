@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ final class LoadTest {
     return Collections.max(pauses);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void changesOfLeaderAndMembersCostNoTimeout(int caller) {
@@ -66,6 +68,7 @@ final class LoadTest {
         .allMatch(pause -> pause.toMillis() < 50);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {64, 4_000})
   void aMemberCatchesUpUnderLoadWithoutDelayingTheOthers(int bytes) {
@@ -81,6 +84,7 @@ final class LoadTest {
     assertThat(longestPause(cluster.submit(3, "x"))).isLessThan(Duration.ofMillis(10));
   }
 
+  @Tag("slow")
   @Test
   void aLongCommandIsNotSentAgainWhileItMayJustBeSlow() {
     AtomicInteger copies = new AtomicInteger();

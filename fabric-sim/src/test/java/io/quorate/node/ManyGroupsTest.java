@@ -8,9 +8,11 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Groups share a node's syncs, and cost little while they are idle. */
+@Tag("slow")
 final class ManyGroupsTest {
 
   private static final int GROUPS = Integer.getInteger("groups", 200);

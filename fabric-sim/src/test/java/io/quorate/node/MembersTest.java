@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +110,7 @@ final class MembersTest {
     cluster.refusal(Reason.INVALID_CHANGE, cluster.group(3).transferLeadership(9));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"1, 0, 2", "3, 0, 2", "1, 300, 2", "3, 300, 2", "1, 0, 1", "3, 300, 3"})
   void aMemberWithAnEmptyDiskAndANewAddressRejoinsAnIdleGroupWithinTenSeconds(

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * machines that throw, and changes. For a campaign, set the system properties {@code seeds} and
  * {@code firstSeed}.
  */
+@Tag("slow")
 final class RandomFaultsTest {
 
   private static final List<String> METHODS = List.of("apply", "query", "snapshot", "restore");

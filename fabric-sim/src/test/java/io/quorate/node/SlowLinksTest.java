@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ final class SlowLinksTest {
     assertThat(cluster.receivedBytes(id)).as("at node " + id).isBetween(bytes, bytes * 11 / 10);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"1, 5000000", "2, 5000000", "1, 500000", "2, 500000"})
   void longCommandsCrossEachLinkOnce(int caller, long bitsPerSecond) {
@@ -128,6 +130,7 @@ final class SlowLinksTest {
     assertThat(leaders).containsOnly(1);
   }
 
+  @Tag("slow")
   @Test
   void missedValuesAreFetchedOnce() {
     found(0);
@@ -141,6 +144,7 @@ final class SlowLinksTest {
     assertReceived(3, (3 + 2) * LONG); // Both others also show a restarted member their last vote.
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(longs = {SLOW, 400_000})
   void aSnapshotIsFetchedOnce(long bitsPerSecond) {

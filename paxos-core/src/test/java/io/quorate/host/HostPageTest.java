@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The code that docs/reference/replica-host.md shows works, also when members stop and fail. */
 @Timeout(120)
+@Tag("real")
 final class HostPageTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));

@@ -7,7 +7,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /**
@@ -16,7 +15,6 @@ import net.jqwik.api.lifecycle.AfterContainer;
  * prints the command that replays it.
  */
 @Label("under random message schedules")
-@Tag("slow")
 final class AgreementProperties {
 
   private static int chosen;

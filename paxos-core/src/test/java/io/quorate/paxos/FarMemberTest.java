@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Member 3 is far from the others, and is cut off for a while under a steady load of writes. */
+@Tag("slow")
 final class FarMemberTest {
 
   private static final int FAR = 3;

@@ -16,6 +16,7 @@ import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** States that take many steps to write down: nothing waits for it, and nothing is lost by it. */
@@ -46,6 +47,7 @@ class LargeStateTest {
         .toList();
   }
 
+  @Tag("slow")
   @Test
   void aCheckpointHoldsWhatWasDeliveredWhileItWasWritten() {
     Cluster c = withMuchState(64);

@@ -8,6 +8,7 @@ import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +102,7 @@ final class LeanVotesTest {
     assertAllHaveDelivered();
   }
 
+  @Tag("long")
   @Test
   void aMemberWithoutAVoteGetsEveryVote() {
     start(Setup.of(4).beginners(3), Durability.VOLATILE);

@@ -11,6 +11,7 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.Recovered;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -463,6 +464,7 @@ final class LostDiskTest {
   }
 
   /** However long it only follows, its store does not grow without end. */
+  @Tag("slow")
   @Test
   void whoeverHasLostItsDiskTakesCheckpointsToo() {
     Cluster c = booted();

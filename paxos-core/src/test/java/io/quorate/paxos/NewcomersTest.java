@@ -9,6 +9,7 @@ import io.quorate.paxos.message.Message.Refusal;
 import io.quorate.paxos.message.Message.Refusal.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,6 +122,7 @@ final class NewcomersTest {
   }
 
   /** The old room is switched off as soon as anybody sees the new one in force. */
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {4, 64, 256})
   void theNewMembersGoOnAloneAsSoonAsTheyAreInForce(int window) {

@@ -15,7 +15,6 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 @Label("reads without a slot")
-@Tag("slow")
 final class ReadsProperties {
 
   private static final Lease LEASE = new Lease(16, 100_000);
@@ -76,6 +75,7 @@ final class ReadsProperties {
   }
 
   /** The check can fail, and the bound is needed: the same leases, with clocks that ignore it. */
+  @Tag("slow")
   @Example
   void withLeasesAndClocksBeyondTheBoundSomeAreStale() {
     int stale = 0;

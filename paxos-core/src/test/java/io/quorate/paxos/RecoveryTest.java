@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -334,6 +335,7 @@ final class RecoveryTest {
   }
 
   /** In a round trip more is ordered than is asked for at a time. */
+  @Tag("slow")
   @Test
   void oneWithoutMemoryKeepsUpWithWhatIsOrderedMeanwhile() {
     Cluster c = booted(3);

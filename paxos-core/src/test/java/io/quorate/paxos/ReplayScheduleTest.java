@@ -1,6 +1,7 @@
 package io.quorate.paxos;
 
 import io.quorate.paxos.cluster.RandomSchedule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * Runs one random schedule again: {@code -Dschedule=MEMBERS:DURABILITY:SEED}, as a failure prints
  * it.
  */
+@Tag("long")
 final class ReplayScheduleTest {
 
   @Test

@@ -11,6 +11,7 @@ import io.quorate.paxos.message.Message.Refusal.Reason;
 import io.quorate.paxos.wire.EtherType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Limits of a replica that a short transcript cannot show. */
@@ -76,6 +77,7 @@ final class ReplicaTest {
     assertThat(c.replica(1).isLeader()).isFalse();
   }
 
+  @Tag("slow")
   @Test
   void aTakeOverOfManySlotsKeepsThemAll() {
     Cluster c = booted(Setup.of(3).messageBytesMax(256));

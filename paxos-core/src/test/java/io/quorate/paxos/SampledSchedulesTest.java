@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.cluster.ClockedSchedule;
 import io.quorate.paxos.cluster.RandomSchedule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A few random schedules, always the same, for those who have no time for many. */
+@Tag("slow")
 final class SampledSchedulesTest {
 
   private static final Lease LEASE = new Lease(16, 100_000);

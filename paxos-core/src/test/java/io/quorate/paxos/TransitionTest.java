@@ -10,6 +10,7 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members lead, and a fourth is to join them; windows are four slots wide. */
@@ -90,6 +91,7 @@ final class TransitionTest {
    * missed the last slot in which it votes. With S2, S3 leads; and messages of phase 1 are the
    * quickest.
    */
+  @Tag("slow")
   @Test
   void whatWasFoundBehindAnotherChangeIsProposedAnewToTheLast() {
     int window = 512;

@@ -3,6 +3,7 @@ package io.quorate.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.paxos.cluster.RandomSchedule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Random faults keep all invariants in groups that are trimmed, or open. {@code -Dschedules=N} runs
  * more.
  */
+@Tag("slow")
 class TrimmedSchedulesTest {
 
   @ParameterizedTest

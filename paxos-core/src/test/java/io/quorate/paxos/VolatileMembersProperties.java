@@ -7,7 +7,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /**
@@ -16,7 +15,6 @@ import net.jqwik.api.lifecycle.AfterContainer;
  * end; else those that cannot must say so.
  */
 @Label("under random schedules with members that forget")
-@Tag("slow")
 final class VolatileMembersProperties {
 
   private static int chosen;

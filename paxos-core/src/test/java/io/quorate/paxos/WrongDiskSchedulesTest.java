@@ -6,9 +6,11 @@ import io.quorate.paxos.cluster.WrongDiskSchedule;
 import io.quorate.paxos.cluster.WrongDiskSchedule.Reached;
 import java.util.EnumMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random schedules with wrong disks; {@code -Dschedules=N -Dfrom=SEED} runs more, or others. */
+@Tag("slow")
 final class WrongDiskSchedulesTest {
 
   @Test

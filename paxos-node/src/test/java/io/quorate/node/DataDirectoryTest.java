@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 3 was closed before the last write, 1 and 2 were killed right after it, and 2 has no snapshot.
  * Node 9 is alone, uses format 1, and has addresses from {@code add} in its snapshot and its log.
  */
+@Tag("real")
 final class DataDirectoryTest {
 
   private static final String ALL = "a b 100000-bytes c";

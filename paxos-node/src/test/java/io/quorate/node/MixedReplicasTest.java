@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * execute a command before the next tick, so none has to wait for a repair.
  */
 @Tag("long")
+@Tag("real")
 final class MixedReplicasTest {
 
   private static final int ALL_VOTES = 8;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A map over three JVMs loses nothing when they crash under load. The seed chooses the crashes, but
  * not their timing, so a failure keeps its folder. See {@code docs/internals/testing.md}.
  */
-@Tag("slow")
+@Tag("real")
 final class NodeCrashTest {
 
   private static final int KILLS = Integer.getInteger("quorate.kills", 3);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with real threads, sockets and files. */
 @Timeout(120)
+@Tag("real")
 final class NodeTest {
 
   private final Path folder;
@@ -88,7 +89,6 @@ final class NodeTest {
   }
 
   @Test
-  @Tag("slow")
   void aHundredOpensAndClosesLeaveNoThreadPortOrLock() throws Exception {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     int port = ReservedPorts.take();

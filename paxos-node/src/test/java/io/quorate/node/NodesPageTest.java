@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program in docs/built-on/nodes.md compiles, and replicates its map over three JVMs. */
+@Tag("real")
 final class NodesPageTest {
 
   private static final String CLASS_PATH = System.getProperty("java.class.path");

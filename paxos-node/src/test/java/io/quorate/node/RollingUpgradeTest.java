@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it needs a snapshot, and members of both builds lead. A failure keeps its folder.
  */
 @Tag("long")
+@Tag("real")
 final class RollingUpgradeTest {
 
   private static final String TODAY = System.getProperty("java.class.path");

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With real threads, a query of a view and a listener may block without holding commands up. */
 @Timeout(120)
+@Tag("real")
 final class SlowReadersTest {
 
   private final CompletableFuture<Void> querying = new CompletableFuture<>();

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Crossed and moved groups of two, on sockets and files. Every start takes a new port. */
+@Tag("real")
 final class WrongAddressesTest {
 
   private record Member(Node node, Group group) {}

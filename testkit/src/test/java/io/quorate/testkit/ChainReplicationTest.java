@@ -34,6 +34,7 @@ class ChainReplicationTest {
     assertThat(report.answered()).isGreaterThan(1_000);
   }
 
+  @Tag("long")
   @Test
   void a_member_that_does_not_save_is_found() {
     Trial trial =

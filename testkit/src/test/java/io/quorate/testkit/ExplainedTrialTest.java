@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A failed trial tells its story. */
-@Tag("slow")
 final class ExplainedTrialTest {
 
   @TempDir Path runs;
@@ -49,6 +48,7 @@ final class ExplainedTrialTest {
     assertThat(raft(Raft.UP_TO_DATE).check().answered()).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void theStoryOfARaftThatVotesByLengthShowsTheVote() throws URISyntaxException {
     Path page = runs.resolve("case-1/view.html");
@@ -127,6 +127,7 @@ final class ExplainedTrialTest {
             "\"4\". The model's state is then 4.", "\"4\". The model refuses this");
   }
 
+  @Tag("slow")
   @Test
   void theStoryOfNodesShowsCommandsAndRestores() {
     class Forgetful extends Stock {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ final class ExplorationTest {
   }
 
   /** The counts are those that Stateright's example asserts. */
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"3, 288", "5, 8832"})
   void twoPhaseCommitHasThePublishedNumberOfStates(int resourceManagers, long states) {
@@ -66,6 +68,7 @@ final class ExplorationTest {
     assertThat(run.resolve("timeline.jsonl")).content().contains("VIOLATION consistent");
   }
 
+  @Tag("slow")
   @Test
   void aRaftThatElectsAnyLogBreaksAgreement() {
     Exploration.of(() -> new Raft(Raft.UP_TO_DATE)).timeouts(2).keptIn(runs).check();

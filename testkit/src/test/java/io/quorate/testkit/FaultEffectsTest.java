@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class FaultEffectsTest {
     return text.toString().split("us : healed", 2)[0];
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
@@ -89,6 +91,7 @@ class FaultEffectsTest {
     assertThat(untilHealed(faults)).containsPattern(effect);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -108,6 +111,7 @@ class FaultEffectsTest {
     return untilHealed(faults).lines().filter(line -> line.contains(" gets ")).count();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {"clock-jump: {on: S%d, ahead: 999 ticks}", "clock-rate: {on: S%d, rate: 100}"})
@@ -121,6 +125,7 @@ class FaultEffectsTest {
     assertThat(untilHealed(stalled + ahead)).containsPattern(early);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 9})
   void theFirstNodeLeadsBeforeFaultsBegin(int nodes) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,6 +164,7 @@ class FeaturesTest {
     assertThatThrownBy(trial::check).hasMessageContaining("at most 1,048,576");
   }
 
+  @Tag("slow")
   @Test
   void someReadMustBeAnsweredAfterHealing() throws IOException {
     Trial trial =
@@ -176,6 +178,7 @@ class FeaturesTest {
     assertThatThrownBy(trial::check).hasMessageContaining("after healing: any read");
   }
 
+  @Tag("slow")
   @Test
   void theWantedVotersMustBeDecidedAfterHealing() throws IOException {
     Trial trial =

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class GivenRequestsTest {
         .keptIn(runs);
   }
 
+  @Tag("slow")
   @Test
   void everyRunAnswersEachRequestInSpiteOfFaults() {
     TrialReport report =
@@ -40,6 +42,7 @@ class GivenRequestsTest {
     assertThat(report.faults()).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void theVerdictDependsOnlyOnTheListAndTheLastFailureStaysSaved() {
     assertThatThrownBy(echo("fine", "bad 1")::check).hasMessageContaining("bad 1");

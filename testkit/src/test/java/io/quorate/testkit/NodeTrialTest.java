@@ -122,6 +122,7 @@ class NodeTrialTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aMachineGetsStampsAndFrozenQueries() {
     AtomicLong latestMs = new AtomicLong();
@@ -165,6 +166,7 @@ class NodeTrialTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
   void aCorrectMachinePassesAndIsRestoredInEveryRun(int nodes) {
@@ -176,6 +178,7 @@ class NodeTrialTest {
     assertThat(report.restores()).isGreaterThanOrEqualTo(4);
   }
 
+  @Tag("slow")
   @Test
   void piecewiseAndStreamingMachinesPass() {
     trial(() -> new StreamedStock(true)).runs(3).check();
@@ -186,6 +189,7 @@ class NodeTrialTest {
         .check();
   }
 
+  @Tag("slow")
   @Test
   void aViewOrPieceThatFollowsLaterCommandsIsFound() {
     assertThat(failure(trial(() -> new StreamedStock(false)).named("view")))
@@ -193,6 +197,7 @@ class NodeTrialTest {
     assertThat(failure(trial(LatePieces::new))).hasMessageContaining("restored the snapshot");
   }
 
+  @Tag("slow")
   @Test
   void aSnapshotThatLosesStateIsFoundShrunkSavedAndRepeated() {
     class Forgetful extends Stock {
@@ -239,6 +244,7 @@ class NodeTrialTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void stateThatNeitherSnapshotNorDigestCoversIsFoundByTheReplies() {
     class Numbering extends Stock {
@@ -256,6 +262,7 @@ class NodeTrialTest {
         .hasMessageContainingAll("but a single copy with", "does a snapshot hold the whole state");
   }
 
+  @Tag("slow")
   @Test
   void aRestoreThatKeepsOldStateIsFoundWhenAMemberLags() {
     class Merging extends Stock {
@@ -294,6 +301,7 @@ class NodeTrialTest {
         .hasMessageContaining("query(\"count\"), which must change nothing");
   }
 
+  @Tag("slow")
   @Test
   void anExceptionIsTheFailuresCause() {
     assertThat(failure(trial(Stock::new).commands(_ -> "many")))
@@ -325,6 +333,7 @@ class NodeTrialTest {
     assertThat(failure(trial(Undeclared::new))).hasCauseInstanceOf(IOException.class);
   }
 
+  @Tag("slow")
   @Test
   void aMachineThatContradictsItsModelIsNotLinearizable() {
     NodeTrial trial =
@@ -337,6 +346,7 @@ class NodeTrialTest {
     assertThat(failure(trial)).hasMessageContainingAll("read count", "the right answer is");
   }
 
+  @Tag("slow")
   @Test
   void binaryRequestsReachTheModelInHexadecimal() {
     NodeTrial trial =
@@ -395,6 +405,7 @@ class NodeTrialTest {
         .hasMessageContaining("is inconclusive: no fault was injected");
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"leader-dies", "power-cut", "replace-a-switch"})
   void shippedFaultFilesApply(String name) throws IOException {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A failed trial ends with the fewest requests that show its bug. */
+@Tag("slow")
 final class ShrunkTrialTest {
 
   @TempDir Path runs;

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class TrialTest {
 
   private static final int RUNS = Rounds.of(20);
@@ -42,6 +41,7 @@ class TrialTest {
     return trial.runs(RUNS).keptIn(runs).shrinking(Duration.ofMillis(1));
   }
 
+  @Tag("slow")
   @Test
   void aServiceThatDoesWhatItsModelSaysPasses() {
     TrialReport report =
@@ -98,6 +98,7 @@ class TrialTest {
         .hasMessageNotContaining("ran out of time");
   }
 
+  @Tag("slow")
   @Test
   void aShrinkingThatRanOutOfTimeSaysSo() {
     Trial trial = quick(Trial.service(() -> new Careless(50))).model(0L, TrialTest::next);
@@ -106,6 +107,7 @@ class TrialTest {
         .hasMessageEndingWith("Shrinking ran out of time; shrinking(Duration) gives it more.");
   }
 
+  @Tag("slow")
   @Test
   void withoutAModelItIsHeldToWhatOneCopyAnswers() {
     assertThat(quick(Trial.service(() -> new Careless(50))).check().answered()).isGreaterThan(100);
@@ -152,6 +154,7 @@ class TrialTest {
         .hasRootCauseMessage("no more tickets");
   }
 
+  @Tag("slow")
   @Test
   void aRunThatFailedIsKeptAndTriedFirst() throws Exception {
     AtomicInteger after = new AtomicInteger(50);
@@ -172,6 +175,7 @@ class TrialTest {
     assertThat(trial.check().runs()).isEqualTo(RUNS);
   }
 
+  @Tag("slow")
   @Test
   void aTrialIgnoresTheSavedRunsOfAnotherWhoseNameBeginsAlike() {
     Trial trial =
@@ -185,6 +189,7 @@ class TrialTest {
         .hasMessageNotContaining("tickets-v2");
   }
 
+  @Tag("slow")
   @Test
   void aTrialThatCouldNotFailFails() {
     Trial brief = quick(Trial.service(Tickets::new)).runs(1).longestRun(Duration.ofMillis(1));
@@ -198,6 +203,7 @@ class TrialTest {
     assertThat(quick(Trial.service(Tickets::new)).withoutFaults().check().faults()).isZero();
   }
 
+  @Tag("slow")
   @Test
   void aModelTellsIndependentPartsApart() {
     ServiceModel<Long> counters =
@@ -274,6 +280,7 @@ class TrialTest {
     assertThat(report.faults()).isEqualTo(3);
   }
 
+  @Tag("slow")
   @Test
   void anAnswerThatIsTooLongForAPacketIsToldAsSuch() {
     assertThatThrownBy(quick(Trial.service(() -> request -> "x".repeat(66_000)))::check)

@@ -14,13 +14,11 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Chars;
 import net.jqwik.api.constraints.StringLength;
 import org.jspecify.annotations.Nullable;
 
 /** What is written is read back; what was not written by us is read or refused. */
-@Tag("slow")
 class HistoryFormatProperties {
   private static final int PROCESSES = 4;
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,6 +125,7 @@ final class RegisterFilesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aDamagedFileIsReadAlikeOrLeft() throws IOException {
     int taken = 0;

@@ -23,9 +23,11 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Knossos itself, where it can be had. */
+@Tag("real")
 class KnossosTest {
   private static final Model<Held> FROM_0 = Models.casRegister(0L, Reading.DEFAULT);
   private static final Budget ENOUGH = Budget.of(Duration.ofSeconds(60));

@@ -15,6 +15,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the definition of linearizability does. Skipped where Knossos cannot be had; {@code
  * -Dhistories=n} tries more.
  */
+@Tag("real")
 class KnossosReferenceTest {
   private static final int HISTORIES = 50;
   private static final int OPERATIONS = 8;

@@ -16,11 +16,9 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import org.assertj.core.api.Assumptions;
 
 /** The monitors on histories that are too long to try every order; drawn from a seed. */
-@Tag("slow")
 class MonitorProperties {
   /** Objects that monitors know. */
   enum Known {

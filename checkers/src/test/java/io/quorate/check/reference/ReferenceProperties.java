@@ -9,6 +9,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * All engines on all models against the definition of linearizability. {@link ReferenceSoakTest}
@@ -28,6 +29,7 @@ class ReferenceProperties {
     trial.run(subject, seed);
   }
 
+  @Tag("slow")
   @Example
   void historiesAreOfBothSortsAndEveryEngineGetsItsShare() {
     for (Subject subject : Subject.values()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.check.reference.Trial.Subject;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * <p>{@code -Dseed=n} draws others, {@code -Doperations=n} longer ones (8 without it). A
  * disagreement ends it and prints the command that shows that one history again.
  */
+@Tag("long")
 class ReferenceSoakTest {
   private static final int OPERATIONS = 8;
 

@@ -23,13 +23,11 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 
 /**
  * The search against the definition of linearizability, on histories small enough to try every
  * order. A history is drawn from a seed, which a failure prints.
  */
-@Tag("slow")
 class SearchProperties {
   private static final int OPERATIONS_MAX = 8;
   private static final int VALUES = 3;

@@ -28,7 +28,6 @@ import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** Several threads give the verdict of one, with its explanation and its figures. */
-@Tag("slow")
 class SearchThreadsProperties {
   private static final Model<Held> CAS_REGISTER = Models.casRegister(0L, Reading.PORCUPINE);
 
@@ -52,6 +51,7 @@ class SearchThreadsProperties {
     assertThat(Search.check(history, CAS_REGISTER, budget, threads)).isEqualTo(alone);
   }
 
+  @Tag("slow")
   @Example
   void allVerdictsComeUp() {
     Set<Exhaustion> why = EnumSet.noneOf(Exhaustion.class);

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -173,6 +174,7 @@ class LevelTableTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("kinds")
   void aLevelForbidsWhatItsRowSays(AnomalyKind kind) throws IOException {

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Large histories, and budgets that end before they are judged. */
-@Tag("slow")
 class TransactionsAtSizeTest {
   private static final Budget AMPLE = Budget.of(Duration.ofMinutes(10));
 
@@ -45,6 +44,7 @@ class TransactionsAtSizeTest {
     assertThat(judgement.dependencies()).isGreaterThan(100_000);
   }
 
+  @Tag("slow")
   @Test
   void aLargeHistoryThatIsWrongThroughoutIsJudgedToo() {
     Random random = new Random(7);

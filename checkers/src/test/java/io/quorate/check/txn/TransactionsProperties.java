@@ -19,14 +19,12 @@ import java.util.function.UnaryOperator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The checks of transactions against the definition of serializability, on histories small enough
  * to try every order. A history is drawn from a seed, which a failure prints.
  */
-@Tag("slow")
 class TransactionsProperties {
   private static final int TRANSACTIONS_MAX = 5;
   private static final Shape LARGE = new Shape(2_000, 8, 5, 4, 0.05);

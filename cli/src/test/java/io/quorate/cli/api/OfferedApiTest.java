@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** This checkout keeps the promise of docs/guarantees/releases.md. */
+@Tag("slow")
 final class OfferedApiTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));

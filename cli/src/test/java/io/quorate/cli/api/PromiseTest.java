@@ -86,6 +86,7 @@ final class PromiseTest {
         .contains(message);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

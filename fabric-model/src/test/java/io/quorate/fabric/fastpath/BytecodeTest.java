@@ -13,6 +13,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("real")
 final class BytecodeTest {
 
   /** Another version would choose other instructions. */

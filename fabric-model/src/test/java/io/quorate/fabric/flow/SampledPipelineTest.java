@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -170,6 +171,7 @@ final class SampledPipelineTest {
   }
 
   /** Both forms: the simulator's agent, and the entries for Open vSwitch. */
+  @Tag("slow")
   @Test
   void samplingChangesNoFrameAndNoCounterOfRandomTables() {
     SamplerTables samplers =

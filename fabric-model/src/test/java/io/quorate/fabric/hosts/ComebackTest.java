@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -165,6 +166,7 @@ class ComebackTest {
     assertAllInStep();
   }
 
+  @Tag("slow")
   @Test
   void switchesThatAreOffInTurnGetTheirHostsPacketsFromEachOther() {
     rack.started();
@@ -214,6 +216,7 @@ class ComebackTest {
     assertThat(rack.count(Count.LOG_DAMAGED)).isEqualTo(1);
   }
 
+  @Tag("slow")
   @Test
   void aHistoryLongerThanTheLogGoesOnFromASavedState() {
     rack.logBytes = SMALL_LOG_BYTES;

@@ -8,6 +8,7 @@ import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -245,6 +246,7 @@ class RepliesTest {
     assertThat(rack.events).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void aFloodOfRequestsWithoutRepliesPassesAtTheSpeedOfLooks() {
     Rack rack = new Rack("majority", Programs::counterWithIds).started();

@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * With a protocol and faults drawn from a seed, the client gets what a single server would send.
  * The faults hit one host or its switch, so no reply may be missing either.
  */
+@Tag("slow")
 class SingleServerTest {
 
   private static final List<String> COMMANDS =

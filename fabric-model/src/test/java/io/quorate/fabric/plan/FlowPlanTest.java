@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -114,6 +115,7 @@ class FlowPlanTest {
         .sum();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void whateverEachSwitchBelievesARequestComesToRest(String name) {
@@ -218,6 +220,7 @@ class FlowPlanTest {
 
   // ---------------------------------------------------------------- answers
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void anAnswerReachesItsClientFromEveryMember(String name) {

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,7 @@ class FlowTextTest {
     return all;
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void everyEntryReadsBackEqual(String name) {
@@ -69,6 +71,7 @@ class FlowTextTest {
     assertThat(groups).isGreaterThan(5);
   }
 
+  @Tag("real")
   @ParameterizedTest
   @MethodSource("shipped")
   void openVSwitchReadsEveryEntry(String name) throws Exception {

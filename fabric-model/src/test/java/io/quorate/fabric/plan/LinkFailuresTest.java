@@ -12,6 +12,7 @@ import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +55,7 @@ class LinkFailuresTest {
         .toList();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void nothingGoesRoundWhicheverOneOrTwoLinksFail(String name) {

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DnsZoneTest {
@@ -67,6 +68,7 @@ class DnsZoneTest {
     assertThat(DnsMessage.read(loop)).isNull();
   }
 
+  @Tag("real")
   @Test
   void it_answers_as_dnsmasq_does() throws IOException {
     String program = Programs.require("dnsmasq", "dnsmasq-base");

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -201,6 +202,7 @@ class MemcachedServiceTest {
     }
   }
 
+  @Tag("real")
   @Test
   void it_answers_as_memcached_does() throws IOException {
     try (RealMemcached real = RealMemcached.start()) {

@@ -14,6 +14,7 @@ import io.quorate.paxos.message.Message;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.pcap4j.packet.EthernetPacket;
 import org.pcap4j.packet.IpV4Packet;
@@ -140,6 +141,7 @@ class PacketDeliveryTest {
     assertThat(s2.handed.get("h4")).containsExactly("one", "two", "three");
   }
 
+  @Tag("slow")
   @Test
   void asManyAsMayWaitAreAllHandedOverInTheEnd() {
     s2.unreachable.add("h5");
@@ -154,6 +156,7 @@ class PacketDeliveryTest {
     assertThat(s2.count(Reason.HOST_GIVEN_UP)).isZero();
   }
 
+  @Tag("slow")
   @Test
   void aHostForWhichTooManyWaitIsGivenUpForGood() {
     ordered("in step");

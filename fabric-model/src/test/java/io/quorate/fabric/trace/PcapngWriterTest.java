@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class PcapngWriterTest {
         .isEqualTo((section + description + packet).replace(" ", ""));
   }
 
+  @Tag("real")
   @Test
   void tshark_reads_interfaces_times_directions_and_comments() throws Exception {
     Path file = directory.resolve("trace.pcapng");
@@ -74,6 +76,7 @@ class PcapngWriterTest {
             "S1:2\t5.000000000\t0x00000002\t9014\t9014\tdropped: queue full");
   }
 
+  @Tag("real")
   @Test
   void tshark_shows_what_happened_without_a_frame_as_text() throws Exception {
     Path file = directory.resolve("trace.pcapng");
@@ -91,6 +94,7 @@ class PcapngWriterTest {
     assertThat(lines.get(1)).isEqualTo("faults\tUSER.NOTICE: S1 crashes\tS1 crashes");
   }
 
+  @Tag("real")
   @Test
   void many_frames_stream_through_the_buffer() throws Exception {
     Path file = directory.resolve("trace.pcapng");
@@ -117,6 +121,7 @@ class PcapngWriterTest {
     assertThat(file).hasContent("precious");
   }
 
+  @Tag("real")
   @Test
   void a_comment_is_cut_rather_than_a_block_broken() throws Exception {
     Path file = directory.resolve("trace.pcapng");
@@ -130,6 +135,7 @@ class PcapngWriterTest {
         .allSatisfy(comment -> assertThat(comment).hasSize(2_000));
   }
 
+  @Tag("real")
   @Test
   void what_people_wrote_is_text_to_whoever_reads_the_capture() throws Exception {
     String hostile = "<b>&\"'</script>\u0000\u001b[2J\r\n\u0085\u2028\u202e\ud83d\ude00\ud83d";

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Lua dissector, tried with a real tshark on frames that our encoder wrote. */
+@Tag("real")
 class WiresharkDissectorTest {
 
   private static final Ballot BALLOT = new Ballot(2, 1);

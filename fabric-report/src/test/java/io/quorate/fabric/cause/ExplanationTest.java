@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ final class ExplanationTest {
     assertThat(cause.events()).containsExactly(2, 3, 4, 5, 6, 8, 10, 11, 12, 13);
   }
 
+  @Tag("slow")
   @Test
   void aRuleThatBreaksBetweenStepsBlamesTheLastWriteAndNamesAnOlderVote() throws IOException {
     CauseText explanation =
@@ -165,6 +167,7 @@ final class ExplanationTest {
             "B receives LEARN for slot 7 in ballot 1.1 from A; it delivers slot 7 = no-op.");
   }
 
+  @Tag("slow")
   @Test
   void aLongStoryIsCutToFortyLinesAndKeepsItsEnd() throws IOException {
     String notes =

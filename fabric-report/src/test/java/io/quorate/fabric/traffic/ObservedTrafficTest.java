@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -244,6 +245,7 @@ final class ObservedTrafficTest {
   }
 
   /** Clients reuse sockets and ids, and the network loses, delays and reorders both ways. */
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(names = {"KEY_VALUE", "MEMCACHED"})
   void noCaptureOfACorrectServerIsAViolation(Protocol protocol, @TempDir Path directory) {

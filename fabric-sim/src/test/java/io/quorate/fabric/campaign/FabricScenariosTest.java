@@ -10,8 +10,10 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.run.Scenario;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class FabricScenariosTest {
   private static final long DURATION_NS = 400_000_000;
   private static final Fabric FABRIC = TestFabrics.shipped("wan-three-kv");
@@ -21,6 +23,7 @@ final class FabricScenariosTest {
         FABRIC, Workload.DEFAULT, DURATION_NS, ProvidedStore.orProtocol(FABRIC, Workload.DEFAULT));
   }
 
+  @Tag("long")
   @Test
   void aSeedHasTheSameScenarioWhicheverSeedsCameBefore() {
     FabricScenarios upwards = scenarios();

@@ -13,6 +13,7 @@ import io.quorate.fixture.Rounds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -27,6 +28,7 @@ final class KnobsTest {
         .toList();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @FieldSource("io.quorate.fabric.TestFabrics#SHIPPED")
   void nothingIsDrawnThatAFabricFileCouldNotSay(String name) {
@@ -38,6 +40,7 @@ final class KnobsTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @FieldSource("io.quorate.fabric.TestFabrics#SHIPPED")
   void theFabricStaysTheOneThatIsMeant(String name) {
@@ -60,6 +63,7 @@ final class KnobsTest {
     assertThat(drawn(fabric)).isEqualTo(drawn(fabric));
   }
 
+  @Tag("slow")
   @Test
   void seedsDiffer() {
     List<Scenario> drawn = drawn(TestFabrics.shipped("leaf-spine-five"));

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,7 @@ final class SoakTest {
     return Objects.requireNonNull(report.failure(), "nothing failed");
   }
 
+  @Tag("slow")
   @Test
   void everySeedIsRunOnceAndSummedUp() {
     SoakReport report = soak(SoakTest::drawn, "3..9", 2);
@@ -69,6 +71,7 @@ final class SoakTest {
     assertThat(report.slowestSeed()).isBetween(3L, 9L);
   }
 
+  @Tag("long")
   @Test
   void theReportDoesNotDependOnTheNumberOfJobs() {
     LongFunction<Scenario> scenarios = seed -> seed == 5 || seed == 7 ? failing(seed) : drawn(seed);
@@ -84,6 +87,7 @@ final class SoakTest {
     assertThat(together.outcomes()).isEqualTo(alone.outcomes());
   }
 
+  @Tag("slow")
   @Test
   void theLowestFailingSeedIsReportedThoughAHigherOneFailsSooner() {
     LongFunction<Scenario> scenarios =
@@ -130,6 +134,7 @@ final class SoakTest {
         .hasMessageStartingWith("my.yaml");
   }
 
+  @Tag("slow")
   @Test
   void aSpentBudgetIsUnknownAndTheCampaignGoesOn() {
     Budget none = Budget.of(Duration.ZERO);
@@ -143,6 +148,7 @@ final class SoakTest {
     assertThat(report.failure()).isNull();
   }
 
+  @Tag("slow")
   @Test
   void progressGoesUpToTheEnd() {
     List<Long> done = new ArrayList<>();
@@ -159,6 +165,7 @@ final class SoakTest {
     assertThat(done.getLast()).isEqualTo(4);
   }
 
+  @Tag("slow")
   @Test
   void situationsThatNeverCameAboutAreTold() {
     Scenario calm = new Scenario(WAN_THREE, Workload.DEFAULT, FaultSchedule.NONE, 1, DURATION_NS);
@@ -185,6 +192,7 @@ final class SoakTest {
         .isEqualTo(Long.MAX_VALUE);
   }
 
+  @Tag("slow")
   @Test
   void theLastSeedThereIsCanBeRun() {
     String seeds = Long.MAX_VALUE - 1 + ".." + Long.MAX_VALUE;

@@ -9,6 +9,7 @@ import io.quorate.spi.ProtocolNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reductions change neither a verdict nor the length of a shortest run. */
@@ -84,6 +85,7 @@ final class ReductionsTest {
     return found == null ? 0 : found.steps();
   }
 
+  @Tag("slow")
   @Test
   void arbitraryProtocolsGetTheSameVerdictAndLength() {
     Map<String, Integer> verdicts = new TreeMap<>();
@@ -141,6 +143,7 @@ final class ReductionsTest {
         .isEqualTo(21);
   }
 
+  @Tag("slow")
   @Test
   void theReplicaHasFewerStatesAndTheSameVerdict() {
     Explorer explorer = Explorer.ofReplicas(new SearchScope(3, 1, 0, 0, 0, 1, 0), false);
@@ -153,6 +156,7 @@ final class ReductionsTest {
     assertThat(reduced.extent().states()).isBetween(100, whole.extent().states() / 5);
   }
 
+  @Tag("slow")
   @Test
   void aSearchEndsWhenItsMemoryIsSpent() {
     Explored explored =

@@ -9,6 +9,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.packet.Ipv4Address;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts with aliases, with routes from DHCP, and with the address of another tenant's host. */
@@ -21,6 +22,7 @@ final class AddressesTest {
     return network;
   }
 
+  @Tag("slow")
   @Test
   void theShippedTenantsReachTheOutsideAndNotEachOther() {
     Network network = started(Campus.shipped("tenants"));
@@ -28,6 +30,7 @@ final class AddressesTest {
     assertThat(Campus.differences(network)).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void withoutSourceNatTheOutsideCannotAnswer() {
     Fabric routed =
@@ -56,6 +59,7 @@ final class AddressesTest {
         .containsExactly("10.0.1.11", "10.0.1.1", "10.0.1.7");
   }
 
+  @Tag("slow")
   @Test
   void anAnnouncementReachesTheHostsOfItsVlan() {
     assertThat(

@@ -26,6 +26,7 @@ import io.quorate.fabric.sim.Lane;
 import io.quorate.fixture.Rounds;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ final class CombinedFabricTest {
     return Campus.shipped("campus-paxos", edits);
   }
 
+  @Tag("long")
   @Test
   void theCampusServesForwardsAndSamplesUnderRandomFaults() {
     for (int seed = 1; seed <= Rounds.of(4); seed++) {
@@ -52,6 +54,7 @@ final class CombinedFabricTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void expectIsCheckedBesidePaxos() {
     assertThat(run(campus("h1: 10", "h1: 11"), 1).problems())
@@ -89,6 +92,7 @@ final class CombinedFabricTest {
     assertThat(result.count(Figure.EXPECTATIONS)).isEqualTo(2);
   }
 
+  @Tag("slow")
   @Test
   void paxosBypassesALinkThatDiesSilently() {
     Fabric fabric = campus("links:", "bfd: 100ms\nlinks:");

@@ -22,6 +22,7 @@ import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fixture.Rounds;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ final class EveryFrameTest {
     return network;
   }
 
+  @Tag("slow")
   @Test
   void drawnNetworksSurviveRandomFaults() {
     for (int seed = 1; seed <= Rounds.of(12); seed++) {
@@ -53,6 +55,7 @@ final class EveryFrameTest {
   }
 
   /** Probes go only where a host's stack would send them. These go anywhere, with any tag. */
+  @Tag("slow")
   @Test
   void strayFramesStayInTheirVlan() {
     for (int seed = 1; seed <= Rounds.of(8); seed++) {
@@ -87,6 +90,7 @@ final class EveryFrameTest {
   }
 
   /** None of these changes the answer to a probe. */
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -142,6 +146,7 @@ final class EveryFrameTest {
     assertThat(network.violations()).first().asString().contains("a frame of red2 reached blue2");
   }
 
+  @Tag("slow")
   @Test
   void aMirrorInTheFileIsAWarningUnlessExpectForbidsIt() {
     String mirror =

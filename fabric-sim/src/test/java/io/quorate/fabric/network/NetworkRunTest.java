@@ -18,6 +18,7 @@ import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fixture.Rounds;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class NetworkRunTest {
@@ -30,6 +31,7 @@ final class NetworkRunTest {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.of(Duration.ofMinutes(1)));
   }
 
+  @Tag("slow")
   @Test
   void theCampusRecoversFromRandomFaults() {
     long lost = 0;
@@ -43,6 +45,7 @@ final class NetworkRunTest {
     assertThat(lost).as("connections lost and made again").isPositive();
   }
 
+  @Tag("slow")
   @Test
   void samplersCountTheirFlowsAndChangeNothing() {
     Fabric sampled =
@@ -75,6 +78,7 @@ final class NetworkRunTest {
     assertThat(result.count(Figure.END_NS)).isLessThan(2_000 * MS);
   }
 
+  @Tag("slow")
   @Test
   void aFullPoolIsAWarningAndLeavesAHostWithoutALease() {
     RunResult result =
@@ -132,6 +136,7 @@ final class NetworkRunTest {
         .build();
   }
 
+  @Tag("slow")
   @Test
   void aMissingAnswerIsAViolationAfterHealing() {
     assertThat(run(Campus.edited("web: 20", "web: 21"), 1).problems())

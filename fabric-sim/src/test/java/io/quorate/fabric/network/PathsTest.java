@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ final class PathsTest {
         .matches(frames -> frames >= CONNECTIONS);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"a", "b", "db", "web"})
   void aBroadcastReachesEveryOtherHostOnceAndNeverItsSender(String sender) {

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -189,6 +190,7 @@ class ReloadTest {
         .hasMessageContaining("MTU of a running fabric");
   }
 
+  @Tag("long")
   @Test
   void drawnChangesUnderDrawnFaultsEndInAWorkingNetwork() {
     for (long seed = 1; seed <= Integer.getInteger("quorate.reload.seeds", 10); seed++) {

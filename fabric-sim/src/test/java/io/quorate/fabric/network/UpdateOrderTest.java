@@ -17,6 +17,7 @@ import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fixture.Rounds;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links that flap while the controller's channels are slow or cut. */
@@ -160,6 +161,7 @@ final class UpdateOrderTest {
     assertAllReached();
   }
 
+  @Tag("slow")
   @Test
   void noOrderOfFlapsDelaysAndCutsMakesALoop() {
     String mesh =

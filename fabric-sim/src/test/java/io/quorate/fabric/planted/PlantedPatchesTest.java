@@ -3,6 +3,7 @@ package io.quorate.fabric.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -31,6 +32,7 @@ final class PlantedPatchesTest {
     assertThatThrownBy(() -> Mutant.of(twice)).hasMessageContaining("has more than one piece");
   }
 
+  @Tag("slow")
   @Test
   void aPatchThatIsNoJavaIsRefused() {
     PlantedBug broken =

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Few slots in flight and many clients: values share slots, through crashes and losses. */
+@Tag("slow")
 final class BatchesTest {
 
   private static Fabric batching(String fabric, int inFlight, int batch) {

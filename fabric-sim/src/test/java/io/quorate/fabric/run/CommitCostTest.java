@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * docs/guarantees/replication.md lists it. Heartbeats are so rare here that they are lost in the
  * rounding.
  */
+@Tag("slow")
 final class CommitCostTest {
 
   private static final int SYNC_US = 500;

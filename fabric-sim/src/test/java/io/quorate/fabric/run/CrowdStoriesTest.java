@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ final class CrowdStoriesTest {
   }
 
   /** Twenty elections and ten retries take 3 s here, which is too short for this many. */
+  @Tag("slow")
   @Test
   void aBacklogMayTakeAsLongAsTheGroupNeedsToServeIt() {
     Fabric slow = with("wan-three", "window: 4", "disk: {sync: 15ms}");

@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * What becomes of a durable group whose disks fill up, are slow, or are torn away while writing.
  */
-@Tag("slow")
 final class DiskStoriesTest {
 
   private static final String DURABLE = "wan-three-kv";
   private static final long MS = 1_000_000;
 
+  @Tag("slow")
   @Test
   void whatWasAnsweredOutlivesPowerCutsSlowAndFullDisks() {
     Path shipped = TestFabrics.root().resolve("faults/power-cut.yaml");
@@ -37,6 +37,7 @@ final class DiskStoriesTest {
   }
 
   /** The file that live runs use. */
+  @Tag("slow")
   @Test
   void everythingThatCanBeBrokenForRealIsBrokenHereAsWell() {
     Path shipped = TestFabrics.root().resolve("faults/everything-live.yaml");
@@ -49,6 +50,7 @@ final class DiskStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).as("no healing was needed").isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @Test
   void aLeaderThatLosesItsDiskLosesItsVoteAndNothingElseIsLost() {
     RunResult run = scenario(DURABLE).at("300ms", "disk-lost: S1").isFine();
@@ -74,6 +76,7 @@ final class DiskStoriesTest {
   }
 
   /** The crash falls between records on the new disk and the deliveries that wait for them. */
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", DURABLE})
   void aMemberThatCrashesWhileItRefillsALostDiskSkipsAndRepeatsNothing(String fabric) {
@@ -127,6 +130,7 @@ final class DiskStoriesTest {
     assertThat(run.count(Figure.SYNCS)).isGreaterThan(100);
   }
 
+  @Tag("slow")
   @Test
   void aSlowLeaderMakesAnswersSlowAndNothingWorse() {
     long usual = scenario(DURABLE).isFine().latency().p50Ns();
@@ -203,6 +207,7 @@ final class DiskStoriesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aLogWhoseEndIsTornIsGoneOnWith() {
     long torn = 0;
@@ -266,6 +271,7 @@ final class DiskStoriesTest {
   /**
    * What each switch had ordered, its service hosts get, though all switches were without power.
    */
+  @Tag("slow")
   @Test
   void noServiceHostMissesAPacketWhenAllSwitchesLosePower() {
     Story story = scenario("wan-three").lasting("1.5s");
@@ -292,6 +298,7 @@ final class DiskStoriesTest {
     assertThat(run.latency().maxNs()).isGreaterThan(400 * MS);
   }
 
+  @Tag("slow")
   @Test
   void powerFailsForTheWholeGroupOverAndOverAndNothingThatWasAnsweredIsLost() {
     long torn = 0;

@@ -3,9 +3,11 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A DNS server behind switches that order its packets. */
+@Tag("slow")
 final class DnsStoriesTest {
 
   @Test

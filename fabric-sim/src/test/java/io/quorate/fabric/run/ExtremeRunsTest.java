@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ExtremeRunsTest {
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "wan-three, clients=3, 1, 8",

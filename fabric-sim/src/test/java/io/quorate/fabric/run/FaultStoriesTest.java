@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,7 @@ class FaultStoriesTest {
     return TestFabrics.SHIPPED.stream();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void nothingGoesWrong(String fabric) {
@@ -32,6 +34,7 @@ class FaultStoriesTest {
     assertThat(run.drops()).doesNotContainKey("Paxos frames that could not be read");
   }
 
+  @Tag("slow")
   @Test
   void theLeadersSwitchCrashesAndAnotherLeads() {
     RunResult run = scenario("leaf-spine-five").at("300ms", "crash: P1").isFine();
@@ -40,6 +43,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).as("no healing was needed").isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv"})
   void theLeadersSwitchIsPausedAndWakesUpAmongNewBallots(String fabric) {
@@ -48,6 +52,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"S1", "S2", "S3", "WAN0"})
   void aSwitchLosesItsFlowsAndGetsThemBack(String at) {
@@ -56,6 +61,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv"})
   void theDataPlaneOfAllIsStartedAnewAndServiceIsBackWithItsFlows(String fabric) {
@@ -119,6 +125,7 @@ class FaultStoriesTest {
         .isFine();
   }
 
+  @Tag("slow")
   @Test
   void aCutLinkIsRoutedAround() {
     RunResult run = scenario("wan-three").at("200ms", "link-down: S1-S2").isFine();
@@ -154,6 +161,7 @@ class FaultStoriesTest {
         .isFine();
   }
 
+  @Tag("slow")
   @Test
   void aMemberIsAwayForLongAndItsHostsCatchUp() {
     RunResult run = scenario("wan-three").at("100ms", "crash: S3").lasting("1.5s").isFine();
@@ -163,6 +171,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).as("nobody waited for it").isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void withoutAMajorityNothingIsOrderedAndAllIsAfterwards(String fabric) {
@@ -179,6 +188,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.RETRIES)).isPositive();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void everyMemberCrashesAtOnce(String fabric) {
@@ -218,6 +228,7 @@ class FaultStoriesTest {
   // ---------------------------------------------------------------- directed attacks
 
   /** A copy may come after hundreds of other packets of the same client. */
+  @Tag("slow")
   @Test
   void copiesHeldBackBehindManyOthersAreOrderedOnce() {
     RunResult run =
@@ -233,6 +244,7 @@ class FaultStoriesTest {
   }
 
   /** Impatient clients ask again before the answer can have come; each packet gets one. */
+  @Tag("slow")
   @Test
   void impatientClientsGetOneAnswerAPacket() {
     RunResult run =
@@ -248,6 +260,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.RETRIES)).isGreaterThan(1000);
   }
 
+  @Tag("slow")
   @Test
   void asManyHostsAsMustAgreeGiveOneAnswer() {
     for (int agree : new int[] {2, 3, 9}) {
@@ -261,6 +274,7 @@ class FaultStoriesTest {
   }
 
   /** Hosts far behind answer thousands of old requests when their switch is back. */
+  @Tag("slow")
   @Test
   void answersOfHostsThatWereAwayForLongAreNotPassedOnAgain() {
     scenario("wan-three")
@@ -297,6 +311,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @Test
   void twoEdgesAShortMtuAnotherGroupAndAPortOfAnotherService() {
     Fabric odd =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,6 +47,7 @@ final class ForgottenSessionsTest {
         .isEqualTo(result.count(Figure.OPERATIONS));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void anOrdinaryClientsPacketsAreLostUntilItsEdgeKnowsBetter(long seed) {

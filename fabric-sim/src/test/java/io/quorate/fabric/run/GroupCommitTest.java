@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * records share a sync. The figures are of virtual time and the same everywhere; the table of
  * docs/guarantees/replication.md is made here.
  */
+@Tag("slow")
 final class GroupCommitTest {
 
   private static final double NS_PER_MS = 1e6;

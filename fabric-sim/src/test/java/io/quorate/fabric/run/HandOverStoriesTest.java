@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,7 @@ class HandOverStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).as("no healing was needed").isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @Test
   void aSwitchThatComesAndGoesIsHandedTheLeadEverMoreRarely() {
     Story story = scenario("server-backed").lasting("6s");
@@ -70,6 +72,7 @@ class HandOverStoriesTest {
     assertThat(run.count(Figure.HAND_OVERS)).isBetween(0L, 4L);
   }
 
+  @Tag("slow")
   @Test
   void aFollowerAsksAtOnceWhenItsLinkToTheLeaderGoesDown() {
     RunResult alone = scenario("wan-three").at("300ms", "link-down: S1-S2").isFine();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Service hosts that fail, or whose switches do. A fine run ends with all of them in step. */
@@ -37,6 +38,7 @@ final class HostStoriesTest {
     assertThat(run.count(Figure.HOSTS_BACK)).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void aServerThatRestartsEmptyIsOutvotedAndNamedWithTheRequest() {
     RunResult run = scenario("wan-three").at("101ms", "reboot: h1").isFine();

@@ -3,12 +3,15 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service that remembers no requests, behind switches that order its packets. */
+@Tag("slow")
 final class MemcachedStoriesTest {
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void itsHistoryIsLinearizableWhateverBefalls(long seed) {

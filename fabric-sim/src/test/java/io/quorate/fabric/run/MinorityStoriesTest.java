@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -42,12 +43,14 @@ class MinorityStoriesTest {
                 Stream.of(Arguments.of("wan-three-kv", fault), Arguments.of("wan-three", fault)));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("sicknesses")
   void clientsAreServedPastASickLeader(String fabric, String fault) {
     assertServed(slowly(fabric).at("300ms", fault));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("sicknesses")
   void clientsAreServedPastAFollowerThatMissesAnElection(String fabric, String fault) {
@@ -58,6 +61,7 @@ class MinorityStoriesTest {
             .at("700ms", "hand-over: {to: S3}"));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("sicknesses")
   void aClientThatIsPluggedIntoTheSickMembersSwitchIsServed(String fabric, String fault) {
@@ -83,6 +87,7 @@ class MinorityStoriesTest {
             .at("300ms", "reboot: S1"));
   }
 
+  @Tag("slow")
   @Test
   void clientsAreServedPastARemovedMemberThatHearsNothing() {
     assertServed(

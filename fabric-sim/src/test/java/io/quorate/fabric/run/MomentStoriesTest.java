@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fixture.Seeds;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults that wait for what happens. */
@@ -50,6 +51,7 @@ class MomentStoriesTest {
     assertThat(run.count(Figure.FAULTS)).isEqualTo(2);
   }
 
+  @Tag("slow")
   @Test
   void whatHappenedBeforeIsNotWaitedForAgain() {
     RunResult run =
@@ -80,6 +82,7 @@ class MomentStoriesTest {
         .isEqualTo(new Moment.Leads(Moment.FIRST_GROUP, "S1", 1));
   }
 
+  @Tag("slow")
   @Test
   void eachGroupHasItsOwnSlotsAndLeaders() {
     RunResult run =

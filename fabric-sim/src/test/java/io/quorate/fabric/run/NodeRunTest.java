@@ -20,12 +20,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes run on the hosts of wan-three, and their connections cross its switches and links. */
+@Tag("slow")
 class NodeRunTest {
 
   private static final long MS = 1_000_000;
@@ -75,6 +77,7 @@ class NodeRunTest {
     return events;
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {

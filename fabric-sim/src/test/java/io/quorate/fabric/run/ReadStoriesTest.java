@@ -12,6 +12,7 @@ import io.quorate.fixture.Rounds;
 import io.quorate.fixture.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class ReadStoriesTest {
         .replaceAll(" *(lease: 40 ticks|drift: 5%)\n", "");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"leaf-spine-five-kv", LEASES})
   void whenTheLeaderFallsReadsAreAskedAgain(String fabric) {
@@ -91,6 +93,7 @@ class ReadStoriesTest {
   /**
    * Frames wait at a switch that stands still; those with questions it must not answer from old.
    */
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void aLeaderThatStoodStillKnowsThatItsLeaseIsOver(long seed) {
@@ -105,6 +108,7 @@ class ReadStoriesTest {
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"0.95, 1.05", "1.05, 0.95", "1, 1"})
   void clocksWithinTheBoundNeverMakeAReadStale(String ofTheLeader, String ofTheOthers) {
@@ -160,6 +164,7 @@ class ReadStoriesTest {
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void readsThatWaitWhenTheLeaderIsDeposedAreRefused() {
     RunResult run =
@@ -174,6 +179,7 @@ class ReadStoriesTest {
     assertThat(run.count(Figure.READS)).isPositive();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"leaf-spine-five-kv", LEASES})
   void drawnFaultsAreBorneAndNoReadIsStale(String fabric) {

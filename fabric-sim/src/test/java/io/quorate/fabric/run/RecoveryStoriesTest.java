@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ final class RecoveryStoriesTest {
     return story;
   }
 
+  @Tag("slow")
   @Test
   void everySwitchStartsAnewInTurnAndNothingIsLost() {
     RunResult run = rollingReboots().isFine();
@@ -89,6 +91,7 @@ final class RecoveryStoriesTest {
     assertThat(run.outcome()).isNotEqualTo(Outcome.VIOLATION);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void drawnFaultsBreakNothing(long seed) {

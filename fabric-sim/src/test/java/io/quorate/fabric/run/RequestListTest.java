@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ final class RequestListTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"wan-three, kv", "wan-three, memcached", "wan-three-kv-leases, kv:sharing=2"})
   void theListOfARunRepeatsIt(String fabric, String workload) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,7 @@ class RunDirectoryTest {
 
   // ---------------------------------------------------------------- written and read
 
+  @Tag("slow")
   @Test
   void aRunIsReadBackAndRunAgainToTheSameDigest() throws IOException {
     Path place = directory.resolve("my run");
@@ -93,6 +95,7 @@ class RunDirectoryTest {
     assertThat(run(recorded.scenario(), Outputs.NONE).digest()).isEqualTo(result.digest());
   }
 
+  @Tag("slow")
   @Test
   void aRunNamesTheVersionThatMadeIt() {
     Path place = directory.resolve("run");
@@ -133,6 +136,7 @@ class RunDirectoryTest {
         .hasMessageContaining("the run was made by version 9.1");
   }
 
+  @Tag("slow")
   @Test
   void theHistoryAndTheSummaryAreWhatTheRunWas() throws IOException {
     Path place = directory.resolve("run");
@@ -195,6 +199,7 @@ class RunDirectoryTest {
         () -> RunDirectory.create(Path.of(place), scenario), place + ": cannot be written");
   }
 
+  @Tag("slow")
   @Test
   void twoRunsToOnePlaceDoNotDisturbEachOther() throws IOException {
     Path place = directory.resolve("run");
@@ -247,6 +252,7 @@ class RunDirectoryTest {
     assertOneLine(() -> RunDirectory.read(directory), "is not a run directory");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {

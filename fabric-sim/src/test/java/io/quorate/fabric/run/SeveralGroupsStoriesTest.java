@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fixture.Rounds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two services on one fabric, each ordered by its own Paxos group, and judged by itself. */
@@ -29,6 +30,7 @@ class SeveralGroupsStoriesTest {
     assertThat(run.count(Figure.RETRIES)).isZero();
   }
 
+  @Tag("slow")
   @Test
   void aDeadQuorumOfOneGroupDoesNotDisturbTheOther() {
     RunResult both = scenario("two-groups").lasting("1s").isFine();
@@ -47,6 +49,7 @@ class SeveralGroupsStoriesTest {
         .isGreaterThan(both.services().get(1).answered() * 9 / 10);
   }
 
+  @Tag("slow")
   @Test
   void aGroupThatChangesItsLeaderLeavesTheOthersWhereItIs() {
     RunResult run = scenario("two-groups").at("300ms", "hand-over: {to: S2}").isFine();
@@ -56,6 +59,7 @@ class SeveralGroupsStoriesTest {
     assertThat(run.latency().maxNs()).isLessThan(60 * MS);
   }
 
+  @Tag("slow")
   @Test
   void oneServiceOfPacketsAndOneInsideTheSwitches() {
     String last = "service: {ip: 10.0.0.200, port: 7000}";
@@ -75,6 +79,7 @@ class SeveralGroupsStoriesTest {
     assertThat(run.services()).allMatch(service -> service.answered() > 100);
   }
 
+  @Tag("slow")
   @Test
   void drawnFaultsBreakNeither() {
     for (int seed = 1; seed <= Rounds.of(8); seed++) {

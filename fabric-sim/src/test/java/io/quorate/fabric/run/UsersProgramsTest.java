@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that use the simulator as a library, started as their authors would start them. */
-@Tag("slow")
+@Tag("real")
 final class UsersProgramsTest {
 
   private static final Path ROOT =

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs: fine on every shipped fabric, and the same each time. */
-@Tag("slow")
 class WholeRunsTest {
   private static final Path DIGESTS =
       TestFabrics.root().resolve("fabric-sim/src/test/resources/digests.txt");
@@ -47,6 +46,7 @@ class WholeRunsTest {
   }
 
   /** Drawn faults, and the leader's switch once surely. */
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void drawnFaultsAreBorneOnEachShippedFabric(String fabric) {
@@ -62,6 +62,7 @@ class WholeRunsTest {
    * in the commit that rewrites the digests.
    */
   @Tag("recorded")
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv", "leaf-spine-five"})
   void theDigestOfASmallScenarioIsPinned(String fabric) {
@@ -79,6 +80,7 @@ class WholeRunsTest {
   }
 
   /** Reads included: all go through the log. */
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void theLogsOwnOrderExplainsTheHistory(String fabric) {
@@ -113,6 +115,7 @@ class WholeRunsTest {
     assertThat(verdict).isInstanceOf(Verdict.Valid.class);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void theSameScenarioTwiceIsTheSameRun(String fabric) {
@@ -126,6 +129,7 @@ class WholeRunsTest {
     assertThat(other.history().events()).isEqualTo(one.history().events());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void recordingChangesNothing(String fabric) {
@@ -141,6 +145,7 @@ class WholeRunsTest {
     assertThat(timeline.toString()).contains("\"kind\":\"delivered\"", "\"kind\":\"fault\"");
   }
 
+  @Tag("slow")
   @Test
   void anotherSeedAnotherWorkloadOrAnotherFaultIsAnotherRun() {
     long digest = scenario("wan-three").lasting("0.2s").run().digest();

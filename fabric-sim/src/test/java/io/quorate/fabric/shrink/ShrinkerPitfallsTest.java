@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ways in which shrinkers go wrong, tried on a small service. */
@@ -82,6 +83,7 @@ final class ShrinkerPitfallsTest {
     return FewerRequests.of(shrunk.scenario()).stream().map(ListedRequest::text).toList();
   }
 
+  @Tag("slow")
   @Test
   void faultsRequestsAndClientsAllShrinkWithoutSlippingToAnotherBug() {
     Shrunk shrunk = shrunk(FAILED, ShrinkerPitfallsTest::run, Shrinker.RUNS_MAX);
@@ -91,6 +93,7 @@ final class ShrinkerPitfallsTest {
     assertThat(shrunk.describe()).startsWith("no fault, 2 requests by 1 client");
   }
 
+  @Tag("slow")
   @Test
   void aSearchThatIsCutShortKeepsItsBestAndCanBeContinued() {
     long requests = run(FAILED).count(Figure.OPERATIONS);

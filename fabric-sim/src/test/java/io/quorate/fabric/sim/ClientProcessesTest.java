@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClientProcessesTest {
@@ -178,6 +179,7 @@ class ClientProcessesTest {
     return text.getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
   }
 
+  @Tag("slow")
   @Test
   void values_are_written_once_and_cas_sometimes_succeeds_and_sometimes_fails() {
     ClientProcesses client = client("kv:clients=4,keys=2,reads=20,think=50us");

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MemcachedClientTest {
@@ -73,6 +74,7 @@ class MemcachedClientTest {
         Budget.of(Duration.ofSeconds(60)));
   }
 
+  @Tag("slow")
   @Test
   void every_command_is_asked_and_answered_and_a_cas_succeeds_where_nothing_came_between() {
     ClientProcesses client =
@@ -92,6 +94,7 @@ class MemcachedClientTest {
     assertThat(verdict()).isInstanceOf(Verdict.Valid.class);
   }
 
+  @Tag("slow")
   @Test
   void a_write_without_an_answer_is_given_up_and_a_read_is_asked_again() {
     ClientProcesses client =

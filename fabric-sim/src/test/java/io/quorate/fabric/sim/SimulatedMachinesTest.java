@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a {@link Roster} for each machine, while machines, disks and control connections fail. */
@@ -33,6 +34,7 @@ class SimulatedMachinesTest {
   private static final Fabric FABRIC = FabricFile.parse(FILE);
   private static final Machines MACHINES = Machines.parse(FILE);
 
+  @Tag("slow")
   @Test
   void allMachinesEndInOneFabricWhateverWasLostOrCut() {
     for (int seed = 0; seed < SEEDS; seed++) {
@@ -50,6 +52,7 @@ class SimulatedMachinesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void noMachineGetsInitialLogsOfOneGroupTwiceAndOneThatStaysOutIsNamed() {
     int stayedOut = 0;

@@ -16,6 +16,7 @@ import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class DrawnChangesTest {
     return changes;
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three-standby", "wan-three-standby-kv"})
   void aboutHalfOfTheSchedulesChangeTheGroup(String name) {
@@ -60,6 +62,7 @@ class DrawnChangesTest {
     assertThat(with).isBetween(SEEDS * 3 / 10, SEEDS * 7 / 10);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "leaf-spine-five", "wan-three-volatile", "two-groups"})
   void whereNobodyStandsByNothingIsChanged(String name) {

@@ -15,6 +15,7 @@ import io.quorate.fixture.Seeds;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Service hosts fail in about half of the runs, and only in ways that a fabric claims to bear. */
@@ -95,6 +96,7 @@ final class HostFaultsTest {
         .noneMatch(HostFaultsTest::isOfAHost);
   }
 
+  @Tag("slow")
   @Test
   void aimedRunsHaveFaultsOfHostsAndOutlastTheirCrashes() {
     FabricScenarios campaign =

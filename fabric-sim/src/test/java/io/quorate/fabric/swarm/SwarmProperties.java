@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Drawn schedules fit their fabric, repeat, stay within their bounds, and reach everything. */
@@ -133,6 +134,7 @@ class SwarmProperties {
             "2.6328s clock-jump S2 ahead 592 ticks");
   }
 
+  @Tag("slow")
   @Test
   void everyKindIsReachedAndEveryKindIsSometimesOff() {
     Set<String> all = kinds(schedules(500).flatMap(schedule -> schedule.faults().stream()));
@@ -186,6 +188,7 @@ class SwarmProperties {
     assertThat(all).contains("reboot", "crash").doesNotContain("disk-full", "slow-disk");
   }
 
+  @Tag("slow")
   @Test
   void ofSeveralGroupsEachIsStruck() {
     Fabric fabric = TestFabrics.shipped("two-groups");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The capture that a run leaves, opened by a real tshark with our dissector. */
-@Tag("slow")
+@Tag("real")
 class RunCaptureTest {
 
   private static final String FAULTS =

@@ -15,9 +15,11 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Trunks of different clusters that use the same ids. */
+@Tag("real")
 final class ClustersTest {
 
   @AutoClose private final TestTrunks trunks = new TestTrunks();

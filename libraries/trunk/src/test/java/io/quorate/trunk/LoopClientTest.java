@@ -14,11 +14,13 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A loop that finds no peer says where it looked. */
 @Timeout(120)
+@Tag("real")
 final class LoopClientTest {
 
   private static final TrunkConfig OWN = TrunkConfig.of(1, new Address("127.0.0.1", 0));

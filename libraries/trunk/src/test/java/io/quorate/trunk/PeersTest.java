@@ -26,9 +26,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers that come, go, move and die. */
+@Tag("real")
 final class PeersTest {
 
   @AutoClose private final TestTrunks trunks = new TestTrunks();

@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a trunk refuses, and how it says so. */
+@Tag("real")
 final class RefusalTest {
 
   @AutoClose private final TestTrunks trunks = new TestTrunks();

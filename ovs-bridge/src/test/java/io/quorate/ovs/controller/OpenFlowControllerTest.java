@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The controller on a real ovs-vswitchd with the dummy datapath. */
-@Tag("slow")
+@Tag("real")
 final class OpenFlowControllerTest {
   private static final String NETWORK =
       """

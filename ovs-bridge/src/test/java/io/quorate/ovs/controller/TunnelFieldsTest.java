@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An app sees a packet's tunnel fields, and a resubmit keeps them. */
-@Tag("slow")
 public final class TunnelFieldsTest {
   private static final byte[] FRAME = Udp.frame(2, 4, 1, 2, 7, 7, new byte[18]);
   private static final String ADMITTED = "tun_id=0x1389,tun_src=192.168.0.2,tun_dst=192.168.0.1";
@@ -76,6 +75,7 @@ public final class TunnelFieldsTest {
     assertThat(network.cable("h2-a").back().delivered()).isOne();
   }
 
+  @Tag("real")
   @Test
   void onOpenVSwitch(@TempDir Path directory) throws IOException {
     try (DummyOvs ovs = DummyOvs.start(directory)) {

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Joins a real Open vSwitch with the dummy datapath. */
+@Tag("real")
 class SwitchJoinTest {
   @TempDir private Path directory;
   private DummyOvs ovs;

@@ -8,10 +8,12 @@ import io.quorate.fabric.trace.PcapngWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A capture whose disk takes no more. */
+@Tag("real")
 final class LinkCaptureTest {
 
   private static final Fabric WAN_THREE =

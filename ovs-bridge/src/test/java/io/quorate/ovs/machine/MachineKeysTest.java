@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class MachineKeysTest {
         .warnings(_ -> {});
   }
 
+  @Tag("real")
   @Test
   void onlyMachinesWithKeysOfOneSetHearEachOther() throws IOException {
     try (Trunk first =

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests and answers as records, and the JSON that scripts and other versions exchange. */
+@Tag("real")
 final class ControlSocketTest {
 
   private static final Duration TIMEOUT = Patience.LIMIT;

@@ -3,8 +3,10 @@ package io.quorate.ovs.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("real")
 final class JavaCommandTest {
   static final class Child {
     public static void main(String[] arguments) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,6 +107,7 @@ class InputLogTest {
     return inputs.stream().map(InputLogTest::text).toList();
   }
 
+  @Tag("real")
   @Test
   void everyKindOfInputIsReadBackAsItWas() {
     Path file = write(InputLogWriter.Options.DEFAULT, () -> 0xD16E57L, oneOfEach());
@@ -117,6 +119,7 @@ class InputLogTest {
     assertThat(read).hasSize(19);
   }
 
+  @Tag("real")
   @Test
   void aStartBringsALogOfManyBlocksAlong() {
     Input.Started started = started(3_000_001);
@@ -157,6 +160,7 @@ class InputLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aLogCutShortAnywhereGivesWhatIsWholeAndTellsTheRest() throws IOException {
     List<Input> inputs = new ArrayList<>(List.of(started(70_000)));
@@ -194,6 +198,7 @@ class InputLogTest {
     return at;
   }
 
+  @Tag("real")
   @Test
   void aFlippedBitWithBlocksBehindItIsDamage() throws IOException {
     List<Input> inputs = new ArrayList<>(List.of(started(0)));
@@ -211,6 +216,7 @@ class InputLogTest {
         .hasMessageStartingWith(file.toString());
   }
 
+  @Tag("real")
   @Test
   void hostileBlocksWithRightChecksumsGiveOneLineAndTakeNoMemory() throws IOException {
     byte[] whole = Files.readAllBytes(write(EVERY_4, () -> 1, oneOfEach()));
@@ -254,6 +260,7 @@ class InputLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aLogWhoseWriterWasKilledAtOnceHasNotBegun() throws IOException {
     byte[] bytes = Files.readAllBytes(write(EVERY_4, () -> 1, List.of(started(100))));

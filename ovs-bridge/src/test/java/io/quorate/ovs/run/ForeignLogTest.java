@@ -32,12 +32,14 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A switch starts with a log that holds a packet which its service hosts have not had. */
 @Timeout(600)
+@Tag("real")
 final class ForeignLogTest implements InstanceOutput, HostKeeper {
 
   private static final LogOptions SMALL = new LogOptions(1 << 16, 1 << 20);

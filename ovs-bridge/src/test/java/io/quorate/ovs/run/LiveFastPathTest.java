@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
 @Live(openVSwitch = true)
 final class LiveFastPathTest {
 
@@ -62,6 +61,7 @@ final class LiveFastPathTest {
     }
   }
 
+  @Tag("long")
   @Test
   void theHostsOfFiveMembersGetLongPacketsInOneOrder(@TempDir Path folder) throws IOException {
     String text =
@@ -79,6 +79,7 @@ final class LiveFastPathTest {
     }
   }
 
+  @Tag("long")
   @Test
   void withoutItNoProgramIsLoadedAndTheStatusSaysWhy() throws IOException {
     LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, true).withFastPath(false);

@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies of non-IP frames from a real Open vSwitch. */
+@Tag("real")
 final class CopiedFramesTest {
   private static final String HEADER = "0200000000020200000000017a01" + "ab".repeat(18);
   private static final String FRAME = HEADER + "cd".repeat(168);

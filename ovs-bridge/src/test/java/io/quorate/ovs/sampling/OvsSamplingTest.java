@@ -35,10 +35,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The samplers' entries on a real Open vSwitch, and its IPFIX records through the relay. */
+@Tag("real")
 final class OvsSamplingTest {
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
   private static final String FRAME =

@@ -27,10 +27,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ordered packets for service hosts, through a real ovs-vswitchd. */
+@Tag("real")
 final class HostDeliveryTest {
 
   private static final int PORT = 4;

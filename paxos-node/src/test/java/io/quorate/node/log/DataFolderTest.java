@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,7 @@ final class DataFolderTest {
     assertThat(opened).isNotEmpty().noneMatch(FileChannel::isOpen);
   }
 
+  @Tag("real")
   @ParameterizedTest
   @ValueSource(strings = {"", "lock", "identity", "mark", SEGMENT})
   void aDeletionFailsTheLog(String name) throws IOException {
@@ -145,6 +147,7 @@ final class DataFolderTest {
     assertFails(disk, "was deleted");
   }
 
+  @Tag("real")
   @Test
   void aSegmentThatIsReplacedByItsCopyFailsTheLog() throws IOException {
     FileDisk disk = open();
@@ -154,6 +157,7 @@ final class DataFolderTest {
     assertFails(disk, SEGMENT + " was deleted, truncated or replaced");
   }
 
+  @Tag("real")
   @Test
   void aLogWhoseFolderWasMovedLeavesItsSuccessorAlone() throws IOException {
     FileDisk disk = open();
@@ -165,6 +169,7 @@ final class DataFolderTest {
     assertThat(folder).isEmptyDirectory();
   }
 
+  @Tag("real")
   @Test
   void aSegmentThatCannotBeCreatedFailsTheLogWithTheCause() {
     AtomicBoolean exhausted = new AtomicBoolean();

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ final class FileDiskTest {
     return SharedLog.open(open(1, opening), owner.failures::add);
   }
 
+  @Tag("real")
   @Test
   void aSyncIsAFlightRecorderEvent(@TempDir Path recordings) throws IOException {
     Path file = recordings.resolve("syncs.jfr");
@@ -62,6 +64,7 @@ final class FileDiskTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aFailedSyncIsReportedAndAcknowledgesNothing() {
     ForgetfulDisk failing = new ForgetfulDisk();

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A folder has one writer, whatever its holder does. The lock is renewed only where a test says.
  */
 @Timeout(120)
+@Tag("real")
 final class FolderLockTest {
 
   private static final String CLASS_PATH = System.getProperty("java.class.path");

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is acknowledged survives; what is torn is told from what is damaged. */
-@Tag("slow")
+@Tag("real")
 class LogCrashTest {
 
   private static final String FIRST = "00000000000000000000.seg";

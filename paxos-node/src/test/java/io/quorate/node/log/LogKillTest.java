@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A process that appends is killed at a random moment, again and again: everything that it has
  * acknowledged is there. {@code -Dquorate.kills=300} kills more often.
  */
+@Tag("real")
 class LogKillTest {
 
   private static final int KILLS = Integer.getInteger("quorate.kills", Rounds.of(8));

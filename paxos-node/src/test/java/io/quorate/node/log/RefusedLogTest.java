@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +147,7 @@ final class RefusedLogTest {
   }
 
   /** What was synced last is lost, and the log looks whole: who finds that out leaves it so. */
+  @Tag("real")
   @Test
   void aLogThatHasLostWhatWasDurableIsRefusedAtEveryStart() throws IOException {
     WriteAheadLog log = desk.open(folder());
@@ -178,6 +180,7 @@ final class RefusedLogTest {
     assertRefused("it is missing, but the folder contains a log");
   }
 
+  @Tag("real")
   @Test
   void aMarkOfWhichOneHalfIsTornIsReadByTheOther() throws IOException {
     WriteAheadLog log = desk.open(folder());

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ final class SharedLogCrashTest {
     return IntStream.rangeClosed(1, Rounds.of(4));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("seeds")
   void onASimulatedDisk(int seed) {
@@ -67,6 +69,7 @@ final class SharedLogCrashTest {
     assertThat(disk.end() - disk.start()).isLessThan(disk.end() / 20);
   }
 
+  @Tag("real")
   @Test
   void onFilesThatLoseUnsyncedSectors(@TempDir Path folder) throws IOException {
     Random random = new Random(1);

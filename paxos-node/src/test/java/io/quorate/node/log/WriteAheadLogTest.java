@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void whatWasSyncedIsThereAfterAKill() {
     WriteAheadLog log = desk.open(folder());
@@ -81,6 +83,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void recordsThatEndInZerosKeepThem() {
     byte[] zeros = new byte[70];
@@ -98,6 +101,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aRecordOfSeveralSegmentsIsReadBackWhole() {
     WriteAheadLog log = desk.open(folder());
@@ -112,6 +116,7 @@ class WriteAheadLogTest {
   }
 
   /** Ends at every place around the end of a segment, so that the trailer crosses it too. */
+  @Tag("real")
   @Test
   void aLogMayEndAnywhereAroundTheEndOfASegment() {
     int payload = (1 << 16) - 4096;
@@ -135,6 +140,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void whatIsTrimmedGoesByWholeSegmentsAndTheStartIsKeptExactly() throws IOException {
     WriteAheadLog log = desk.open(folder());
@@ -160,6 +166,7 @@ class WriteAheadLogTest {
     return parts;
   }
 
+  @Tag("real")
   @Test
   void whatIsCutOffNeverComesBack() {
     WriteAheadLog log = desk.open(folder());
@@ -179,6 +186,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aFullLogSaysNoAddsNothingAndGoesOnWhenItIsTrimmed() {
     try (WriteAheadLog log = desk.open(folder())) {
@@ -199,6 +207,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void figuresCountWhatWasDone() {
     try (WriteAheadLog log = desk.open(folder())) {
@@ -215,6 +224,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void whatIsDoneAfterASyncIsRunByTheOwnerAndNotWithinACall() {
     try (WriteAheadLog log = desk.open(folder())) {
@@ -229,6 +239,7 @@ class WriteAheadLogTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aSyncThatFailsIsTheLastAndNothingIsAcknowledged() {
     ForgetfulDisk disk = new ForgetfulDisk();

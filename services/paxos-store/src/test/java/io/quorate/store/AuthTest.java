@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users and roles. The user app may read from a to z, and write from b to d by two permissions. */
-@Tag("slow")
 @Timeout(120)
+@Tag("real")
 final class AuthTest {
 
   private static final String DENIED = "'message':'etcdserver: permission denied'";

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of open calls when a member stops. */
 @Timeout(120)
+@Tag("real")
 final class ClosingTest {
 
   @TempDir private Path folder;

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every flag of etcd 3.4, 3.5 and 3.6 with its default; twice where the versions differ. */
+@Tag("real")
 final class EtcdDefaultsTest {
 
   private static final String DEFAULTS =

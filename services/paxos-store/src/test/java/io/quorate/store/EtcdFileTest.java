@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** etcd's file as programs write it. */
+@Tag("real")
 final class EtcdFileTest {
 
   private static final String TWO_LISTENERS =
@@ -135,7 +136,6 @@ final class EtcdFileTest {
   }
 
   @Test
-  @Tag("real")
   void aMemberWithDataNeedsNoInitialKeys() throws IOException {
     List<Address> ports = LocalCluster.freeAddresses(2);
     String peer = "http://" + ports.get(1);

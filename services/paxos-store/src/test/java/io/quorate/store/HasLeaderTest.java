@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches that require a leader, at a member whose only peer never starts. */
 @Timeout(300)
+@Tag("real")
 class HasLeaderTest {
   @TempDir private Path folder;
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests at the edges of the API, where etcd does what one would not guess. */
+@Tag("real")
 final class OddRequestsTest {
 
   private static String nested(int levels) {

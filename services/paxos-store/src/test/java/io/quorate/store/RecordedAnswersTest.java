@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plays answers that were recorded from etcd 3.6, if they are beside the checkout. */
 @Tag("long")
 @Timeout(600)
+@Tag("real")
 final class RecordedAnswersTest {
 
   private static final Path CASES =

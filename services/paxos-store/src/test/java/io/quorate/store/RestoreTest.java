@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ final class RestoreTest {
     return file;
   }
 
+  @Tag("real")
   @Test
   void noRevisionIsUsedAgainEvenIfTheSameFileIsRestoredTwice() {
     Path backup;
@@ -82,6 +84,7 @@ final class RestoreTest {
   }
 
   /** An earlier version continued at the time in microseconds. */
+  @Tag("real")
   @Test
   void aStoreWithLargeRevisionsGoesOnBeyondThem() {
     long large = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now().minusSeconds(60));
@@ -93,6 +96,7 @@ final class RestoreTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aRestoreWaitsForTheClockOrSaysHowLongThatTakes() {
     long soon = RevisionClock.revision(1, Instant.now().plusMillis(300));
@@ -110,6 +114,7 @@ final class RestoreTest {
         .isLessThan(10_000_000_000_000L);
   }
 
+  @Tag("real")
   @Test
   void leasesAndUsersSurviveInTheBackupOfAStoppedMember() {
     long lease;
@@ -132,6 +137,7 @@ final class RestoreTest {
     }
   }
 
+  @Tag("real")
   @Test
   void foundersOnTwoMachinesAgreeByTheToken() throws IOException {
     Path backup = Files.write(folder.resolve("snapshot.db"), snapshot("store"));
@@ -196,6 +202,7 @@ final class RestoreTest {
    * The file is the backup of a stopped member: a snapshot at revision 6, with a lease, a user and
    * a history that is compacted at 3, and the logged commands that follow it. Never make it anew.
    */
+  @Tag("real")
   @Test
   void storedDataOfFormat1Opens() throws IOException {
     try (InputStream in = RestoreTest.class.getResourceAsStream("format-1.backup")) {

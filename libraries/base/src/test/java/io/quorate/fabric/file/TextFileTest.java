@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class TextFileTest {
         .hasMessage(folder + ": is a directory; name a YAML file");
   }
 
+  @Tag("slow")
   @Test
   void aDevice() {
     assumeThat(Path.of("/dev/zero")).exists();
@@ -45,6 +47,7 @@ class TextFileTest {
         .hasMessage("/dev/zero: is not a regular file; name a YAML file");
   }
 
+  @Tag("real")
   @Test
   void aFileThatMayNotBeRead() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret.yaml"), "x");

@@ -172,7 +172,7 @@ class ConnectionTrackingTest {
     assertThat(s1.pipeline.nextExpiryNs()).isEqualTo(2 * SECOND);
   }
 
-  @Tag("slow")
+  @Tag("real")
   @ParameterizedTest
   @ValueSource(strings = {"src=10.0.0.9:2000", "dst=10.0.0.8:8053"})
   void anErrorIsTranslatedAsByOpenVSwitch(String nat, @TempDir Path directory) throws IOException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * leave by the same ports. More cases: {@code -Dquorate.ovs.cases=1000}; another beginning: {@code
  * -Dquorate.ovs.seed=N}.
  */
-@Tag("slow")
+@Tag("real")
 class OvsDifferentialTest {
   private static final int FRAMES = 12;
 

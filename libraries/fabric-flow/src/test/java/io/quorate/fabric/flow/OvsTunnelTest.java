@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Random flows with tunnel fields, on our VXLAN port and on one of Open vSwitch: the same bytes
  * leave, but for the outer UDP source port. Port 4 is the underlay.
  */
-@Tag("slow")
+@Tag("real")
 class OvsTunnelTest {
   private static final int TUNNEL = 9;
   private static final int UNDERLAY = 4;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
  * The limits on all clients together. The handler answers GET /N with N bytes, and holds bodies.
  */
 @Timeout(120)
+@Tag("real")
 final class HttpServerTest {
 
   private static final int MEMORY_BYTES = 10 << 20;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.projectfloodlight.openflow.protocol.OFFactories;
 import org.projectfloodlight.openflow.protocol.OFMessage;
@@ -132,6 +133,7 @@ class CodecTest {
     return ByteBufs.hex(out);
   }
 
+  @Tag("slow")
   @Test
   void everyFlowThatWeCanReadComesBackFromTheWireAsItWas() throws IOException {
     int same = 0;

@@ -20,10 +20,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the shipped fabrics' switches are told, told to a real one. */
+@Tag("real")
 class FabricPlansTest {
   private static final Duration TIMEOUT = Patience.LIMIT;
 

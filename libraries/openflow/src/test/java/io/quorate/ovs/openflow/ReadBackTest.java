@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a real Open vSwitch was told is what it tells, in the same spelling. */
-@Tag("slow")
+@Tag("real")
 class ReadBackTest {
   @TempDir private Path directory;
   private DummyOvs ovs;

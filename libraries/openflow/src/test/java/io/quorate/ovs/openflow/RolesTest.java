@@ -8,9 +8,11 @@ import io.quorate.fabric.flow.Match;
 import io.quorate.fixture.DummyOvs;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two controllers of one real switch. */
+@Tag("real")
 class RolesTest extends OneBridge {
   private static final SwitchSettings ONCE =
       SwitchSettings.of(List.of(OpenFlowVersion.V13), TIMEOUT).withoutReconnection();

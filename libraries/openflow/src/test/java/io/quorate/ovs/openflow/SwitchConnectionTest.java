@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a connection to a switch comes about, ends, and comes back. */
+@Tag("real")
 final class SwitchConnectionTest extends OneBridge {
   @Test
   void theSwitchMayAlsoComeToUs() throws Exception {

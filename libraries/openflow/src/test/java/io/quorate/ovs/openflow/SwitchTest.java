@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One switch of a real Open vSwitch, spoken to. */
-@Tag("slow")
+@Tag("real")
 class SwitchTest extends OneBridge {
   private OpenFlowSwitch connect(OpenFlowVersion... versions) {
     return OpenFlowSwitch.connect(ovs.bridgeSocket("br0"), List.of(versions), TIMEOUT);

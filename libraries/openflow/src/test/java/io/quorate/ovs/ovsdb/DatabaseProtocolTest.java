@@ -24,6 +24,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What servers say that no real one can be made to say: old ones, ones that remember, bad ones. */
@@ -91,6 +92,7 @@ class DatabaseProtocolTest {
     return Ovsdb.connect(server.listening.getLocalSocketAddress(), TIMEOUT);
   }
 
+  @Tag("real")
   @Test
   void anOldServerIsMonitoredTheOldWay() throws IOException {
     String row = "{\"name\":\"br0\",\"external_ids\":[\"map\",[[\"a\",\"b\"]]]}";
@@ -117,6 +119,7 @@ class DatabaseProtocolTest {
     }
   }
 
+  @Tag("real")
   @Test
   void aServerThatRemembersSendsOnlyWhatChanged() throws Exception {
     List<String> connections = new ArrayList<>();
@@ -171,6 +174,7 @@ class DatabaseProtocolTest {
     channel.finishAndReleaseAll();
   }
 
+  @Tag("slow")
   @Test
   void aDocumentMayHaveSixteenMebibytes() {
     String frame = "{\"id\":null,\"method\":\"update\",\"params\":[\"%s\"]}";
@@ -191,6 +195,7 @@ class DatabaseProtocolTest {
     channel.finishAndReleaseAll();
   }
 
+  @Tag("slow")
   @Test
   void whatIsNoJsonRpcEndsTheConnectionWithOneLine() {
     List<String> bad =

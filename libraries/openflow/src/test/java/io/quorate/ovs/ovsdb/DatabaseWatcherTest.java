@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class DatabaseWatcherTest implements DatabaseWatcher {
     settings.incrementAndGet();
   }
 
+  @Tag("real")
   @Test
   void eventsAddUpToTheViewAlsoAcrossARestart(@TempDir Path directory) throws IOException {
     try (DummyOvs ovs = DummyOvs.start(directory);

@@ -16,10 +16,12 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The database of a real Open vSwitch. */
+@Tag("real")
 class OvsdbTest {
   private static final Duration TIMEOUT = Patience.LIMIT;
 

@@ -18,10 +18,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Open vSwitch dials a controller and a manager, with TLS. */
+@Tag("real")
 class SecureListenersTest {
   private static final SwitchSettings PLAIN =
       SwitchSettings.of(SwitchSettings.usual().versions(), Patience.LIMIT);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -227,6 +228,7 @@ final class CaptureReaderTest {
   }
 
   /** Repeat another seed with -Dseed=N. */
+  @Tag("slow")
   @Test
   void damagedCapturesAreReadOrRefused() throws IOException {
     String udp = udp(2055, netflow5(0, 0));

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -176,6 +177,7 @@ final class DatagramDecoderTest {
     assertThat(samples).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void damagedDatagramsNeverThrow() {
     List<byte[]> originals = List.of(sflow(1, 0), hex(EXPANDED), ipfix(0, TEMPLATE + DATA));

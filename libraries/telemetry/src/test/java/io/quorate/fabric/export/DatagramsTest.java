@@ -24,6 +24,7 @@ import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -206,6 +207,7 @@ final class DatagramsTest {
         .containsExactly(Statistic.UNSUPPORTED_VERSIONS);
   }
 
+  @Tag("slow")
   @Test
   void anExporterPastItsLimitsDisplacesNothingOfAnother() {
     collected.send(template(256, ONE), options(300, "149=1 34=10"), data(257, ONE));
@@ -243,6 +245,7 @@ final class DatagramsTest {
   }
 
   /** Repeat another seed with -Dseed=N. */
+  @Tag("slow")
   @Test
   void damagedDatagramsNeverThrowAndGiveFiniteFigures() {
     List<byte[]> originals =

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -125,6 +126,7 @@ final class ConfigValueTest {
     assertThat(ConfigValue.read(file).map()).containsOnlyKeys("\u540d");
   }
 
+  @Tag("real")
   @Test
   @EnabledOnOs({OS.LINUX, OS.MAC})
   void aFileMayBeAPipe(@TempDir Path folder) throws IOException, InterruptedException {

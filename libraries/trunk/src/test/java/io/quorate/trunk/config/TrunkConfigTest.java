@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ final class TrunkConfigTest {
     assertThatThrownBy(() -> parse("# nothing")).hasMessageContaining("is empty");
   }
 
+  @Tag("slow")
   @Test
   void anyTypoGivesAConfigurationOrOneLineWithItsPlace() {
     Random random = new Random(1);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Debian's Redis with TLS, which by default asks for a client certificate, and with no memory. */
 @Tag("long")
 @Timeout(600)
+@Tag("real")
 final class GuardedRedisTest {
 
   @Test

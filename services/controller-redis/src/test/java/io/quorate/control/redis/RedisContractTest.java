@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's Redis. */
 @Tag("long")
+@Tag("real")
 final class RedisContractTest extends ControlStoreContract {
 
   private final String address = ReservedPorts.takeAddress();

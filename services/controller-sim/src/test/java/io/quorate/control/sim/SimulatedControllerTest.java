@@ -64,6 +64,7 @@ final class SimulatedControllerTest {
         : drawn;
   }
 
+  @Tag("slow")
   @Test
   void aCampaignPassesAndReachesEverythingThatItCounts() {
     Set<Figure> missing = EnumSet.range(Figure.API_REQUESTS, Figure.PATHS_CLOSED);
@@ -93,12 +94,14 @@ final class SimulatedControllerTest {
    * When this seed was chosen, a switch reconnected while a commit with an interface that had gone
    * was on its way. {@code SwitchOwnersTest} brings that about without a seed.
    */
+  @Tag("slow")
   @Test
   void anInterfaceThatAnEarlierSessionCommitsLateIsRemoved() {
     assertThat(ControllerTrial.run(ControllerTrial.drawn(261_600_740)).violations()).isEmpty();
   }
 
   /** Tries seeds until the switch that crashes is a gateway. */
+  @Tag("slow")
   @Test
   void aGatewayMovesInTime() {
     FaultSchedule crash =
@@ -116,6 +119,7 @@ final class SimulatedControllerTest {
   }
 
   /** A change to the controller, the nodes or this module may change it; nothing else may. */
+  @Tag("slow")
   @Test
   @Tag("recorded")
   void aSeedHasItsDigest() {

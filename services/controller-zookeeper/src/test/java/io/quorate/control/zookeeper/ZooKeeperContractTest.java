@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's ZooKeeper. */
 @Tag("long")
+@Tag("real")
 final class ZooKeeperContractTest extends ControlStoreContract {
 
   private final String address = ReservedPorts.takeAddress();

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sends requests that follow the OpenAPI document with values from a small world, and damages some.
  * No answer may be a 500 or undocumented, a refusal changes nothing, and the records stay whole.
  */
+@Tag("slow")
 final class ApiFuzzTest {
 
   private static final int REQUESTS = Integer.getInteger("quorate.requests", 800);
@@ -159,6 +161,7 @@ final class ApiFuzzTest {
     }
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {2, 3})
   void noRequestBreaksTheServerOrItsRecords(long seed) {

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The fixture holds every answer to the document; this makes sure that nothing is left out. */
@@ -55,6 +56,7 @@ final class OpenApiTest {
     return api.document.object("components").object("schemas").object(name);
   }
 
+  @Tag("slow")
   @Test
   void everyOperationOfTheDocumentWorksAsDescribed() {
     exercise("physical_network", "'name':'wire'");

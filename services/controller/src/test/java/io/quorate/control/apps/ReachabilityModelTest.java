@@ -10,10 +10,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random changes, after each of which packets must go where a plain model says. */
+@Tag("slow")
 final class ReachabilityModelTest {
 
   private static final List<String> SWITCHES = List.of("s1", "s2", "s3");

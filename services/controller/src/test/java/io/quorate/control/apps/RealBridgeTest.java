@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * frames, and must send the same; tunnel frames pass a real VXLAN port.
  */
 @Tag("long")
+@Tag("real")
 final class RealBridgeTest {
 
   private static final int PORTS = 17;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who drives a switch, and which interface has a port. */
@@ -235,6 +236,7 @@ final class SwitchOwnersTest {
     assertThat(one.status("p")).isEqualTo("ACTIVE");
   }
 
+  @Tag("slow")
   @Test
   void moreInterfacesThanFitIntoOneCommitAllComeUp() {
     RigSwitch large = new RigSwitch("large");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's etcd, with its default limits. */
 @Tag("long")
+@Tag("real")
 final class EtcdContractTest extends ControlStoreContract {
 
   private final String address = ReservedPorts.takeAddress();

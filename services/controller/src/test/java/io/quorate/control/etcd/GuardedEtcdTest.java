@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Controllers on stores that have users, certificates or little room. */
 @Timeout(600)
+@Tag("real")
 final class GuardedEtcdTest {
 
   private final List<AutoCloseable> opened = new ArrayList<>();

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members of Quorate's store, over the network. */
+@Tag("real")
 final class OwnStoreContractTest extends ControlStoreContract {
 
   private LocalCluster cluster;

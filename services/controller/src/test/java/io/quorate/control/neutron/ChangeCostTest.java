@@ -18,9 +18,11 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts what transactions read: each lookup, and each key of a range that they ask for. */
+@Tag("slow")
 final class ChangeCostTest {
 
   private final ApiFixture api = new ApiFixture();

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -184,6 +185,7 @@ final class PortResourceTest {
         .doesNotHaveDuplicates();
   }
 
+  @Tag("slow")
   @Test
   void aThousandPortsFitInOneRequest() {
     String port = text("{'network_id':@}", networkOf(api.subnet("10.0.0.0/16", "")));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A controller and real switches with the dummy datapath. */
-@Tag("slow")
+@Tag("real")
 class SwitchDriverTest {
 
   /** A flow and a group for each working interface, and a meter. */

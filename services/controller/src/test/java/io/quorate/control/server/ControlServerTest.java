@@ -11,9 +11,11 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The start and the end of a controller. */
+@Tag("real")
 final class ControlServerTest {
 
   /** Its read ends only when it is closed. */

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The unmodified client. */
 @Tag("long")
+@Tag("real")
 final class OpenstackClientTest {
 
   private static final String SESSION =

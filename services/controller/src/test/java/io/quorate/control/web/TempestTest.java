@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** OpenStack's own tests of Neutron's API, without IPv6, and with members' own tokens. */
 @Tag("long")
+@Tag("real")
 final class TempestTest {
 
   /** As docs/built-on/controller-api.md says, for Tempest 33. */

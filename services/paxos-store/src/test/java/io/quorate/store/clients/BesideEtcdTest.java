@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store and the installed etcd get the same random calls, and must give the same answers. */
 @Tag("long")
+@Tag("real")
 final class BesideEtcdTest {
 
   private static final long SEED = Long.getLong("quorate.seed", 1);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The tests that come with OpenStack's client of the JSON API pass. */
 @Tag("long")
+@Tag("real")
 class Etcd3gwTest {
   /** They look for a server on port 2379, and use a path that etcd has dropped. */
   private static final String RUNNER =

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code etcdctl} with users, roles and certificates. */
 @Tag("long")
+@Tag("real")
 class EtcdctlAccessTest {
   private static final String DENIED = "etcdserver: permission denied";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code etcdctl member}, with real processes that come and go. */
 @Tag("long")
 @Timeout(900)
+@Tag("real")
 class EtcdctlMembersTest {
   private static final String STOPPED = "etcdserver: server stopped";
 

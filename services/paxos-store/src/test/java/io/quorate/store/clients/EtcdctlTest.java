@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcd's command line against three processes; most commands go to a follower. */
-@Tag("long")
+@Tag("real")
 class EtcdctlTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private static Path folder;

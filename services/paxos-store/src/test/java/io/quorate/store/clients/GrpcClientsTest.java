@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * line, and print its status and then either its answers in base64 or the error's text.
  */
 @Tag("long")
+@Tag("real")
 final class GrpcClientsTest {
 
   private static final int PATIENCE_MS = 120_000;

@@ -52,8 +52,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcd's Java client against three processes, with a connection to each. */
-@Tag("long")
 @Timeout(300)
+@Tag("real")
 class JetcdTest {
   private static final GetOption COUNT =
       GetOption.builder().isPrefix(true).withCountOnly(true).build();

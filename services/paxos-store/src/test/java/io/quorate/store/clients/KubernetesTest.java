@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kubernetes' API server keeps its objects in the store, and compacts it by its own timer. */
 @Tag("long")
+@Tag("real")
 class KubernetesTest {
   /** Where {@code build/kubernetes} installs them. */
   private static final Path PROGRAMS =

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Patroni chooses PostgreSQL's primary by a lease in the store, which it reaches by JSON. */
 @Tag("long")
+@Tag("real")
 class PatroniTest {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
 

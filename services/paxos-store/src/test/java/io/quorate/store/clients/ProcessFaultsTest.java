@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The guarantees that {@link Load} checks hold while real processes die, pause and lose disks. */
 @Tag("long")
 @Timeout(900)
+@Tag("real")
 class ProcessFaultsTest {
   private static final List<Integer> ALL = List.of(1, 2, 3);
 

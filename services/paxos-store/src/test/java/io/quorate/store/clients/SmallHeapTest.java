@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members with 256 MiB and the launcher's collector, which end at once if their heap runs out. */
 @Tag("long")
+@Tag("real")
 final class SmallHeapTest {
 
   private static final List<String> JAVA =

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members in this JVM that are started as etcd is. */
 @Timeout(600)
+@Tag("real")
 final class EtcdFlagsTest {
 
   private static final String ANY = "http://127.0.0.1:0";
@@ -276,7 +277,6 @@ final class EtcdFlagsTest {
   }
 
   @Test
-  @Tag("real")
   void aFounderLivesWhileAnotherIsMissingAndNamesIt() throws InterruptedException {
     Store early = member("a0", "new", "a0", "b1");
 
@@ -311,7 +311,6 @@ final class EtcdFlagsTest {
   }
 
   @Test
-  @Tag("slow")
   void aMemberJoinsAfterItWasAddedAndStopsWhenItIsRemoved() throws InterruptedException {
     Store first = member("a0", "new", "a0");
     Gateway operator = Gateway.of(first);

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What simulated clients never send: malformed commands, users, alarms, and damaged snapshots. */
@@ -37,6 +38,7 @@ final class StoreMachineTest {
   private final RandomGenerator random = new SplittableRandom(1);
   private final StoreMachine machine = new StoreMachine();
 
+  @Tag("slow")
   @Test
   void anyCommandHasAnAnswerAndARestoredCopyGoesOnAlike() {
     for (int run = 0; run < 40; run++) {

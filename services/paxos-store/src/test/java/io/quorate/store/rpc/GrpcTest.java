@@ -42,12 +42,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** gRPC on one HTTP/2 connection, whose other calls must go on whatever one of them does. */
 @Timeout(120)
 @SuppressWarnings("FutureReturnValueIgnored") // Each call's status tells.
+@Tag("real")
 final class GrpcTest {
 
   private static final String RANGE = "KV/Range";

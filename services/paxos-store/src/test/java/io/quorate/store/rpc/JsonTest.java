@@ -10,11 +10,13 @@ import java.net.Socket;
 import java.util.Base64;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** JSON over HTTP/1, as bytes on a socket. */
 @Timeout(120)
+@Tag("real")
 final class JsonTest {
 
   private static final String CLOSE = "Connection: close\r\n";

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies a store that changes after each page, through a proxy that makes the changes. */
+@Tag("real")
 final class EtcdCopyTest {
 
   private static final byte[] VALUE = new byte[1];

@@ -8,12 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The store keeps its guarantees under random faults. For a campaign, set the system properties
  * {@code seeds} and {@code firstSeed}.
  */
+@Tag("slow")
 final class SimulatedStoreTest {
   private static final int SEEDS_USUAL = 12;
   private static final int FURTHER_SEEDS_MAX = 50;
