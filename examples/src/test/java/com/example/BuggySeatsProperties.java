@@ -26,6 +26,7 @@ class BuggySeatsProperties {
   }
 
   @Tag("recorded")
+  @Tag("slow")
   @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.FULL)
   @PerProperty(ShrinksAsTheTutorialSays.class)
   void breaksTheModel(@ForAll("requests") List<String> requests) {

@@ -1,10 +1,8 @@
 package com.example;
 
 import io.quorate.testkit.Trial;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class SeatsTest {
 
   @Test

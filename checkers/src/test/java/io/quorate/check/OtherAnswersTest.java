@@ -15,6 +15,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import java.io.StringReader;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class OtherAnswersTest {
     return HistoryReader.read("others", new StringReader(events.toString()), Keying.DETECT);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

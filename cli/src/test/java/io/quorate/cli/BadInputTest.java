@@ -198,6 +198,7 @@ final class BadInputTest {
         .isEqualToIgnoringNewLines("quorate: no command given; see ./quorate --help");
   }
 
+  @Tag("slow")
   @Test
   void anUnknownNodeOfATraceIsNamed() {
     Path run = temp.resolve("run");

@@ -60,6 +60,7 @@ final class ChangedSourcesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aChangeThatBreaksAnotherFileFails() throws IOException {
     assertThat(compilesWith("int f()", "long f()")).isFalse();

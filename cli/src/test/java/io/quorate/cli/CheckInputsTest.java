@@ -64,6 +64,7 @@ final class CheckInputsTest {
     assertThat(check.out()).contains("not linearizable").contains("invented");
   }
 
+  @Tag("slow")
   @Test
   void aDirectoryIsAllHistoriesInIt() throws IOException {
     Files.writeString(temp.resolve("notes.md"), "none");

@@ -67,6 +67,7 @@ final class ExplainVerbTest {
         .hasSizeLessThanOrEqualTo(40);
   }
 
+  @Tag("slow")
   @Test
   void aRunThatNamesAServiceIsNotRepeated() throws IOException {
     Path run = ShrinkVerbTest.staleRead(temp);

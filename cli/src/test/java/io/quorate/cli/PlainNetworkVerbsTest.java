@@ -48,6 +48,7 @@ final class PlainNetworkVerbsTest {
     assertThat(ping.out()).contains("  g1 reaches web\n", "  g2 does not reach g1\n");
   }
 
+  @Tag("slow")
   @Test
   void againstAlsoSendsTheProbesThatOnlyTheOldFileHas() throws IOException {
     Invocation ping = Invocation.of("ping", edited("10.0.9.9", "10.0.9.8"), "--against", CAMPUS);
@@ -60,6 +61,7 @@ final class PlainNetworkVerbsTest {
             "h1 reaches 10.0.9.8 on tcp/80");
   }
 
+  @Tag("slow")
   @Test
   void eachLinkDownFindsALinkWithoutABackup() throws IOException {
     Invocation ping =
@@ -114,6 +116,7 @@ final class PlainNetworkVerbsTest {
     assertThat(path.lines().filter(line -> line.contains("closed"))).hasSize(closedPorts);
   }
 
+  @Tag("slow")
   @Test
   void anAnswerToAnotherPortFindsItClosed() throws IOException {
     Path file =
@@ -174,6 +177,7 @@ final class PlainNetworkVerbsTest {
         .endsWith("reaches no host\n");
   }
 
+  @Tag("slow")
   @Test
   void pathSaysWhyAHostHasNoLease() throws IOException {
     Path file = edited("10.0.3.199", "10.0.3.100");

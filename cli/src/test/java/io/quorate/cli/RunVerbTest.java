@@ -147,6 +147,7 @@ final class RunVerbTest {
     assertThat(run.out()).doesNotContain("run directory");
   }
 
+  @Tag("slow")
   @Test
   void anotherSeedIsAnotherRun() {
     Invocation one = Invocation.of("run", WAN_THREE, "--no-out", "--duration", "200ms");

@@ -17,6 +17,7 @@ final class SimulatedStoreVerbsTest {
 
   @TempDir private Path temp = Path.of("");
 
+  @Tag("slow")
   @Test
   void aRunIsCheckedKeptAndReplayed() throws IOException {
     Path place = temp.resolve("run");

@@ -31,6 +31,7 @@ final class SoakVerbTest {
     assertThat(soak.field("verdicts")).isEqualTo(runs + " fine, 0 violations, 0 unknown");
   }
 
+  @Tag("slow")
   @Test
   void aViolationEndsItAndItsCommandShowsItAgain() throws IOException {
     Path faults = temp.resolve("deaf.yaml");

@@ -59,6 +59,7 @@ final class StoreVerbTest {
     assertThat(refused.exitCode()).as(line).isEqualTo(ExitCode.BAD_INPUT);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -25,6 +25,7 @@ class DurabilityTest {
     assertThat(with("durability: volatile").group().durability()).isEqualTo(Durability.VOLATILE);
   }
 
+  @Tag("slow")
   @Test
   void aDiskIsWhatTheFileSays() {
     assertThat(with("durability: durable").group().disk()).isEqualTo(DiskModel.DEFAULT);

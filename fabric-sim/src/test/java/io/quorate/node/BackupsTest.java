@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups of running and stopped members, and the groups that are founded from them. */
@@ -198,6 +199,7 @@ final class BackupsTest {
     assertThat(cluster.propose(3, "b")).isEqualTo("2");
   }
 
+  @Tag("slow")
   @Test
   void aRetryAtTheNewGroupDoesNotRunACommandAgain() throws IOException {
     cluster.found();

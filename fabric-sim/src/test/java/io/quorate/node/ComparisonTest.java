@@ -130,6 +130,7 @@ final class ComparisonTest {
     return List.of(Journal::new, Streamed::new);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("otherKinds")
   void otherMachinesAreComparedByTheirSnapshotsAndHaveNoProblem(Supplier<StateMachine> kind) {

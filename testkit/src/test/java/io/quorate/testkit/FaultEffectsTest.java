@@ -145,6 +145,7 @@ class FaultEffectsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void drawnSchedulesHaveEveryKindThatTheManualPromises() {
     Set<String> promised =

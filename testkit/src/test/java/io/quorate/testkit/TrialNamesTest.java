@@ -56,6 +56,7 @@ final class TrialNamesTest {
     assertThatThrownBy(first::check).hasMessageStartingWith("TrialNamesTest.twoTrials still fails");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"", ".2"})
   void cases(String number) {
@@ -70,6 +71,7 @@ final class TrialNamesTest {
             "mvn test -Dtest='io.quorate.testkit.TrialNamesTest#cases' -Dquorate.seed=1");
   }
 
+  @Tag("slow")
   @Test
   void anotherSubject() {
     Trial trial = failing();

@@ -56,6 +56,7 @@ class TrialTest {
     assertThat(runs).isEmptyDirectory();
   }
 
+  @Tag("slow")
   @Test
   void aServiceMayRunInsideTheSwitches() {
     TrialReport report =

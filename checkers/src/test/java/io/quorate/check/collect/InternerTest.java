@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.check.history.Keyword;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is kept once is what came, however much comes. */
@@ -18,6 +19,7 @@ class InternerTest {
     assertThat(repeats.of(null)).isNull();
   }
 
+  @Tag("slow")
   @Test
   void manyDifferentValuesComeOutAsTheyWentIn() {
     Random random = new Random(1);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class TransactionsAtSizeTest {
   private static final Budget AMPLE = Budget.of(Duration.ofMinutes(10));
 
+  @Tag("slow")
   @Test
   void aBudgetThatIsSpentIsUnknown() {
     History history = SmallTransactions.lists(new Shape(5_000, 8, 5, 4, 0.05), new Random(1));

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ final class DhcpAppTest {
     return campusWith("vlan: 10, range", "vlan: 10, " + keys + ", range");
   }
 
+  @Tag("slow")
   @Test
   void anAddressThatTheFileGivesARoleIsNotLeased() {
     for (String text :

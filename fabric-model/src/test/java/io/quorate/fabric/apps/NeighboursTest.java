@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ final class NeighboursTest {
     assertThat(net.pass(1)).isEmpty();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"10.0.1.77", "172.16.4.1", "192.0.2.1", "10.0.1.1"})
   void aStreamToADeadAddressStarvesNotEvenItsOwnSender(String dead) {

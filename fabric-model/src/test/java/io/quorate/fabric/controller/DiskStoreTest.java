@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ final class DiskStoreTest {
     store.change("app", List.of(put), List.of(removed), this::all);
   }
 
+  @Tag("slow")
   @Test
   void aChangeAddsOneLineUntilTheFileIsRewritten() throws IOException {
     String before = Files.readString(file);

@@ -450,6 +450,7 @@ class ComebackTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {3, 6, 10, 20, 40})
   void aStateIsCopiedFromOneMemberAlthoughSeveralAnswerLate(int delayMs) {
@@ -469,6 +470,7 @@ class ComebackTest {
     assertThat(rack.server("h1").handled).isEqualTo(rack.server("h2").handled);
   }
 
+  @Tag("slow")
   @Test
   void aLongStateIsCopiedDespiteLostNotesAndARestartHalfwayThrough() {
     missLongRequestsAtS1(1_000);

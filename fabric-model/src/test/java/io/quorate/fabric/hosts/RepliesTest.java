@@ -256,6 +256,7 @@ class RepliesTest {
     assertThat(rack.events).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void aReplyOfAMegabyteArrivesInOrderAlthoughOneHostLosesPartOfIt() {
     List<String> parts =

@@ -89,6 +89,7 @@ class LinkFailuresTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("shipped")
   void whileThereIsAWayItIsTaken(String name) {

@@ -13,6 +13,7 @@ import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.PipelineSource;
 import io.quorate.fabric.plan.FlowBook;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ final class AppConfigTest {
         .isEqualTo(configs(TestNetwork.parse(CAMPUS).apps()));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -15,6 +15,7 @@ import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.pcap4j.packet.EthernetPacket;
 import org.pcap4j.packet.IpV4Packet;
@@ -197,6 +198,7 @@ class ConsolidationTest {
     assertThat(passesOn(edge, reply(s1, "h3", "c1", "ok"))).isFalse();
   }
 
+  @Tag("slow")
   @Test
   void aHostThatFellFarBehindIsNotPassedOnBeforeItHasCaughtUp() {
     for (int i = 0; i <= ReplyLedger.LAG_MAX; i++) {

@@ -34,6 +34,7 @@ final class ExplanationTest {
     Files.writeString(run.resolve(file), text.replace('\'', '"'));
   }
 
+  @Tag("slow")
   @Test
   void theStoryFollowsAMessageAcrossHopsAndLeavesOutWhatHappenedBesideIt() throws IOException {
     CauseText explanation =

@@ -336,6 +336,7 @@ final class ObservedTrafficTest {
         : frame(random.nextInt(4), text);
   }
 
+  @Tag("slow")
   @Test
   void damagedDatagramsAreReadWithoutFailure() {
     for (int seed = 0; seed < 300; seed++) {

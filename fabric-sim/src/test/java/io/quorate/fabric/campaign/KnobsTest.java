@@ -56,6 +56,7 @@ final class KnobsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void theSameSeedDrawsTheSame() {
     Fabric fabric = TestFabrics.shipped("wan-three");
@@ -89,6 +90,7 @@ final class KnobsTest {
         .isBetween(0.38e9, 0.50e9);
   }
 
+  @Tag("slow")
   @Test
   void whereHostsGetPacketsSomeClientsRetryWritesAndSomeValuesExceedAFrame() {
     List<Scenario> drawn = drawn(TestFabrics.shipped("wan-three"));

@@ -105,6 +105,7 @@ final class SoakTest {
     assertThat(report.outcome()).isEqualTo(Outcome.VIOLATION);
   }
 
+  @Tag("slow")
   @Test
   void whatARunThrowsIsItsFailureAndNotTheCampaigns() {
     LongFunction<Scenario> scenarios =

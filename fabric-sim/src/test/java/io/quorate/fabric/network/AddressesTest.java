@@ -45,6 +45,7 @@ final class AddressesTest {
     assertThat(Campus.differences(started(routed))).contains("blue2 does not reach 198.51.100.7");
   }
 
+  @Tag("slow")
   @Test
   void aClientFollowsTheRoutesOfItsLease() {
     Network network =

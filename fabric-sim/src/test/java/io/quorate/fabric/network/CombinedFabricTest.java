@@ -106,6 +106,7 @@ final class CombinedFabricTest {
     assertThat(result.count(Figure.ANSWERED)).isGreaterThan(100);
   }
 
+  @Tag("slow")
   @Test
   void anOrdinaryHostReachesNeitherPaxosNorAServiceHost() {
     Network network = new Network(campus(", h1: 10", ""), 1);

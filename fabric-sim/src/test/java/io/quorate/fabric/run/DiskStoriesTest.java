@@ -94,6 +94,7 @@ final class DiskStoriesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aMemberThatIsGivenAnOlderCopyOfItsDiskIsRecognised() {
     RunResult run = scenario(DURABLE).at("300ms", "disk-set-back: S3", "for: 200ms").isFine();
@@ -158,6 +159,7 @@ final class DiskStoriesTest {
   /**
    * Two of three have no room: the leader cannot get a majority, and is not deposed for nothing.
    */
+  @Tag("slow")
   @Test
   void withoutRoomAtAMajorityNothingIsChosenUntilThereIsRoom() {
     RunResult run =
@@ -169,6 +171,7 @@ final class DiskStoriesTest {
     assertThat(run.latency().maxNs()).isGreaterThan(250 * MS);
   }
 
+  @Tag("slow")
   @Test
   void theLeaderCrashesWhileItsLastVoteIsOnItsWayToTheDisk() {
     long torn = 0;
@@ -191,6 +194,7 @@ final class DiskStoriesTest {
    * yet, comes back with that, and the others, which were cut off, are given it as a whole. So it
    * is in one of some fifteen of these runs.
    */
+  @Tag("slow")
   @Test
   void slotsOfWhichOnlyACheckpointTellsAreCaughtUpWithToo() {
     Fabric fabric =
@@ -224,6 +228,7 @@ final class DiskStoriesTest {
     assertThat(torn).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void aMemberWhoseLogHasLostWhatWasSyncedTakesNoPartUntilItIsPutBack() {
     RunResult run = scenario(DURABLE).at("200ms", "log-lost: S1", "for: 400ms").isFine();

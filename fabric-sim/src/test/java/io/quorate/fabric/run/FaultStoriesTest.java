@@ -90,6 +90,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).as("no healing was needed").isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @Test
   void flowsThatWereWipedMeanwhileComeWhenTheSwitchIsReachedAgain() {
     RunResult run =
@@ -104,6 +105,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).as("no healing was needed").isLessThan(100 * MS);
   }
 
+  @Tag("slow")
   @Test
   void everySwitchLosesItsFlowsAtOnceAndAgainWhileTheyAreBeingRepaired() {
     scenario("wan-three")
@@ -154,6 +156,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.CANDIDACIES)).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void aMemberIsDeafAndGoesOnTalking() {
     scenario("wan-three")
@@ -201,6 +204,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void theEdgeSwitchCrashes() {
     scenario("wan-three").at("300ms", "crash: WAN0", "for: 300ms").isFine();
@@ -289,6 +293,7 @@ class FaultStoriesTest {
   // ---------------------------------------------------------------- fabrics of other shapes
 
   /** The way from one member to the next leads through a switch that knows nothing of Paxos. */
+  @Tag("slow")
   @Test
   void membersAroundASwitchThatIsNone() {
     Fabric star =

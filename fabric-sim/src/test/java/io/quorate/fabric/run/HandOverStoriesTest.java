@@ -13,6 +13,7 @@ class HandOverStoriesTest {
 
   private static final long MS = 1_000_000;
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv"})
   void aLeaderHandsOverWhileClientsGoOnAsking(String fabric) {
@@ -42,6 +43,7 @@ class HandOverStoriesTest {
     assertThat(run.latency().maxNs()).isLessThan(150 * MS);
   }
 
+  @Tag("slow")
   @Test
   void aWishThatReachesNobodyWhoLeadsChangesNothing() {
     RunResult run = scenario("wan-three").at("200ms", "hand-over: {to: S1}").isFine();
@@ -50,6 +52,7 @@ class HandOverStoriesTest {
     assertThat(run.count(Figure.RETRIES)).isZero();
   }
 
+  @Tag("slow")
   @Test
   void theServerTakesOverFromTheSwitchAndHandsBack() {
     RunResult run =

@@ -15,6 +15,7 @@ final class HostStoriesTest {
     return TestFabrics.changed("wan-three", "  tick: 1ms", "  tick: 1ms\n  window: " + slots);
   }
 
+  @Tag("slow")
   @Test
   void eachSwitchIsOffForLongerThanItsWindowAndNoHostIsLost() {
     RunResult run =

@@ -33,6 +33,7 @@ class MomentStoriesTest {
         .isFine();
   }
 
+  @Tag("slow")
   @Test
   void aFaultBeginsWhenASlotIsDecidedAndEndsWhenTheNextLeaderLeads() {
     RunResult run =

@@ -139,6 +139,7 @@ class ReadStoriesTest {
     return withRunawayClocks(TestFabrics.shipped(LEASES), seed).run().violations();
   }
 
+  @Tag("slow")
   @Test
   void aClockBeyondTheBoundMakesReadsStaleWithManySeeds() {
     List<List<Violation>> failed =

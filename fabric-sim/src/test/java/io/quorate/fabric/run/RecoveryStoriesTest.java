@@ -50,6 +50,7 @@ final class RecoveryStoriesTest {
     assertThat(run.count(Figure.MEMORY_LOST)).isZero();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"S1", "S2", "S3"})
   void oneSwitchForgetsOverAndOverWhileLinksLoseFrames(String node) {

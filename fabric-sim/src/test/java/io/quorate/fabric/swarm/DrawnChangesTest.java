@@ -73,6 +73,7 @@ class DrawnChangesTest {
   }
 
   /** Asked of the group as it begins, most changes make sense, and all sorts of them come up. */
+  @Tag("slow")
   @Test
   void membersComeGoAndAreReplaced() {
     Fabric fabric = TestFabrics.shipped("wan-three-standby");

@@ -70,6 +70,7 @@ class SwarmProperties {
     return Swarm.drawCommon(fabric, new SplittableRandom(seed), S, 5 * S);
   }
 
+  @Tag("slow")
   @Test
   void rareKindsComeInAFewRuns() {
     List<FaultSchedule> drawn = IntStream.range(0, 500).mapToObj(e -> draw(WAN_THREE, e)).toList();

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SharedLogTest {
@@ -78,6 +79,7 @@ final class SharedLogTest {
     assertThat(log.unsyncedBytes()).isZero();
   }
 
+  @Tag("slow")
   @Test
   void idleGroupsDoNotKeepTheLogLong() {
     for (int i = 0; i < 1_000; i++) {

@@ -174,6 +174,7 @@ final class RestoreTest {
     return file.toByteArray();
   }
 
+  @Tag("slow")
   @Test
   void aFileThatIsCutOrChangedAnywhereFoundsNothing() throws IOException {
     byte[] whole = snapshot("store");

@@ -2,10 +2,8 @@ package io.quorate.testkit.example;
 
 import io.quorate.spi.Step;
 import io.quorate.testkit.NodeTrial;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class StockTest {
 
   static Step<Long> next(Long items, String request) {

@@ -2,17 +2,14 @@ package io.quorate.testkit.example;
 
 import io.quorate.spi.Step;
 import io.quorate.testkit.Trial;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class TicketsTest {
 
   static Step<Long> next(Long last, String request) {
     return new Step<>(last + 1, Long.toString(last + 1));
   }
 
-  @Tag("long")
   @Test
   void ticketsAreLinearizable() {
     Trial.service(Tickets::new)
@@ -23,7 +20,6 @@ class TicketsTest {
         .check();
   }
 
-  @Tag("long")
   @Test
   void chainReplicationAgrees() {
     Trial.protocol(ChainReplication::new)

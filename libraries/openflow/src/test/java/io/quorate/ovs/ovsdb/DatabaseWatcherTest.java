@@ -81,6 +81,7 @@ class DatabaseWatcherTest implements DatabaseWatcher {
             .replace("N", Integer.toString(number)));
   }
 
+  @Tag("slow")
   @Test
   void oneMorePortAllocatesNoMoreAmongThousands() {
     var memory = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two projects, red and blue, in a cloud with an external and a shared network. */
@@ -237,6 +238,7 @@ final class PolicyTest {
     api.as(Caller.ADMINISTRATOR).delete("security_group", groups.getFirst()).is(204);
   }
 
+  @Tag("slow")
   @Test
   void aMembersPathShowsOnlyItsOwnPorts() {
     AttributeMap from = api.port(common);

@@ -16,6 +16,7 @@ import io.quorate.store.proto.ResponseHeader;
 import io.quorate.store.proto.ResponseOp;
 import io.quorate.store.proto.TxnResponse;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random answers, cut at random places, beside what Protocol Buffers writes at once. */
@@ -68,6 +69,7 @@ final class ReplyPiecesTest {
     return ByteBufUtil.getBytes(all);
   }
 
+  @Tag("slow")
   @Test
   void piecesAreShortAndMakeUpTheWholeMessage() throws InvalidProtocolBufferException {
     for (int round = 0; round < Rounds.of(200); round++) {
