@@ -114,7 +114,7 @@ final class GrpcClientsTest {
         Path.of(System.getProperty("quorate.root"), "build/node-clients").toAbsolutePath();
     assumeTrue(
         Files.exists(library.resolve("node_modules/@grpc/grpc-js")),
-        "@grpc/grpc-js is not installed; ./test --long does that");
+        "@grpc/grpc-js is not installed; ./test --long --install does that");
     check(List.of("node", script("grpc-calls.mjs"), address(), library.toString()));
   }
 
