@@ -1,6 +1,5 @@
 package io.quorate.ovs.port;
 
-import io.quorate.fixture.Patience;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +14,8 @@ final class Ways {
   static final long MS = 1_000_000L;
 
   /** For what comes at once unless something is wrong, or the machine has no time. */
-  static final long TIMEOUT_NS = Patience.LIMIT.toNanos();
+  static final long TIMEOUT_NS =
+      300 * SECOND_NS; // The privilege probe loads this class without the fixtures.
 
   private Ways() {}
 
