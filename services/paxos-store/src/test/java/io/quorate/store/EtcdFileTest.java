@@ -101,6 +101,7 @@ final class EtcdFileTest {
   @Test
   void aLimitOnWritesIsObeyedAsFarAsTheHeapAllows() throws IOException {
     assertThat(config("max-request-bytes: 1000").limits().requestBytes()).isEqualTo(1000);
+    assertThat(config("max-request-bytes: 0").limits().requestBytes()).isEqualTo(1_572_864);
     assertThat(notes).isEmpty();
     assertThat(config("max-request-bytes: 99999999999").limits().requestBytes())
         .isEqualTo(StoreConfig.requestBytesMax());

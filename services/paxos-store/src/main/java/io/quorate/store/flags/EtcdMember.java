@@ -180,7 +180,11 @@ public final class EtcdMember {
     return set(config, "auto-compaction-retention", (to, flag) -> withHistory(to, mode, flag));
   }
 
+  /** 0 means the default. */
   private StoreConfig withRequestBytes(StoreConfig config, Flag flag) {
+    if (flag.number(0) == 0) {
+      return config;
+    }
     int most = StoreConfig.requestBytesMax();
     if (flag.limit() > most) {
       notes.accept(

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Such restores cannot agree on a cluster id and a revision. So only the first member founds a
  * group from the backup, and adds the others, which come with empty disks. It takes no request
- * until a majority of them votes: if it is restored again while the others run, it never serves.
+ * until enough of them vote: if it is restored again while the others run, it never serves.
  */
 public final class Gathering {
 
@@ -100,8 +100,16 @@ public final class Gathering {
   }
 
   private boolean hasGathered(GroupStatus status) {
-    return 2 * status.voters().size() > members.all().size()
+    return status.voters().size() >= votersNeeded(members.all().size())
         && ids().allMatch(id -> status.voters().contains(id) || status.learners().contains(id));
+  }
+
+  /**
+   * The first member and a majority of the others, so that two restores of the first member cannot
+   * both gather. Of three members two are enough, since one that is left behind has no quorum.
+   */
+  static int votersNeeded(int members) {
+    return members <= 3 ? Math.min(members, 2) : (members - 1) / 2 + 2;
   }
 
   private void reportMissing(GroupStatus status) {
@@ -109,7 +117,8 @@ public final class Gathering {
     if (!missing.isEmpty() && !missing.equals(reported)) {
       reported = missing;
       LOG.warn(
-          "the restored store serves once a majority of its members has joined; waiting for {}",
+          "the restored store serves once {} of its members have joined; waiting for {}",
+          votersNeeded(members.all().size()),
           missing.stream().map(members::member).toList());
     }
   }
