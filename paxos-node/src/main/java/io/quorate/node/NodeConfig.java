@@ -12,9 +12,11 @@ import io.quorate.trunk.config.TrunkConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -86,7 +88,7 @@ public final class NodeConfig {
   /** Changed only before a configuration is made from it. */
   private static final class Settings {
     List<Integer> founders = List.of();
-    Map<Integer, String> peerNames = Map.of();
+    Map<Integer, String> peerNames = Collections.emptySortedMap();
     boolean autoCreate = true;
     boolean hostCertificates;
     Duration requestTimeout = Duration.ofSeconds(10);
@@ -227,7 +229,7 @@ public final class NodeConfig {
   }
 
   public NodeConfig withPeerNames(Map<Integer, String> names) {
-    return with(next -> next.peerNames = Map.copyOf(names));
+    return with(next -> next.peerNames = Collections.unmodifiableSortedMap(new TreeMap<>(names)));
   }
 
   /**
