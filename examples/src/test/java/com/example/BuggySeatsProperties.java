@@ -26,7 +26,7 @@ class BuggySeatsProperties {
   }
 
   @Tag("recorded")
-  @Tag("slow")
+  @Tag("long")
   @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.FULL)
   @PerProperty(ShrinksAsTheTutorialSays.class)
   void breaksTheModel(@ForAll("requests") List<String> requests) {

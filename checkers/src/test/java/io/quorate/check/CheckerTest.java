@@ -155,7 +155,7 @@ class CheckerTest {
                 + " effect");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void memoryThatRunsOutIsUnknown() {
     Budget small = AMPLE.withMemoryBytes(4 << 20);

@@ -155,7 +155,7 @@ class KeysInDoubtTest {
     return recorder.history();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, true", "false, false"})
   void noDrawnHistoryIsJudgedWrongly(boolean keepsToKey, boolean broken) {

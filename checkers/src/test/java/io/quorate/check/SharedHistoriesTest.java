@@ -29,6 +29,7 @@ class SharedHistoriesTest {
   private static final int FILES_OF_TRANSACTIONS = 8;
   private static final Duration ENOUGH = Duration.ofMinutes(2);
 
+  @Tag("long")
   @Test
   void everyFileOfAnObjectGetsItsVerdict() {
     List<Row> rows = SharedHistories.rows().stream().filter(row -> model(row) != null).toList();
@@ -46,6 +47,7 @@ class SharedHistoriesTest {
     softly.assertAll();
   }
 
+  @Tag("long")
   @Test
   void everyFileOfTransactionsABankACounterOrASetGetsItsVerdict() {
     List<Row> rows = SharedHistories.rows().stream().filter(row -> workload(row) != null).toList();
@@ -85,6 +87,7 @@ class SharedHistoriesTest {
     };
   }
 
+  @Tag("long")
   @Test
   void everyFileCanBeRead() {
     List<Row> rows = SharedHistories.rows();

@@ -213,7 +213,7 @@ final class BadInputTest {
     assertThat(width.err()).contains("--width 7: out of range");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aDamagedTimelineIsToldBeforeAnythingIsDrawn() throws IOException {
     Path run = temp.resolve("run");

@@ -47,7 +47,7 @@ final class ChangedSourcesTest {
     return new ChangedSources(List.of(out, module.resolve("target/classes"))).compile();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"return 3, return 4, A", "P = 2, P = 5, A", "N = 1, N = 6, A B C D"})
   void otherFilesAreCompiledOnlyIfTheyCanSeeTheChange(String before, String after, String expected)

@@ -45,7 +45,7 @@ final class ExplainVerbTest {
     assertThat(cause.objects("story").getFirst().number("time-ns")).isEqualTo(9);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aStaleReadIsTracedToItsLeaseAndItsFaults() {
     Path run = ShrinkVerbTest.staleRead(temp);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ExploreVerbTest {
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aSmallScopeEndsWithItsNumberOfStates() {
     Invocation explore = Invocation.of("explore", "--losses", "any", "--reorderings", "any");

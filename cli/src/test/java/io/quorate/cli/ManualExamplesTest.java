@@ -50,7 +50,7 @@ final class ManualExamplesTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void everyCommandLineIsUnderstood() throws IOException {
     List<String> lines = new ArrayList<>();

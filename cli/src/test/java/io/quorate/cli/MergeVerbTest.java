@@ -35,7 +35,7 @@ final class MergeVerbTest {
     return Files.writeString(temp.resolve(name), soak.out());
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void rangesMergeIntoTheReportOfOneCampaignForEachFabric() throws IOException {
     String fabrics = "fabrics/wan-three-kv*.yaml";
@@ -52,7 +52,7 @@ final class MergeVerbTest {
     assertThat(Invocation.of("merge", again).out()).isEqualTo(merged.out());
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void theLowestFailureEndsTheMergedReport() throws IOException {
     Path faults =
@@ -69,7 +69,7 @@ final class MergeVerbTest {
         .isEqualTo(timeless(soak("wan-three", "3..6", "--faults", faults).out()));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void gapsOverlapsAndDifferencesAreNamed() throws IOException {
     Invocation first = soak(FABRIC, "0..1", "--json");

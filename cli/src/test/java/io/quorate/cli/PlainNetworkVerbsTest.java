@@ -74,7 +74,7 @@ final class PlainNetworkVerbsTest {
             "core-westdown,compared:\\d+,differences:\\[\\{from:h3,to:h1,port:icmp,reached:false");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -97,7 +97,7 @@ final class PlainNetworkVerbsTest {
     assertThat(path.out()).contains(shown);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -186,7 +186,7 @@ final class PlainNetworkVerbsTest {
         .contains("g2 got no DHCP lease", "=> warned so far: app \"DHCP\": ");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aRunReplaysAndIsDrawnButIsNotShrunkOrCompared() {
     Path run = directory.resolve("run");

@@ -20,7 +20,7 @@ final class RunVerbTest {
 
   @TempDir private Path temp = Path.of("");
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aRunLeavesADirectoryAndSaysWhatCameOfIt() {
     Path place = temp.resolve("run");
@@ -39,7 +39,7 @@ final class RunVerbTest {
         .isDirectoryContaining(file -> file.endsWith("trace.pcapng"));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void theCommandAtTheEndOfARunRepeatsIt() {
     Path place = temp.resolve("run");
@@ -79,7 +79,7 @@ final class RunVerbTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aReplayThatDiffersIsAViolation() throws IOException {
     Path place = temp.resolve("run");
@@ -93,7 +93,7 @@ final class RunVerbTest {
     assertThat(again.field("replay")).startsWith("DIFFERS");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void ofAnotherVersionItIsUnknown() throws IOException {
     Path place = temp.resolve("run");
@@ -157,7 +157,7 @@ final class RunVerbTest {
     assertThat(one.field("digest")).isNotEqualTo(other.field("digest"));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void jsonIsOneObjectAndNothingElse() throws IOException {
     Path place = temp.resolve("run");

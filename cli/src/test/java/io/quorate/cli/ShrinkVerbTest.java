@@ -47,7 +47,7 @@ final class ShrinkVerbTest {
     return place;
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aFailedRunIsToldAndThenMadeSmaller() throws IOException {
     Path run = staleRead(temp);

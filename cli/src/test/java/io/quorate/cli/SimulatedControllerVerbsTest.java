@@ -32,7 +32,7 @@ final class SimulatedControllerVerbsTest {
     assertThat(replay.field("replay")).startsWith("the same digest");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aSoakSaysWhatItHasChecked() {
     Invocation soak = Invocation.of("soak", FABRIC, "--seeds", "0..1", "--duration", "4s");

@@ -17,7 +17,7 @@ final class SoakVerbTest {
 
   @TempDir private Path temp = Path.of("");
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv", "leaf-spine-five"})
   void someSeedsOfEachShippedFabricFindNothing(String fabric) {
@@ -65,7 +65,7 @@ final class SoakVerbTest {
     assertThat(again.out()).contains(problem.substring(problem.indexOf(": ") + 2));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void severalFabricsAreSoakedOneAfterTheOtherInTheTimeThereIs() {
     Invocation soak =
@@ -87,7 +87,7 @@ final class SoakVerbTest {
     assertThat(soak.out().lines().filter(line -> line.startsWith("verdicts"))).hasSize(2);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aBudgetThatIsSpentIsUnknownAndNamesTheSeeds() {
     Invocation soak = Invocation.of("soak", "--seeds", "0..1", "--budget", "0s");
@@ -97,7 +97,7 @@ final class SoakVerbTest {
     assertThat(soak.field("unknown")).startsWith("seed 0: ./quorate run ");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aSeedOfACampaignIsTheRunThatItsCommandMakes() {
     Invocation soak = Invocation.of("soak", "--seeds", 5, "--budget", "0s", "--jobs", 1);

@@ -50,7 +50,7 @@ final class RaftTest {
     assertThat(trial(Raft::new).runs(Rounds.of(100)).check().answered()).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void theRightRaftPassesWithAllFeatures() {
     Trial trial = trial(() -> new Raft(Set.of(Feature.values())));

@@ -18,7 +18,7 @@ final class GrownGroupTest {
 
   private final VirtualCluster cluster = new VirtualCluster();
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void foundersThatLostTheirDisksWaitForTheirPeersHoweverLong(int count) {

@@ -19,6 +19,7 @@ final class ManyGroupsTest {
 
   private final VirtualCluster cluster = new VirtualCluster();
 
+  @Tag("long")
   @Test
   void groupsShareSyncsSpreadTheirLeadersAndAreSmallAndQuietWhenIdle() {
     cluster.found();

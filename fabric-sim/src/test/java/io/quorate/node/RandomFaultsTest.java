@@ -52,6 +52,7 @@ final class RandomFaultsTest {
     return IntStream.range(first, first + Integer.getInteger("seeds", Rounds.of(3)));
   }
 
+  @Tag("long")
   @ParameterizedTest(name = "./test --only node.RandomFaultsTest -Dseeds=1 -DfirstSeed={0}")
   @MethodSource("seeds")
   void outcomesAgreeWithTheFinalState(int seed) {

@@ -45,7 +45,7 @@ final class SlowLinksTest {
     assertThat(cluster.receivedBytes(id)).as("at node " + id).isBetween(bytes, bytes * 11 / 10);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"1, 5000000", "2, 5000000", "1, 500000", "2, 500000"})
   void longCommandsCrossEachLinkOnce(int caller, long bitsPerSecond) {

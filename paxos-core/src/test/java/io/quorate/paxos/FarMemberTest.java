@@ -39,6 +39,7 @@ final class FarMemberTest {
   private long nowMs;
   private long sequence;
 
+  @Tag("long")
   @Test
   void itCatchesUpUnderLoadAfterASecondAway() {
     startAndCutOff(Limits.DEFAULT, 1_000);
@@ -56,6 +57,7 @@ final class FarMemberTest {
     return LongStream.range(first, first + Integer.getInteger("schedules", Rounds.of(12)));
   }
 
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("seeds")
   void atAnyDistanceAndLoadItCatchesUpOrSaysThatTheStateIsTooLarge(long seed) {

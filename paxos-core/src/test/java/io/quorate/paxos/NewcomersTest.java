@@ -122,7 +122,7 @@ final class NewcomersTest {
   }
 
   /** The old room is switched off as soon as anybody sees the new one in force. */
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {4, 64, 256})
   void theNewMembersGoOnAloneAsSoonAsTheyAreInForce(int window) {

@@ -10,7 +10,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterContainer;
 
@@ -75,7 +74,6 @@ final class ReadsProperties {
   }
 
   /** The check can fail, and the bound is needed: the same leases, with clocks that ignore it. */
-  @Tag("slow")
   @Example
   void withLeasesAndClocksBeyondTheBoundSomeAreStale() {
     int stale = 0;

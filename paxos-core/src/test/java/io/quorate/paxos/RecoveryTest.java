@@ -335,7 +335,7 @@ final class RecoveryTest {
   }
 
   /** In a round trip more is ordered than is asked for at a time. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void oneWithoutMemoryKeepsUpWithWhatIsOrderedMeanwhile() {
     Cluster c = booted(3);

@@ -77,7 +77,7 @@ final class ReplicaTest {
     assertThat(c.replica(1).isLeader()).isFalse();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aTakeOverOfManySlotsKeepsThemAll() {
     Cluster c = booted(Setup.of(3).messageBytesMax(256));

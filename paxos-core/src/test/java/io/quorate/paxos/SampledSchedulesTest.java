@@ -14,6 +14,7 @@ final class SampledSchedulesTest {
 
   private static final Lease LEASE = new Lease(16, 100_000);
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"1, 5", "2, 5", "3, 20", "4, 8", "5, 10", "7, 4"})
   void durableMembersAgree(int members, long seeds) {
@@ -24,6 +25,7 @@ final class SampledSchedulesTest {
     assertThat(chosen).isPositive();
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"3, 20", "4, 8", "5, 10"})
   void volatileMembersAgree(int members, long seeds) {
@@ -35,6 +37,7 @@ final class SampledSchedulesTest {
   }
 
   /** Seeds whose schedules change the group several times. */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "DURABLE, 3",

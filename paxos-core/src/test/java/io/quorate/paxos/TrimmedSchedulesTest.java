@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class TrimmedSchedulesTest {
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"DURABLE, false", "VOLATILE, false", "DURABLE, true"})
   void invariantsHoldAndTheGroupHeals(Durability durability, boolean hosted) {

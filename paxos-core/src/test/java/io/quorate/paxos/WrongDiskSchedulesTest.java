@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class WrongDiskSchedulesTest {
 
+  @Tag("long")
   @Test
   void noWriteIsLostAndNoHealthyMemberIsDisowned() {
     long from = Long.getLong("from", 0);

@@ -22,6 +22,7 @@ class ChainReplicationTest {
     protected void save(byte[] request) {}
   }
 
+  @Tag("long")
   @Test
   void chain_replication_agrees() {
     TrialReport report =

@@ -91,7 +91,7 @@ class FaultEffectsTest {
     assertThat(untilHealed(faults)).containsPattern(effect);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -111,7 +111,7 @@ class FaultEffectsTest {
     return untilHealed(faults).lines().filter(line -> line.contains(" gets ")).count();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {"clock-jump: {on: S%d, ahead: 999 ticks}", "clock-rate: {on: S%d, rate: 100}"})

@@ -166,7 +166,7 @@ class NodeTrialTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
   void aCorrectMachinePassesAndIsRestoredInEveryRun(int nodes) {
@@ -197,7 +197,7 @@ class NodeTrialTest {
     assertThat(failure(trial(LatePieces::new))).hasMessageContaining("restored the snapshot");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aSnapshotThatLosesStateIsFoundShrunkSavedAndRepeated() {
     class Forgetful extends Stock {
@@ -346,7 +346,7 @@ class NodeTrialTest {
     assertThat(failure(trial)).hasMessageContainingAll("read count", "the right answer is");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void binaryRequestsReachTheModelInHexadecimal() {
     NodeTrial trial =

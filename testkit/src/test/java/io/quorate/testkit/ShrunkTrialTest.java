@@ -45,6 +45,7 @@ final class ShrunkTrialTest {
     return holder.equals(who) ? new Step<>("", "released") : new Step<>(holder, "not yours");
   }
 
+  @Tag("long")
   @Test
   void aSnapshotThatLosesStateTakesOneCommand() {
     class Forgetful extends Stock {

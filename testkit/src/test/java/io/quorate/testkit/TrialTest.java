@@ -99,7 +99,7 @@ class TrialTest {
         .hasMessageNotContaining("ran out of time");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aShrinkingThatRanOutOfTimeSaysSo() {
     Trial trial = quick(Trial.service(() -> new Careless(50))).model(0L, TrialTest::next);
@@ -155,7 +155,7 @@ class TrialTest {
         .hasRootCauseMessage("no more tickets");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aRunThatFailedIsKeptAndTriedFirst() throws Exception {
     AtomicInteger after = new AtomicInteger(50);
@@ -176,7 +176,7 @@ class TrialTest {
     assertThat(trial.check().runs()).isEqualTo(RUNS);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aTrialIgnoresTheSavedRunsOfAnotherWhoseNameBeginsAlike() {
     Trial trial =
@@ -204,7 +204,7 @@ class TrialTest {
     assertThat(quick(Trial.service(Tickets::new)).withoutFaults().check().faults()).isZero();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aModelTellsIndependentPartsApart() {
     ServiceModel<Long> counters =
@@ -281,7 +281,7 @@ class TrialTest {
     assertThat(report.faults()).isEqualTo(3);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void anAnswerThatIsTooLongForAPacketIsToldAsSuch() {
     assertThatThrownBy(quick(Trial.service(() -> request -> "x".repeat(66_000)))::check)

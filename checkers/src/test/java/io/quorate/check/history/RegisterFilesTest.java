@@ -125,7 +125,7 @@ final class RegisterFilesTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aDamagedFileIsReadAlikeOrLeft() throws IOException {
     int taken = 0;

@@ -29,7 +29,7 @@ class ReferenceProperties {
     trial.run(subject, seed);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Example
   void historiesAreOfBothSortsAndEveryEngineGetsItsShare() {
     for (Subject subject : Subject.values()) {

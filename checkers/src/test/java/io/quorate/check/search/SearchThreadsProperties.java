@@ -51,7 +51,7 @@ class SearchThreadsProperties {
     assertThat(Search.check(history, CAS_REGISTER, budget, threads)).isEqualTo(alone);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Example
   void allVerdictsComeUp() {
     Set<Exhaustion> why = EnumSet.noneOf(Exhaustion.class);

@@ -45,7 +45,7 @@ class TransactionsAtSizeTest {
     assertThat(judgement.dependencies()).isGreaterThan(100_000);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aLargeHistoryThatIsWrongThroughoutIsJudgedToo() {
     Random random = new Random(7);

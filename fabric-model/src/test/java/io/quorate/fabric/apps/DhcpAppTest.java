@@ -112,7 +112,7 @@ final class DhcpAppTest {
     return campusWith("vlan: 10, range", "vlan: 10, " + keys + ", range");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void anAddressThatTheFileGivesARoleIsNotLeased() {
     for (String text :

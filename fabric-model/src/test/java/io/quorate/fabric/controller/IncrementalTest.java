@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -192,7 +193,7 @@ final class IncrementalTest {
     }
   }
 
-  @org.junit.jupiter.api.Tag("slow")
+  @Tag("long")
   @Test
   void theResultEqualsAComputationFromNothing() {
     int refused = 0;

@@ -28,6 +28,7 @@ class SingleServerTest {
     NAMED
   }
 
+  @Tag("long")
   @Test
   void theClientGetsWhatASingleServerWouldSend() {
     for (int seed = 0; seed < Integer.getInteger("seeds", 40); seed++) {

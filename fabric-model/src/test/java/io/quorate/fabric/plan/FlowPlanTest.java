@@ -115,7 +115,7 @@ class FlowPlanTest {
         .sum();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("shipped")
   void whateverEachSwitchBelievesARequestComesToRest(String name) {
@@ -220,7 +220,7 @@ class FlowPlanTest {
 
   // ---------------------------------------------------------------- answers
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("shipped")
   void anAnswerReachesItsClientFromEveryMember(String name) {

@@ -45,7 +45,7 @@ class FlowTextTest {
     return all;
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("shipped")
   void everyEntryReadsBackEqual(String name) {

@@ -55,7 +55,7 @@ class LinkFailuresTest {
         .toList();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("shipped")
   void nothingGoesRoundWhicheverOneOrTwoLinksFail(String name) {

@@ -156,7 +156,7 @@ class PacketDeliveryTest {
     assertThat(s2.count(Reason.HOST_GIVEN_UP)).isZero();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aHostForWhichTooManyWaitIsGivenUpForGood() {
     ordered("in step");

@@ -245,7 +245,7 @@ final class ObservedTrafficTest {
   }
 
   /** Clients reuse sockets and ids, and the network loses, delays and reorders both ways. */
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @EnumSource(names = {"KEY_VALUE", "MEMCACHED"})
   void noCaptureOfACorrectServerIsAViolation(Protocol protocol, @TempDir Path directory) {

@@ -85,7 +85,7 @@ final class ReductionsTest {
     return found == null ? 0 : found.steps();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void arbitraryProtocolsGetTheSameVerdictAndLength() {
     Map<String, Integer> verdicts = new TreeMap<>();

@@ -54,7 +54,7 @@ final class CombinedFabricTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void expectIsCheckedBesidePaxos() {
     assertThat(run(campus("h1: 10", "h1: 11"), 1).problems())
@@ -92,7 +92,7 @@ final class CombinedFabricTest {
     assertThat(result.count(Figure.EXPECTATIONS)).isEqualTo(2);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void paxosBypassesALinkThatDiesSilently() {
     Fabric fabric = campus("links:", "bfd: 100ms\nlinks:");

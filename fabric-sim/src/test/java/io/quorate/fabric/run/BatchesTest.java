@@ -18,6 +18,7 @@ final class BatchesTest {
     return TestFabrics.changed(fabric, "paxos:\n", keys);
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"wan-three, 1", "wan-three, 2", "wan-three-kv, 1", "wan-three-kv, 2"})
   void valuesThatShareASlotAreOrderedAndAnsweredSingly(String fabric, long seed) {

@@ -37,7 +37,7 @@ final class DiskStoriesTest {
   }
 
   /** The file that live runs use. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void everythingThatCanBeBrokenForRealIsBrokenHereAsWell() {
     Path shipped = TestFabrics.root().resolve("faults/everything-live.yaml");
@@ -76,7 +76,7 @@ final class DiskStoriesTest {
   }
 
   /** The crash falls between records on the new disk and the deliveries that wait for them. */
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", DURABLE})
   void aMemberThatCrashesWhileItRefillsALostDiskSkipsAndRepeatsNothing(String fabric) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class DnsStoriesTest {
 
+  @Tag("long")
   @Test
   void queriesAreRetriedAndAnsweredRightlyWhileTheLeaderChanges() {
     RunResult result =

@@ -16,6 +16,7 @@ final class FastPathTest {
   private static final long SECOND_NS = 1_000_000_000;
 
   /** Links are slow here, so the second copy of most proposals is left to the process. */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

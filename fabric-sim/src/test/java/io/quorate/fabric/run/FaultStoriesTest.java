@@ -21,7 +21,7 @@ class FaultStoriesTest {
     return TestFabrics.SHIPPED.stream();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("shipped")
   void nothingGoesWrong(String fabric) {
@@ -52,7 +52,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"S1", "S2", "S3", "WAN0"})
   void aSwitchLosesItsFlowsAndGetsThemBack(String at) {
@@ -156,7 +156,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.CANDIDACIES)).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aMemberIsDeafAndGoesOnTalking() {
     scenario("wan-three")
@@ -191,7 +191,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.RETRIES)).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("shipped")
   void everyMemberCrashesAtOnce(String fabric) {
@@ -232,7 +232,7 @@ class FaultStoriesTest {
   // ---------------------------------------------------------------- directed attacks
 
   /** A copy may come after hundreds of other packets of the same client. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void copiesHeldBackBehindManyOthersAreOrderedOnce() {
     RunResult run =
@@ -248,7 +248,7 @@ class FaultStoriesTest {
   }
 
   /** Impatient clients ask again before the answer can have come; each packet gets one. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void impatientClientsGetOneAnswerAPacket() {
     RunResult run =
@@ -278,7 +278,7 @@ class FaultStoriesTest {
   }
 
   /** Hosts far behind answer thousands of old requests when their switch is back. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void answersOfHostsThatWereAwayForLongAreNotPassedOnAgain() {
     scenario("wan-three")
@@ -316,7 +316,7 @@ class FaultStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).isLessThan(100 * MS);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void twoEdgesAShortMtuAnotherGroupAndAPortOfAnotherService() {
     Fabric odd =

@@ -63,7 +63,7 @@ class HandOverStoriesTest {
     assertThat(run.count(Figure.DRAIN_NS)).as("no healing was needed").isLessThan(100 * MS);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aSwitchThatComesAndGoesIsHandedTheLeadEverMoreRarely() {
     Story story = scenario("server-backed").lasting("6s");

@@ -30,6 +30,7 @@ final class MemcachedStoriesTest {
         .isEqualTo(result.count(Figure.OPERATIONS));
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"crash: S1", "loss: {link: WAN0-S1, probability: 20%}"})
   void aWriteWithoutAnAnswerIsGivenUpAndNeverSentTwice(String fault) {

@@ -43,14 +43,14 @@ class MinorityStoriesTest {
                 Stream.of(Arguments.of("wan-three-kv", fault), Arguments.of("wan-three", fault)));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("sicknesses")
   void clientsAreServedPastASickLeader(String fabric, String fault) {
     assertServed(slowly(fabric).at("300ms", fault));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("sicknesses")
   void clientsAreServedPastAFollowerThatMissesAnElection(String fabric, String fault) {
@@ -61,7 +61,7 @@ class MinorityStoriesTest {
             .at("700ms", "hand-over: {to: S3}"));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("sicknesses")
   void aClientThatIsPluggedIntoTheSickMembersSwitchIsServed(String fabric, String fault) {

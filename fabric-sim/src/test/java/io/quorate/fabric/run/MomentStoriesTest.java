@@ -33,7 +33,7 @@ class MomentStoriesTest {
         .isFine();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aFaultBeginsWhenASlotIsDecidedAndEndsWhenTheNextLeaderLeads() {
     RunResult run =
@@ -52,7 +52,7 @@ class MomentStoriesTest {
     assertThat(run.count(Figure.FAULTS)).isEqualTo(2);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void whatHappenedBeforeIsNotWaitedForAgain() {
     RunResult run =

@@ -101,6 +101,7 @@ class NodeRunTest {
         .noneMatch(each -> each.node().equals("S1"));
   }
 
+  @Tag("long")
   @Test
   void theRunDirectoryShowsTheFramesBetweenSwitchesAndRepeatsTheRun() throws IOException {
     Scenario scenario = scenario(1, "{at: 9ms, loss: {link: S2-S3, probability: 10%}}");

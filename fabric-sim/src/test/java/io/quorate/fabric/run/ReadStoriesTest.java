@@ -108,7 +108,7 @@ class ReadStoriesTest {
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"0.95, 1.05", "1.05, 0.95", "1, 1"})
   void clocksWithinTheBoundNeverMakeAReadStale(String ofTheLeader, String ofTheOthers) {
@@ -165,7 +165,7 @@ class ReadStoriesTest {
     assertThat(run.count(Figure.ELECTIONS)).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void readsThatWaitWhenTheLeaderIsDeposedAreRefused() {
     RunResult run =
@@ -180,7 +180,7 @@ class ReadStoriesTest {
     assertThat(run.count(Figure.READS)).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"leaf-spine-five-kv", LEASES})
   void drawnFaultsAreBorneAndNoReadIsStale(String fabric) {

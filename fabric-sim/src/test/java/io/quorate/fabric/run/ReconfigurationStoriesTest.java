@@ -19,6 +19,7 @@ class ReconfigurationStoriesTest {
   private static final String PACKETS = "wan-three-standby";
   private static final String STORE = "wan-three-standby-kv";
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {PACKETS, STORE})
   void aSwitchThatDiesIsReplacedAndComesBack(String name) {
@@ -55,6 +56,7 @@ class ReconfigurationStoriesTest {
   }
 
   /** Clients' packets come by S1, which leaves; S3, which stays, is down meanwhile. */
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {PACKETS, STORE})
   void whoeverLeavesIsInNobodysWayWhileAnotherIsDown(String name) {
@@ -70,6 +72,7 @@ class ReconfigurationStoriesTest {
     assertThat(run.latency().maxNs()).as("nobody waited for S3").isLessThan(300 * MS);
   }
 
+  @Tag("long")
   @Test
   void theHostsOfASwitchThatComesEarlyGetEverything() {
     RunResult run = scenario(PACKETS).at("100ms", "reconfigure: {add: [S4, S5]}").isFine();
@@ -89,6 +92,7 @@ class ReconfigurationStoriesTest {
     assertThat(run.count(Figure.HOSTS_NOT_SERVED)).as("S5 still stands by").isEqualTo(1);
   }
 
+  @Tag("long")
   @Test
   void aSwitchThatGoesDeliversToNobodyAndOneThatComesBackSoonGivesItsHostsWhatTheyMissed() {
     RunResult gone = scenario(PACKETS).at("200ms", "reconfigure: {remove: S3}").isFine();
@@ -106,6 +110,7 @@ class ReconfigurationStoriesTest {
     assertThat(back.count(Figure.HOSTS_GIVEN_UP)).isZero();
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {PACKETS, STORE})
   void theLeaderIsTakenOutOfItsGroup(String name) {
@@ -116,6 +121,7 @@ class ReconfigurationStoriesTest {
     assertThat(run.count(Figure.HAND_OVERS)).as("it hands over").isEqualTo(1);
   }
 
+  @Tag("long")
   @Test
   void theLeaderDiesWhileAChangeIsUnderWay() {
     Fabric slow =
@@ -131,6 +137,7 @@ class ReconfigurationStoriesTest {
     assertThat(run.count(Figure.CHANGES_ACTIVE)).isEqualTo(1);
   }
 
+  @Tag("long")
   @Test
   void wishesAreSettledOneAfterTheOther() {
     RunResult run =

@@ -40,7 +40,7 @@ final class RecoveryStoriesTest {
     return story;
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void everySwitchStartsAnewInTurnAndNothingIsLost() {
     RunResult run = rollingReboots().isFine();
@@ -92,7 +92,7 @@ final class RecoveryStoriesTest {
     assertThat(run.outcome()).isNotEqualTo(Outcome.VIOLATION);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void drawnFaultsBreakNothing(long seed) {

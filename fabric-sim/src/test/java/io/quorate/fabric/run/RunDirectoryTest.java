@@ -252,7 +252,7 @@ class RunDirectoryTest {
     assertOneLine(() -> RunDirectory.read(directory), "is not a run directory");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -83,7 +83,7 @@ final class ShrinkerPitfallsTest {
     return FewerRequests.of(shrunk.scenario()).stream().map(ListedRequest::text).toList();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void faultsRequestsAndClientsAllShrinkWithoutSlippingToAnotherBug() {
     Shrunk shrunk = shrunk(FAILED, ShrinkerPitfallsTest::run, Shrinker.RUNS_MAX);

@@ -94,7 +94,7 @@ class MemcachedClientTest {
     assertThat(verdict()).isInstanceOf(Verdict.Valid.class);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void a_write_without_an_answer_is_given_up_and_a_read_is_asked_again() {
     ClientProcesses client =

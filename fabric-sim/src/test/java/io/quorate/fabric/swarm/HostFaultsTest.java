@@ -96,7 +96,7 @@ final class HostFaultsTest {
         .noneMatch(HostFaultsTest::isOfAHost);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aimedRunsHaveFaultsOfHostsAndOutlastTheirCrashes() {
     FabricScenarios campaign =

@@ -49,7 +49,7 @@ final class SharedLogCrashTest {
     return IntStream.rangeClosed(1, Rounds.of(4));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("seeds")
   void onASimulatedDisk(int seed) {

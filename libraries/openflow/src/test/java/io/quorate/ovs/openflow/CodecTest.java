@@ -133,7 +133,7 @@ class CodecTest {
     return ByteBufs.hex(out);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void everyFlowThatWeCanReadComesBackFromTheWireAsItWas() throws IOException {
     int same = 0;

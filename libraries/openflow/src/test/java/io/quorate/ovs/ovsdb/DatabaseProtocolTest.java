@@ -174,7 +174,7 @@ class DatabaseProtocolTest {
     channel.finishAndReleaseAll();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aDocumentMayHaveSixteenMebibytes() {
     String frame = "{\"id\":null,\"method\":\"update\",\"params\":[\"%s\"]}";

@@ -228,7 +228,7 @@ final class CaptureReaderTest {
   }
 
   /** Repeat another seed with -Dseed=N. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void damagedCapturesAreReadOrRefused() throws IOException {
     String udp = udp(2055, netflow5(0, 0));

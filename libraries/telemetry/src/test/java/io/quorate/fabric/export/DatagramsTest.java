@@ -207,7 +207,7 @@ final class DatagramsTest {
         .containsExactly(Statistic.UNSUPPORTED_VERSIONS);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void anExporterPastItsLimitsDisplacesNothingOfAnother() {
     collected.send(template(256, ONE), options(300, "149=1 34=10"), data(257, ONE));
@@ -245,7 +245,7 @@ final class DatagramsTest {
   }
 
   /** Repeat another seed with -Dseed=N. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void damagedDatagramsNeverThrowAndGiveFiniteFigures() {
     List<byte[]> originals =

@@ -114,6 +114,7 @@ final class ReachabilityModelTest {
     }
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void packetsGoWhereTheModelSaysAndTablesAreThoseOfAFreshStart(int seed) {
@@ -135,6 +136,7 @@ final class ReachabilityModelTest {
     assertThat(world.cloud.updates).hasSize(SWITCHES.size()).allMatch(Update::isEmpty);
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void nothingCrossesTenantsOrCirclesWhileSwitchesHoldDifferentRevisions(int seed) {

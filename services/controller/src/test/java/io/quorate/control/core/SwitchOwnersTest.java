@@ -236,7 +236,7 @@ final class SwitchOwnersTest {
     assertThat(one.status("p")).isEqualTo("ACTIVE");
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void moreInterfacesThanFitIntoOneCommitAllComeUp() {
     RigSwitch large = new RigSwitch("large");

@@ -97,6 +97,7 @@ final class ChangeCostTest {
     FLOATING_IPS.create(edit, Map.of("floating_network_id", outside, "port_id", port));
   }
 
+  @Tag("long")
   @Test
   void aTenantCostsTheSameAmongTenTimesAsMany() {
     String outside = api.subnet("100.64.0.0/16", "'router:external':true").text("network_id");
@@ -108,6 +109,7 @@ final class ChangeCostTest {
     assertThat(reads(1, tenant)).isEqualTo(amongFew);
   }
 
+  @Tag("long")
   @Test
   void anAddressCostsTheSameAfterThousandsAndBesideAFullSubnet() {
     AttributeMap network = networkOf(api.subnet("10.0.0.0/24", ""));

@@ -185,7 +185,7 @@ final class PortResourceTest {
         .doesNotHaveDuplicates();
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aThousandPortsFitInOneRequest() {
     String port = text("{'network_id':@}", networkOf(api.subnet("10.0.0.0/16", "")));

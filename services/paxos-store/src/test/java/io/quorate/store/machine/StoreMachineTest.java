@@ -38,7 +38,7 @@ final class StoreMachineTest {
   private final RandomGenerator random = new SplittableRandom(1);
   private final StoreMachine machine = new StoreMachine();
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void anyCommandHasAnAnswerAndARestoredCopyGoesOnAlike() {
     for (int run = 0; run < 40; run++) {
