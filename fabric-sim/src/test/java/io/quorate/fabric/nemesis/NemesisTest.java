@@ -74,7 +74,9 @@ final class NemesisTest {
     return new StagedRun(calm(seed), new SeededRandom(1), new Coverage());
   }
 
-  /** A heartbeat that has waited for a sync looks like a bid, so some calm runs seem to have one. */
+  /**
+   * A heartbeat that has waited for a sync looks like a bid, so some calm runs seem to have one.
+   */
   @Test
   void rolesAreToldFromTheShapesOfSteps() {
     StagedRun stage =
