@@ -33,7 +33,6 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -193,7 +192,7 @@ final class IncrementalTest {
     }
   }
 
-  @Tag("long")
+  @org.junit.jupiter.api.Tag("long")
   @Test
   void theResultEqualsAComputationFromNothing() {
     int refused = 0;
