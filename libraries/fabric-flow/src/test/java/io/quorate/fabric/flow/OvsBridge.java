@@ -96,6 +96,7 @@ final class OvsBridge implements AutoCloseable {
   /** What leaves, by port, when a frame comes in. */
   Map<Integer, List<String>> send(int inPort, byte[] frame) throws IOException {
     call("revalidator/purge");
+    call("dpctl/del-flows"); // The purge skips a cached flow that a revalidator is working on.
     call("netdev-dummy/receive", "p" + inPort, HexFormat.of().formatHex(frame));
     // Each round of the switch's loop serves all ports in any order; a probe that is sent after
     // another
