@@ -28,6 +28,11 @@ final class PackageVerb implements Callable<Integer> {
               + " target/package.")
   String out = "";
 
+  @Option(
+      names = "--no-site",
+      description = "Include the manual only as Markdown, which is much quicker.")
+  boolean withoutSite;
+
   PackageVerb(Console console) {
     this.console = console;
   }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a stand-in for Knossos, and Maven Central is the local repository that the build has filled.
  */
 @Tag("real")
+@Tag("long")
 final class KnossosIT {
 
   private static final Path LAUNCHER = Invocation.ROOT.resolve("quorate");
@@ -107,7 +108,6 @@ final class KnossosIT {
             cache);
   }
 
-  @Tag("long")
   @Test
   void withoutMavenItSaysSo() throws IOException, InterruptedException {
     Files.delete(temp.resolve("bin/mvn"));
@@ -120,13 +120,11 @@ final class KnossosIT {
     assertThat(call.err()).hasLineCount(1).contains("cannot fetch Knossos without Maven");
   }
 
-  @Tag("long")
   @Test
   void helpFetchesNothing() throws IOException, InterruptedException {
     assertFineAndSilent(call(LAUNCHER, List.of(), "check", "--engine=knossos", "--help"));
   }
 
-  @Tag("long")
   @Test
   void theVersionsAreThoseOfTheBuild() throws IOException {
     Path build = Invocation.ROOT.resolve("pom.xml");

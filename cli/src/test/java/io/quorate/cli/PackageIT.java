@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.fixture.Browser;
 import io.quorate.fixture.Programs;
 import java.io.IOException;
@@ -30,29 +31,42 @@ final class PackageIT {
 
   @TempDir private static Path packed = Path.of("");
 
+  /** The site takes a minute to make, so it is packed only if a test asks for it. */
+  @TempDir private static Path packedWithSite = Path.of("");
+
   @TempDir private Path temp = Path.of("");
 
   @BeforeAll
   static void pack() throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "the launcher needs bash");
-    String launcher = Invocation.ROOT.resolve("quorate").toString();
-    Invocation made =
-        Invocation.of(packed, List.of(launcher, "package", "--out", packed.toString()));
+    pack(packed, "--no-site");
+  }
+
+  private static void pack(Path into, String... options) throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of(Invocation.ROOT + "/quorate", "package", "--out=" + into));
+    command.addAll(List.of(options));
+    Invocation made = Invocation.of(into, command);
     assertThat(made.exitCode()).as(made.err()).isZero();
     assertThat(made.out().lines()).allSatisfy(line -> assertThat(Path.of(line)).exists());
   }
 
-  private static Path file(String ending) throws IOException {
-    try (Stream<Path> all = Files.list(packed)) {
+  private static Path file(Path folder, String ending) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
       return all.filter(each -> each.toString().endsWith(ending)).findFirst().orElseThrow();
     }
   }
 
   private Path unpacked() throws IOException, InterruptedException {
+    return unpacked(packed);
+  }
+
+  private Path unpacked(Path folder) throws IOException, InterruptedException {
     Path place = Files.createDirectory(temp.resolve("opt"));
     Invocation tar =
         Invocation.of(
-            place, List.of("tar", "-xzf", file(".tar.gz").toString(), "--strip-components=1"));
+            place,
+            List.of("tar", "-xzf", file(folder, ".tar.gz").toString(), "--strip-components=1"));
     assertThat(tar.exitCode()).as(tar.err()).isZero();
     return place;
   }
@@ -99,8 +113,18 @@ final class PackageIT {
 
   @Test
   void theArchiveRunsWhereItIsUnpacked() throws IOException, InterruptedException {
+    preventCaches();
     Path place = unpacked();
+
     assertThat(place).isDirectoryContaining("glob:**LICENSE");
+    assertThat(place.resolve("share/doc/quorate/site")).doesNotExist();
+    worksFromAnEmptyFolder(place.resolve("bin/quorate"));
+  }
+
+  @Tag("long")
+  @Test
+  void aReadOnlyInstallationKeepsItsCachesWithTheUser() throws IOException, InterruptedException {
+    Path place = unpacked();
     // As it is for users of what an administrator has installed.
     Files.setPosixFilePermissions(place, PosixFilePermissions.fromString("r-xr-xr-x"));
 
@@ -126,7 +150,7 @@ final class PackageIT {
     Programs.assumeOnPath("dpkg-deb");
     preventCaches();
     Path root = temp.resolve("root");
-    Path deb = file(".deb");
+    Path deb = file(packed, ".deb");
     Invocation unpacking =
         Invocation.of(temp, List.of("dpkg-deb", "-x", deb.toString(), root.toString()));
     assertThat(unpacking.exitCode()).as(unpacking.err()).isZero();
@@ -216,7 +240,10 @@ final class PackageIT {
     assumeTrue(
         Files.exists(Path.of("/usr/share/mkdocs/themes/material")),
         "mkdocs-material is not installed");
-    return unpacked().resolve("share/doc/quorate/site");
+    if (FileTrees.list(packedWithSite).isEmpty()) {
+      pack(packedWithSite);
+    }
+    return unpacked(packedWithSite).resolve("share/doc/quorate/site");
   }
 
   @Tag("long")
@@ -259,7 +286,7 @@ final class PackageIT {
   @Tag("long")
   @Test
   @Tag("browser")
-  @Timeout(300)
+  @Timeout(900)
   void theSiteIsSearchedFromItsFilesAndShowsTwoRuns() throws IOException, InterruptedException {
     Path site = site();
 

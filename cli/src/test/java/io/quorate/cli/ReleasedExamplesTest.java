@@ -81,6 +81,7 @@ final class ReleasedExamplesTest {
                     .doesNotThrowAnyException());
   }
 
+  @Tag("long")
   @Test
   void theSimulatedRunsOfItsReadmeEndAsTheyDid() throws IOException, InterruptedException {
     List<String> lines =

@@ -36,6 +36,7 @@ final class NodeCrashTest {
   private final List<MapProcess> nodes = new ArrayList<>();
   private @Nullable MapClients load;
 
+  @Tag("long")
   @Test
   void killedNodesLoseNothing() throws IOException, InterruptedException {
     MapClients clients = launch("16KiB");

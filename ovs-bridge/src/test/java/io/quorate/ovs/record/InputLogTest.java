@@ -161,6 +161,7 @@ class InputLogTest {
   }
 
   @Tag("real")
+  @Tag("long")
   @Test
   void aLogCutShortAnywhereGivesWhatIsWholeAndTellsTheRest() throws IOException {
     List<Input> inputs = new ArrayList<>(List.of(started(70_000)));

@@ -53,6 +53,7 @@ class OvsDifferentialTest {
     compareAll(Drawn::tables);
   }
 
+  @Tag("long")
   @Test
   void theSameFramesLeaveWhateverFlowsSay() throws IOException {
     compareAll(Drawn::language);

@@ -41,6 +41,7 @@ class FabricPlansTest {
     }
   }
 
+  @Tag("long")
   @Test
   void everySwitchHoldsExactlyItsPlanWhoeverLeads(@TempDir Path directory) throws IOException {
     int switches = 0;
