@@ -135,12 +135,14 @@ final class StorePageTest {
     for (String line : section(heading).lines().filter(each -> each.startsWith("    ")).toList()) {
       String command = line.strip().replace(USUAL_ADDRESS, address);
       if (!command.equals("quorate store")) {
-        // On a busy machine, checking a password takes longer than etcdctl waits by default.
+        // On a busy machine, checking a password takes longer than etcdctl waits by default. Its
+        // put starts that timer before it reads the variables, so these are flags.
         String script =
-            "export ETCDCTL_DIAL_TIMEOUT=2m ETCDCTL_COMMAND_TIMEOUT=2m ETCDCTL_ENDPOINTS="
-                + address
-                + "\n"
-                + command;
+            """
+            etcdctl() { command etcdctl --dial-timeout=5m --command-timeout=5m --endpoints=%s "$@"; }
+            %s
+            """
+                .formatted(address, command);
         Invocation done =
             command.startsWith("quorate ")
                 ? quorate(command)
