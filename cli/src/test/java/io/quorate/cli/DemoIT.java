@@ -43,7 +43,7 @@ final class DemoIT {
   void itElectsLeadersInTheStormAndLosesNothing() {
     assertThat(demo.exitCode()).as(demo.out() + demo.err()).isZero();
     assertThat(demo.field("elections")).matches("[1-9]\\d* won; 1\\d faults");
-    assertThat(demo.field("operations")).endsWith(" 0 answered twice");
+    assertThat(demo.field("operations")).matches("([1-9]\\d*) made, \\1 answered");
     assertThat(made(demo)).isEqualTo(answered(demo)).isGreaterThan(1000);
     assertThat(demo.field("invariants")).isEqualTo("all held");
     assertThat(demo.field("history")).isEqualTo("linearizable");

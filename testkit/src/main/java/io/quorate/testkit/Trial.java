@@ -122,8 +122,8 @@ public final class Trial extends TrialSettings<Trial> {
    * slow. Such a trial does not rerun saved failures, and replaces those of the test's earlier
    * tries.
    *
-   * @param list at least one request; of more than 12 per client host, some share a client, and are
-   *     left out if that client still waits for a reply when the run ends
+   * @param list at least one request; of more than 12 per client host, some share a client, and the
+   *     run goes on after its faults until all are sent
    */
   public Trial requests(List<String> list) {
     if (list.isEmpty()) {
@@ -195,7 +195,12 @@ public final class Trial extends TrialSettings<Trial> {
     LongFunction<Scenario> drawn;
     if (schedule != null && faults) {
       FaultSchedule written = FaultFile.read(schedule, fabric);
-      drawn = seed -> new Scenario(fabric, Workload.DEFAULT, written, seed, longestNs, application);
+      long endNs =
+          written.faults().stream()
+              .filter(each -> each.isTimed() && each.atNs() >= longestNs)
+              .mapToLong(each -> each.atNs() + longestNs)
+              .reduce(longestNs, Math::max);
+      drawn = seed -> new Scenario(fabric, Workload.DEFAULT, written, seed, endNs, application);
     } else if (faults && protocol != null && givenRequests.isEmpty()) {
       FabricScenarios limited =
           new FabricScenarios(fabric, Workload.DEFAULT, longestNs, application);

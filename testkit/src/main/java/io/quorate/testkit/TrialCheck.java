@@ -1,5 +1,7 @@
 package io.quorate.testkit;
 
+import static io.quorate.fabric.report.Line.counted;
+
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.campaign.SeedRange;
@@ -15,6 +17,7 @@ import io.quorate.testkit.origin.TestCall;
 import io.quorate.testkit.origin.TestMethod;
 import java.time.Duration;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Executes a trial of any kind: its saved failures first, then its seeds on all cores. */
@@ -65,6 +68,12 @@ final class TrialCheck {
       throw failed(scenarios.apply(report.failure().seed())).found();
     }
     requireConclusive(report, only == null);
+    requireAllOf("listed request", trial.givenRequests.size(), Figure.OPERATIONS, report);
+    if (trial.faults && trial.schedule != null) {
+      int scheduled = scenarios.apply(seeds.first()).faults().faults().size();
+      requireAllOf("fault of " + trial.schedule.getFileName(), scheduled, Figure.FAULTS, report);
+    }
+    noteOpenRequests(report);
     return report;
   }
 
@@ -80,10 +89,13 @@ final class TrialCheck {
 
   /** Reruns a saved failure, so that it is reported before new seeds are tried. */
   private void rerun(SavedRuns.Saved before) {
-    RunResult result = Run.execute(before.scenario(), Outputs.NONE, Progress.NONE, BUDGET);
-    if (result.outcome() == RunResult.Outcome.VIOLATION) {
+    if (run(before.scenario()).outcome() == RunResult.Outcome.VIOLATION) {
       throw failed(before.scenario()).again(before.place());
     }
+  }
+
+  private static RunResult run(Scenario scenario) {
+    return Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);
   }
 
   private FailedRun failed(Scenario scenario) {
@@ -91,22 +103,72 @@ final class TrialCheck {
   }
 
   /**
-   * Rejects a trial with an unknown verdict, no replies or, unless it was cut to one seed, no
-   * faults.
+   * Rejects a trial that was interrupted, or has an unknown verdict, no replies or, unless it was
+   * cut to one seed, no faults.
    */
   private void requireConclusive(SoakReport report, boolean hasAllSeeds) {
-    String why =
-        report.count(RunResult.Outcome.UNKNOWN) > 0
-            ? "the checker ran out of time on the history of seed "
-                + report.unknown().getFirst()
-                + "; a model whose part() separates independent requests is checked faster"
-            : report.total(Figure.ANSWERED) == 0
-                ? "no request was answered"
-                : trial.faults && hasAllSeeds && report.total(Figure.FAULTS) == 0
-                    ? "no fault was injected; use more runs, or longer ones"
-                    : "";
-    if (!why.isEmpty()) {
-      throw new AssertionError("The trial of " + trial.name + " is inconclusive: " + why);
+    if (report.done() < report.seeds().size()) {
+      throw inconclusive("it was interrupted after " + counted(report.done(), "run"));
     }
+    if (report.count(RunResult.Outcome.UNKNOWN) > 0) {
+      throw inconclusive(
+          "the checker ran out of time on the history of seed "
+              + report.unknown().getFirst()
+              + "; a model whose part() separates independent requests is checked faster");
+    }
+    if (report.total(Figure.ANSWERED) == 0) {
+      throw inconclusive("no request was answered");
+    }
+    if (trial.faults && hasAllSeeds && report.total(Figure.FAULTS) == 0) {
+      throw inconclusive("no fault was injected; use more runs, or longer ones");
+    }
+  }
+
+  /**
+   * Rejects a trial in which no run had all that the test has written down, and notes it if some
+   * had not.
+   *
+   * @param each how many every run was to have
+   * @param figure counts those that a run had
+   */
+  private void requireAllOf(String what, long each, Figure figure, SoakReport report) {
+    if (report.total(figure) >= each * report.done()) {
+      return;
+    }
+    String why =
+        figure == Figure.FAULTS
+            ? "a fault does not begin if its event does not come before the run ends"
+            : "clients stop if the faults destroy the service for good";
+    String had =
+        "%d of %d in %s; %s"
+            .formatted(
+                report.total(figure), each * report.done(), counted(report.done(), "run"), why);
+    boolean hadAllOnce =
+        LongStream.rangeClosed(report.seeds().first(), report.seeds().last())
+            .anyMatch(seed -> run(scenarios.apply(seed)).count(figure) >= each);
+    if (!hadAllOnce) {
+      throw inconclusive("no run had every " + what + ": " + had);
+    }
+    note("not every run had every " + what + ": " + had);
+  }
+
+  /** A run that has passed leaves requests open only if nothing could answer them any more. */
+  private void noteOpenRequests(SoakReport report) {
+    long open =
+        report.total(Figure.OPERATIONS)
+            - report.total(Figure.ANSWERED)
+            - report.total(Figure.EXPIRED)
+            - report.total(Figure.GIVEN_UP);
+    if (open > 0) {
+      note(counted(open, "request") + " stayed open, as the faults destroyed the service for good");
+    }
+  }
+
+  private void note(String text) {
+    System.err.println(trial.name + ": " + text);
+  }
+
+  private AssertionError inconclusive(String why) {
+    return new AssertionError("The trial of " + trial.name + " is inconclusive: " + why);
   }
 }

@@ -102,7 +102,8 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
 
   /**
    * Uses one fault schedule in every run instead of random faults. All runs then last for {@link
-   * #longestRun}; a run of nodes also lasts until the schedule's last fixed time.
+   * #longestRun}, or longer if a fault's fixed time comes later. The trial is inconclusive unless
+   * some run has every fault.
    *
    * @param file a fault file ({@code docs/files/fault-file.md}); it calls nodes S1, S2 and so on
    */

@@ -55,6 +55,30 @@ class GivenRequestsTest {
             run -> assertThat(run.toPath().resolve("scenario.yaml")).content().contains("bad 2"));
   }
 
+  @Tag("slow")
+  @Test
+  void aListTooLongForTheTimeOfTheFaultsIsSentWhole() {
+    TrialReport report =
+        Trial.service(Tickets::new)
+            .requests(Collections.nCopies(400, "next"))
+            .longestRun(Duration.ofMillis(100))
+            .runs(3)
+            .keptIn(runs)
+            .check();
+
+    assertThat(report.answered()).isEqualTo(3 * 400);
+  }
+
+  @Tag("slow")
+  @Test
+  void aWrongReplyToTheLastOfManyRequestsIsFound() {
+    String[] requests = Collections.nCopies(400, "fine").toArray(String[]::new);
+    requests[399] = "bad at last";
+
+    assertThatThrownBy(echo(requests).longestRun(Duration.ofMillis(20))::check)
+        .hasMessageContaining("bad at last");
+  }
+
   @Test
   void anEmptyListIsRefused() {
     assertThatIllegalArgumentException().isThrownBy(this::echo).withMessageContaining("empty");

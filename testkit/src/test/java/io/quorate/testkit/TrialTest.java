@@ -16,6 +16,7 @@ import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
 import io.quorate.testkit.example.ChainReplication;
 import io.quorate.testkit.example.Tickets;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,6 +203,38 @@ class TrialTest {
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("is inconclusive: no request was answered");
     assertThat(quick(Trial.service(Tickets::new)).withoutFaults().check().faults()).isZero();
+  }
+
+  @Test
+  void aFaultLaterThanTheLongestRunBegins() throws IOException {
+    assertThat(following("{at: 50ms, crash: S3, for: 5ms}").check().faults()).isOne();
+  }
+
+  @Test
+  void aFaultWhoseEventNeverComesMakesTheTrialInconclusive() throws IOException {
+    Trial trial =
+        following("{at: 5ms, crash: S3, for: 5ms}, {at: when slot 9000 is decided, crash: S1}");
+
+    assertThatThrownBy(trial::check)
+        .hasMessageContaining("is inconclusive: no run had every fault of mine.yaml: 1 of 2");
+  }
+
+  @Test
+  void anInterruptedTrialDoesNotPass() {
+    Trial trial = quick(Trial.service(Tickets::new)).longestRun(Duration.ofMillis(20));
+
+    Thread.currentThread().interrupt();
+    Throwable thrown = catchThrowable(trial::check);
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(thrown).hasMessageContaining("is inconclusive: it was interrupted after 0 runs");
+  }
+
+  private Trial following(String faults) throws IOException {
+    return quick(Trial.service(Tickets::new))
+        .runs(1)
+        .longestRun(Duration.ofMillis(30))
+        .faults(Files.writeString(runs.resolve("mine.yaml"), "faults: [" + faults + "]"));
   }
 
   @Tag("long")

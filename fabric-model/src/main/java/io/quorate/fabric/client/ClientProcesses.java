@@ -187,7 +187,10 @@ public final class ClientProcesses {
     processes.forEach(ClosedLoopClient::start);
   }
 
-  /** Stops new requests. Pending requests are still retried until they are answered. */
+  /**
+   * Stops new requests, except listed ones that are overdue. Pending requests are still retried
+   * until they are answered.
+   */
   public void drain() {
     processes.forEach(ClosedLoopClient::drain);
   }
@@ -225,7 +228,12 @@ public final class ClientProcesses {
     return longestWaiting().waitingSinceNs();
   }
 
-  /** Describes that request. */
+  /** When the newest request was first sent; 0 if there is none. */
+  public long lastRequestNs() {
+    return processes.stream().mapToLong(ClosedLoopClient::lastRequestNs).max().orElse(0);
+  }
+
+  /** Describes the oldest pending request. */
   public String longestPending() {
     return longestWaiting().toString();
   }

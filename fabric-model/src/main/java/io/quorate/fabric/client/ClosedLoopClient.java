@@ -101,11 +101,14 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
   private boolean hasMoreRequests() {
     boolean more = workload.requests() == 0 || requestId < workload.requests();
-    return !draining && (plan == null ? active && more : !plan.isDone());
+    return plan == null ? active && more && !draining : !plan.isDone() && !stopped;
   }
 
   void drain() {
     draining = true;
+    if (plan != null) {
+      plan.keepDue(agenda.nowNs());
+    }
   }
 
   void hush() {
@@ -122,6 +125,11 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
   boolean isPending() {
     return pending != null;
+  }
+
+  /** When the latest request was first sent; 0 if there is none. */
+  long lastRequestNs() {
+    return invokedNs;
   }
 
   /** When the pending request was first sent; {@code Long.MAX_VALUE} if there is none. */

@@ -3,6 +3,7 @@ package io.quorate.fabric.client;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.Workload;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,13 @@ public final class RequestPlan {
   /** The time until the next request is due; 0 if it is overdue. */
   public long waitNs(long nowNs) {
     return Math.max(0, left.element().atNs() - nowNs);
+  }
+
+  /** Drops the first request whose time has not come, and all that wait behind it. */
+  void keepDue(long nowNs) {
+    List<ListedRequest> due = left.stream().takeWhile(each -> each.atNs() <= nowNs).toList();
+    left.clear();
+    left.addAll(due);
   }
 
   public ListedRequest take() {

@@ -2,8 +2,11 @@ package io.quorate.fabric.report;
 
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.scenario.ProgramVersion;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +28,47 @@ public final class RunLines {
     return Line.field("outcome", outcome.name().toLowerCase(Locale.ROOT));
   }
 
-  public static Line operations(
-      long made,
-      long answered,
-      @Nullable Long givenUp,
-      @Nullable Long retries,
-      @Nullable Long answeredTwice) {
+  /** Accounts for every request that was made; {@code more} ends the text. */
+  public static Line operations(long made, long answered, long givenUp, String more) {
+    long open = made - answered - givenUp;
     return Line.of(
         "operations",
         (made + " made, " + answered + " answered")
-            + (givenUp == null ? "" : ", " + givenUp + " given up")
-            + (retries == null ? "" : ", " + retries + " retries")
-            + (answeredTwice == null ? "" : ", " + answeredTwice + " answered twice"));
+            + (givenUp == 0 ? "" : ", " + givenUp + " given up")
+            + (open == 0 ? "" : ", " + open + " open at the end")
+            + more);
+  }
+
+  /**
+   * What a run was asked to do and did not; no line if it did everything.
+   *
+   * @param requests how many the workload asks for; 0 if it has no limit
+   * @param faults how many are scheduled
+   */
+  public static Line leftOut(long requests, long sent, long faults, long begun) {
+    List<String> parts = new ArrayList<>();
+    if (sent < requests) {
+      parts.add((requests - sent) + " of " + Line.counted(requests, "request"));
+    }
+    if (begun < faults) {
+      parts.add((faults - begun) + " of " + Line.counted(faults, "fault"));
+    }
+    return Line.of("left out", String.join(" and ", parts) + ", whose turn did not come")
+        .with("requests-left-out", Math.max(0, requests - sent))
+        .with("faults-left-out", Math.max(0, faults - begun))
+        .when(!parts.isEmpty());
+  }
+
+  /** The number of requests that a workload asks for on a fabric; 0 if it has no limit. */
+  public static long requests(Workload workload, Fabric fabric) {
+    if (workload.listed() != null) {
+      return workload.listed().size();
+    }
+    long clients = fabric.hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).count();
+    return Math.min(clients, workload.askers())
+        * workload.processesPerClient()
+        * workload.requests()
+        * fabric.services().size();
   }
 
   /** The latencies of answered requests; {@code clock} says how they were measured. */

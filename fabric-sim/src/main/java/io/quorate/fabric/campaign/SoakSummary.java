@@ -47,6 +47,7 @@ public final class SoakSummary {
         .plus(
             paxos ? failOver(soak) : Line.fields(failOver(soak).fields()),
             faults(soak),
+            RunLines.leftOut(0, 0, scheduled(soak), soak.total(Figure.FAULTS)),
             Line.format(
                 "simulator",
                 "%d events, %.1f s of virtual time",
@@ -80,7 +81,10 @@ public final class SoakSummary {
   private static List<Line> paxos(SoakReport soak) {
     return List.of(
         RunLines.operations(
-            soak.total(Figure.OPERATIONS), soak.total(Figure.ANSWERED), null, null, null),
+            soak.total(Figure.OPERATIONS),
+            soak.total(Figure.ANSWERED),
+            soak.total(Figure.EXPIRED) + soak.total(Figure.GIVEN_UP),
+            ""),
         line(soak::total, "slots", "{slots} delivered, {noops} no-ops"),
         line(soak::total, "elections", "{elections} won"),
         SimulatedReport.disks(soak::total).when(soak.total(Figure.SYNCS) > 0));
@@ -109,6 +113,10 @@ public final class SoakSummary {
             "faults",
             soak.total(Figure.FAULTS) + ": " + (kinds.isEmpty() ? "none scheduled" : kinds))
         .with("faults", soak.faults());
+  }
+
+  private static long scheduled(SoakReport soak) {
+    return soak.faults().values().stream().mapToLong(Long::longValue).sum();
   }
 
   private static List<Line> situations(SoakReport soak) {

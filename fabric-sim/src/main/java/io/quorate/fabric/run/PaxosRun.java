@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A run of Paxos in switches. After healing, clients send nothing new, every pending request must
- * be answered, and every replica must catch up.
+ * A run of Paxos in switches. After healing, clients send only listed requests that are overdue,
+ * every request must be answered, and every replica must catch up.
  */
 final class PaxosRun implements Simulation {
 
@@ -69,13 +69,16 @@ final class PaxosRun implements Simulation {
   @Override
   public void recover(RunLoop loop) {
     context.faults.healAll();
-    if (!context.scenario.application().features().isEmpty()) {
-      framesMax = context.counted(RunWatch::framesSent) + RECOVERY_FRAMES_MAX;
-    }
+    limitFrames();
     clients().forEach(ClientProcesses::drain);
     context.fabric.readers().forEach(ProtocolReaders::drain);
-    while (loop.goesOn() && pending() > 0) {
-      if (context.simulator.nowNs() >= context.scenario.durationNs() + patienceNs || isStorming()) {
+    long sinceNs = context.drainingSinceNs();
+    while (loop.goesOn() && isPending()) {
+      if (context.drainingSinceNs() > sinceNs) {
+        sinceNs = context.drainingSinceNs();
+        limitFrames();
+      }
+      if (context.simulator.nowNs() >= sinceNs + patienceNs || isStorming()) {
         context.violated("liveness", "not answered after healing: " + firstPending() + storm());
       } else {
         loop.runUntil(loop.nowNs() + SLICE_NS);
@@ -145,6 +148,12 @@ final class PaxosRun implements Simulation {
         && clients().allMatch(ClientProcesses::isDone);
   }
 
+  private void limitFrames() {
+    if (!context.scenario.application().features().isEmpty()) {
+      framesMax = context.counted(RunWatch::framesSent) + RECOVERY_FRAMES_MAX;
+    }
+  }
+
   private boolean isStorming() {
     return context.counted(RunWatch::framesSent) > framesMax;
   }
@@ -185,10 +194,8 @@ final class PaxosRun implements Simulation {
     return new RunEvaluator(context, drainedNs, caughtUpNs).judge(budget);
   }
 
-  /** Requests that must be answered. */
-  private int pending() {
-    return context.serviceRuns.stream().mapToInt(ServiceRun::pending).sum()
-        + (areReadsAnswered() ? 0 : 1);
+  private boolean isPending() {
+    return context.serviceRuns.stream().anyMatch(ServiceRun::isPending) || !areReadsAnswered();
   }
 
   private boolean areReadsAnswered() {

@@ -6,9 +6,9 @@ import java.io.UncheckedIOException;
 
 /**
  * One run of a scenario, in two phases. First clients send requests while faults are injected. Then
- * everything is healed, clients send nothing new, every pending request must be answered, and every
- * replica must catch up. Safety is checked throughout. Liveness is checked at the end, and before
- * that for the clients that a healthy quorum can serve.
+ * everything is healed, clients send only listed requests that are overdue, every request must be
+ * answered, and every replica must catch up. Safety is checked throughout. Liveness is checked at
+ * the end, and before that for the clients that a healthy quorum can serve.
  *
  * <p>A plain network is probed and checked against its {@code expect} instead, and a fabric with
  * both gets both. A state machine for nodes runs on the fabric's hosts, and the switches only

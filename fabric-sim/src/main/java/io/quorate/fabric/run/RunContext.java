@@ -252,6 +252,14 @@ final class RunContext {
         .reduce(ClientCounts.NONE, ClientCounts::plus);
   }
 
+  /** When the liveness bound begins: at healing, or with the last overdue request after it. */
+  long drainingSinceNs() {
+    return serviceRuns.stream()
+        .flatMap(each -> each.clients.stream())
+        .mapToLong(ClientProcesses::lastRequestNs)
+        .reduce(scenario.durationNs(), Math::max);
+  }
+
   /** What happened to members without memory, over all services. */
   long recovery(ToLongFunction<RecoverySilence> figure) {
     return serviceRuns.stream()

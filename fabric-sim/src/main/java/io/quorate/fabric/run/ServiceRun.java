@@ -181,8 +181,7 @@ final class ServiceRun {
    */
   private boolean hasLostMemory() {
     return invariants.recovery().isLost()
-        && context.simulator.nowNs()
-            >= context.scenario.durationNs() + context.scenario.patienceNs();
+        && context.simulator.nowNs() >= context.drainingSinceNs() + context.scenario.patienceNs();
   }
 
   /** Every member that has lost its state must have reported it. */
@@ -207,13 +206,10 @@ final class ServiceRun {
     }
   }
 
-  /** Requests that must be answered, and changes that must be settled. */
-  int pending() {
-    if (hasLostMemory()) {
-      return 0;
-    }
-    int requests = clients.stream().mapToInt(ClientProcesses::pendingCount).sum();
-    return (isLost() ? 0 : requests) + pendingChanges().size();
+  /** True while a request must be sent or answered, or a change must be settled. */
+  boolean isPending() {
+    boolean areDone = clients.stream().allMatch(ClientProcesses::isDone);
+    return !hasLostMemory() && (!(areDone || isLost()) || !pendingChanges().isEmpty());
   }
 
   Stream<String> pendingInWords() {

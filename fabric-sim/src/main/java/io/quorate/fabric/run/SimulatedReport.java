@@ -86,10 +86,22 @@ public final class SimulatedReport {
             RunLines.outcome(outcome),
             Line.fields(byWord(result.counts(), Figure::word)))
         .plus(figures())
+        .plus(leftOut())
         .plus(samplers(), Line.of("invariants", "all held").when(held()), violations())
         .plus(histories())
         .plus(line("digest", digest + " over {events} events").with("digest", digest))
         .plus(Line.field("drops", result.drops()));
+  }
+
+  /** A violation ends a run early, which needs no further line. */
+  private Line leftOut() {
+    boolean hasClients = result.counts().containsKey(Figure.OPERATIONS);
+    return RunLines.leftOut(
+            hasClients ? RunLines.requests(scenario.workload(), scenario.fabric()) : 0,
+            result.count(Figure.OPERATIONS),
+            scenario.faults().faults().size(),
+            result.count(Figure.FAULTS))
+        .when(held());
   }
 
   private List<Line> figures() {
@@ -137,9 +149,10 @@ public final class SimulatedReport {
         RunLines.operations(
             result.count(Figure.OPERATIONS),
             result.count(Figure.ANSWERED),
-            givenUp() == 0 ? null : givenUp(),
-            null,
-            result.counts().get(Figure.ANSWERED_TWICE)),
+            givenUp(),
+            has(Figure.ANSWERED_TWICE)
+                ? ", " + result.count(Figure.ANSWERED_TWICE) + " answered twice"
+                : ""),
         line("packets", "{sent} sent, of these {retries} retries" + lost),
         line("slots", "{slots} delivered, of these {noops} no-ops and {repeated} repeats"),
         line("service hosts", serviceHosts()).when(has(Figure.HOST_PACKETS)),

@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.History;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.ovs.host.ClientStatus;
 import io.quorate.ovs.topology.Wait;
@@ -210,14 +211,15 @@ final class LiveLoad {
   Map<String, String> figures() {
     ClientCounts counts =
         answers.stream().map(ClientStatus::counts).reduce(ClientCounts.NONE, ClientCounts::plus);
+    String spare =
+        counts.repeatedAnswers() == 0 ? "" : ", " + counts.repeatedAnswers() + " spare replies";
     Map<String, String> figures = new LinkedHashMap<>();
     Stream.of(
             RunLines.operations(
                 counts.requests(),
                 counts.answered(),
                 counts.expired() + counts.givenUp(),
-                counts.retries(),
-                counts.repeatedAnswers()),
+                ", " + counts.retries() + " retries" + spare),
             RunLines.latency(
                 most(ClientStatus::p50Ns),
                 most(ClientStatus::p90Ns),
@@ -232,6 +234,13 @@ final class LiveLoad {
       figures.put("changes", operators.summary());
     }
     figures.put("faults", player.injected() + "");
+    Line leftOut =
+        RunLines.leftOut(
+            RunLines.requests(scenario.workload(), scenario.fabric()),
+            counts.requests(),
+            scenario.faults().faults().size(),
+            player.injected());
+    leftOut.texts().forEach(text -> figures.put(leftOut.label(), text));
     if (drainedNs != 0) {
       double healing = Math.max(0, drainedNs - healedNs) / 1e9;
       figures.put("healing", String.format(Locale.ROOT, "all answered after %.2f s", healing));
