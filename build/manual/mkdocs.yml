@@ -19,6 +19,7 @@ markdown_extensions:
 nav:
   - Start:
       - Overview: README.md
+      - In brief: start/quorate.md
       - How it works: start/how-it-works.md
       - start/tour.md
       - start/tutorial.md

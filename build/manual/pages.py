@@ -15,6 +15,13 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 DOCS = ROOT / "docs"
 ARCHITECTURE = ROOT / "ARCHITECTURE.md"
+README = ROOT / "README.md"
+
+# Only the site has the sample runs, so the first page marks the place of their links.
+SAMPLE_RUNS = (
+    "<!-- sample runs -->",
+    "Or click through [a good run](runs/good.html) and [a failed one](runs/failed.html) first.",
+)
 
 # Fenced code, which stays as it is, or a link to a file: its text, its path and its anchor.
 LINK = re.compile(r"```.*?```|\[([^\[\]]*)\]\((?!\w+:)([^)#\s]+)(#[^)]*)?\)", re.DOTALL)
@@ -24,6 +31,8 @@ def place(file: Path) -> Path:
     """Where a file of the checkout is in the site. Sources are shown as text."""
     if file == ARCHITECTURE:
         return Path("internals/architecture.md")
+    if file == README:
+        return Path("start/quorate.md")
     if file.is_relative_to(DOCS):
         return file.relative_to(DOCS)
     return Path("source", f"{file.relative_to(ROOT)}.txt")
@@ -47,7 +56,7 @@ def gather(file: Path, into: Path) -> None:
         return f"[{link[1]}]({os.path.relpath(into / place(target), copy.parent)}{link[3] or ''})"
 
     if copy.suffix == ".md":
-        copy.write_text(LINK.sub(relink, file.read_text("utf-8")), "utf-8")
+        copy.write_text(LINK.sub(relink, file.read_text("utf-8")).replace(*SAMPLE_RUNS), "utf-8")
 
 
 def embed_search(site: Path) -> None:

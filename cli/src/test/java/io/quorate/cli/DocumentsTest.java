@@ -50,7 +50,7 @@ final class DocumentsTest {
   @Test
   void theManualStaysShort() throws IOException {
     assertThat(writtenPages().stream().mapToLong(page -> page.toFile().length()).sum())
-        .isLessThanOrEqualTo(300_000);
+        .isLessThanOrEqualTo(330_000);
     assertThat(Files.size(README)).isLessThanOrEqualTo(9_000);
   }
 
@@ -97,6 +97,11 @@ final class DocumentsTest {
     Stream.of("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md")
         .map(Invocation.ROOT::resolve)
         .forEach(documents::add);
+
+    assertThat(brokenLinks(documents)).isEmpty();
+  }
+
+  static List<String> brokenLinks(List<Path> documents) throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path document : documents) {
       for (MatchResult link : LINK.matcher(prose(document)).results().toList()) {
@@ -107,8 +112,7 @@ final class DocumentsTest {
         }
       }
     }
-
-    assertThat(broken).isEmpty();
+    return broken;
   }
 
   private static String prose(Path document) throws IOException {

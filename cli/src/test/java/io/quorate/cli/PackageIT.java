@@ -121,6 +121,17 @@ final class PackageIT {
     worksFromAnEmptyFolder(place.resolve("bin/quorate"));
   }
 
+  @Test
+  void noLinkInTheArchiveIsDead() throws IOException, InterruptedException {
+    Path place = unpacked();
+    try (Stream<Path> files = Files.walk(place)) {
+      List<Path> pages = files.filter(each -> each.toString().endsWith(".md")).toList();
+
+      assertThat(pages).contains(place.resolve("README.md"));
+      assertThat(DocumentsTest.brokenLinks(pages)).isEmpty();
+    }
+  }
+
   @Tag("long")
   @Test
   void aReadOnlyInstallationKeepsItsCachesWithTheUser() throws IOException, InterruptedException {
@@ -307,6 +318,7 @@ final class PackageIT {
       }
       assertThat(browser.complaints()).isEmpty();
 
+      assertThat(site.resolve("index.html")).content().contains("href=\"runs/good.html\"");
       browser.open(site.resolve("runs/good.html"));
       assertThat(browser.text("body")).contains("Passed");
       browser.open(site.resolve("runs/failed.html"));
