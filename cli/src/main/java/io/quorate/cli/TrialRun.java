@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FlowLine;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Outputs;
@@ -70,6 +71,6 @@ final class TrialRun {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime())
         .violations()
         .stream()
-        .noneMatch(each -> each.invariant().equals("liveness"));
+        .noneMatch(each -> each.invariant().equals(Invariant.LIVENESS.name()));
   }
 }

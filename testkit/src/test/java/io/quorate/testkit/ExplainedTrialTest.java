@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.cause.CauseText;
+import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import io.quorate.testkit.example.Raft;
@@ -50,13 +53,18 @@ final class ExplainedTrialTest {
 
   @Tag("slow")
   @Test
-  void theStoryOfARaftThatVotesByLengthShowsTheVote() throws URISyntaxException {
+  void theStoryOfARaftThatVotesByLengthShowsTheVote() throws URISyntaxException, IOException {
     Path page = runs.resolve("case-1/view.html");
 
     assertThatThrownBy(raft(Comparator.comparingInt(Raft.LogEnd::length))::check)
         .hasMessageContainingAll("It has gone wrong by", "Broken rule: agreement", page.toString());
 
     assertThat(page).isNotEmptyFile();
+    Path file = runs.resolve("case-1/violation.json");
+    ViolationFile violation = JsonRecords.of(ViolationFile.class, JsonText.read(file));
+    assertThat(violation.members()).hasSize(2);
+    assertThat(violation.slots()).hasSize(1);
+    assertThat(violation.requests()).isNotEmpty();
     assertThat(story())
         .containsPattern(
             "S3 receives RequestVote \\[[^]]*last term 1] from S1; it [^\\n]*last term 2\\)"

@@ -230,8 +230,21 @@ public final class ClientProcesses {
     return longestWaiting().toString();
   }
 
+  /** The name that the timeline has for the longest pending request. */
+  public String longestPendingName() {
+    return longestWaiting().requestName();
+  }
+
   private ClosedLoopClient longestWaiting() {
     return Collections.min(processes, Comparator.comparingLong(ClosedLoopClient::waitingSinceNs));
+  }
+
+  /** The names that the timeline has for the pending requests. */
+  public List<String> pendingNames() {
+    return processes.stream()
+        .filter(ClosedLoopClient::isPending)
+        .map(ClosedLoopClient::requestName)
+        .toList();
   }
 
   /** Describes the pending requests, to explain why a run does not finish. */

@@ -247,8 +247,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
   private void log(Kind kind, String text) {
     if (records.log().isOn()) {
-      records.log().log(
-          TraceEvent.at(agenda.nowNs(), host, kind, name + " " + requestId + " " + text));
+      records.log().log(TraceEvent.at(agenda.nowNs(), host, kind, requestName() + " " + text));
     }
   }
 
@@ -264,6 +263,11 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
         unmatchedCount,
         expiredCount,
         givenUpCount);
+  }
+
+  /** The latest request, as the timeline names it. */
+  String requestName() {
+    return name + " " + requestId;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.quorate.fabric.observe;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.store.StoreRecord;
@@ -63,36 +64,55 @@ public final class Agreement implements Observer {
   private void compare(First first, int node, Effect.Deliver delivery) {
     long slot = delivery.slot();
     if (!first.delivery().value().equals(delivery.value())) {
-      report.violation("agreement", describe(slot, first, node, delivery.value()));
+      report.violation(
+          Invariant.AGREEMENT
+              .broken(describe(slot, first, node, delivery.value()))
+              .by(first.node())
+              .by(node)
+              .inSlot(slot)
+              .about(first.delivery().value())
+              .about(delivery.value()));
     } else if (first.delivery().last() != delivery.last()) {
       report.violation(
-          "equal execution",
-          "slot %d holds a batch: node %d ends it after value number %d, but node %d delivers more of it"
-              .formatted(
-                  slot,
-                  delivery.last() ? node : first.node(),
-                  delivery.index() + 1,
-                  delivery.last() ? first.node() : node));
+          Invariant.EQUAL_EXECUTION
+              .broken(
+                  "slot %d holds a batch: node %d ends it after value number %d, but node %d delivers more of it"
+                      .formatted(
+                          slot,
+                          delivery.last() ? node : first.node(),
+                          delivery.index() + 1,
+                          delivery.last() ? first.node() : node))
+              .by(first.node())
+              .by(node)
+              .inSlot(slot));
     } else if (first.delivery().outcome() != delivery.outcome()) {
       report.violation(
-          "equal execution",
-          "slot %d: node %d %s, but node %d %s"
-              .formatted(
-                  slot,
-                  first.node(),
-                  ValueText.fate(first.delivery().outcome()),
-                  node,
-                  ValueText.fate(delivery.outcome())));
+          Invariant.EQUAL_EXECUTION
+              .broken(
+                  "slot %d: node %d %s, but node %d %s"
+                      .formatted(
+                          slot,
+                          first.node(),
+                          ValueText.fate(first.delivery().outcome()),
+                          node,
+                          ValueText.fate(delivery.outcome())))
+              .by(first.node())
+              .by(node)
+              .inSlot(slot));
     } else if (first.delivery().stateDigest() != delivery.stateDigest()) {
       report.violation(
-          "equal state",
-          "after slot "
-              + slot
-              + " the states of node "
-              + first.node()
-              + " and node "
-              + node
-              + " differ");
+          Invariant.EQUAL_STATE
+              .broken(
+                  "after slot "
+                      + slot
+                      + " the states of node "
+                      + first.node()
+                      + " and node "
+                      + node
+                      + " differ")
+              .by(first.node())
+              .by(node)
+              .inSlot(slot));
     }
   }
 
@@ -139,12 +159,25 @@ public final class Agreement implements Observer {
     }
     if (last >= bySlot.size()) {
       report.violation(
-          "equal state",
-          "node " + node + " installed a snapshot of slot " + last + ", which no node delivered");
+          Invariant.EQUAL_STATE
+              .broken(
+                  "node "
+                      + node
+                      + " installed a snapshot of slot "
+                      + last
+                      + ", which no node delivered")
+              .by(node)
+              .inSlot(last));
     } else if (digestAfter(last) != installed.stateDigest()) {
       report.violation(
-          "equal state",
-          "the snapshot that node " + node + " installed is not the state after slot " + last);
+          Invariant.EQUAL_STATE
+              .broken(
+                  "the snapshot that node "
+                      + node
+                      + " installed is not the state after slot "
+                      + last)
+              .by(node)
+              .inSlot(last));
     }
   }
 

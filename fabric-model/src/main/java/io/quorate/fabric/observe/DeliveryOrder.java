@@ -1,5 +1,6 @@
 package io.quorate.fabric.observe;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -43,15 +44,19 @@ public final class DeliveryOrder implements Observer {
     int expectedIndex = next.index;
     if (delivery.slot() != expected || delivery.index() != expectedIndex) {
       report.violation(
-          "delivery order",
-          "node "
-              + node
-              + " delivered slot "
-              + delivery.slot()
-              + (delivery.index() == 0 ? "" : ", value " + delivery.index())
-              + ", but its next slot was "
-              + expected
-              + (expectedIndex == 0 ? "" : ", value " + expectedIndex));
+          Invariant.DELIVERY_ORDER
+              .broken(
+                  "node "
+                      + node
+                      + " delivered slot "
+                      + delivery.slot()
+                      + (delivery.index() == 0 ? "" : ", value " + delivery.index())
+                      + ", but its next slot was "
+                      + expected
+                      + (expectedIndex == 0 ? "" : ", value " + expectedIndex))
+              .by(node)
+              .inSlot(delivery.slot())
+              .inSlot(expected));
     }
     next.moveTo(
         delivery.last() ? delivery.slot() + 1 : delivery.slot(),
@@ -66,13 +71,17 @@ public final class DeliveryOrder implements Observer {
     long expected = next(node).slot;
     if (installed.fromSlot() != expected || installed.slot() <= expected) {
       report.violation(
-          "delivery order",
-          "node "
-              + node
-              + " resumed at slot "
-              + installed.slot()
-              + ", but its next slot was "
-              + expected);
+          Invariant.DELIVERY_ORDER
+              .broken(
+                  "node "
+                      + node
+                      + " resumed at slot "
+                      + installed.slot()
+                      + ", but its next slot was "
+                      + expected)
+              .by(node)
+              .inSlot(installed.slot())
+              .inSlot(expected));
     }
     next(node).moveTo(installed.slot(), 0);
   }
@@ -102,15 +111,20 @@ public final class DeliveryOrder implements Observer {
     Place before = executedIn.of(value.session()).putIfAbsent(value.sequence(), place);
     if (before != null && !before.equals(place)) {
       report.violation(
-          "exactly once",
-          "node "
-              + node
-              + " executed in slot "
-              + slot
-              + " a request that was already executed in slot "
-              + before.slot()
-              + ": "
-              + ValueText.of(value));
+          Invariant.EXACTLY_ONCE
+              .broken(
+                  "node "
+                      + node
+                      + " executed in slot "
+                      + slot
+                      + " a request that was already executed in slot "
+                      + before.slot()
+                      + ": "
+                      + ValueText.of(value))
+              .by(node)
+              .inSlot(slot)
+              .inSlot(before.slot())
+              .about(value));
     }
   }
 

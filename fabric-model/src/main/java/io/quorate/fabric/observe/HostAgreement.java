@@ -1,8 +1,10 @@
 package io.quorate.fabric.observe;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.hosts.RequestPiece;
+import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -120,9 +122,14 @@ public final class HostAgreement implements Observer {
   /** A server on which no fault has acted has received its datagram with this index. */
   public void handed(String host, long index, byte[] payload) {
     if (!isInPlace(index, payload)) {
+      boolean isBeyond = index >= log.size();
+      Invariant rule =
+          isBeyond ? Invariant.HOSTS_FOLLOW_THE_LOG : Invariant.SAME_PACKETS_IN_THE_SAME_ORDER;
       report.violation(
-          index >= log.size() ? "hosts follow the log" : "same packets in the same order",
-          misplaced(host, index, payload));
+          rule.broken(misplaced(host, index, payload))
+              .at(host)
+              .aboutRequest(DuplicateRequestCache.request(payload))
+              .aboutRequest(isBeyond ? "" : DuplicateRequestCache.request(log.get((int) index))));
     }
   }
 

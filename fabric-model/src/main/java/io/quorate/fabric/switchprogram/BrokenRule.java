@@ -1,5 +1,7 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.breach.Invariant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,11 +13,11 @@ public final class BrokenRule extends RuntimeException {
   private static final String DRIVER = "io\\.quorate\\.fabric\\.(sim|explore|nodes)\\..*";
   private static final int CALLERS_MAX = 8;
 
-  private final String invariant;
+  private final transient Breach breach;
 
-  public BrokenRule(String invariant, String what) {
-    super(what, null, false, false);
-    this.invariant = invariant;
+  public BrokenRule(Breach breach) {
+    super(breach.what(), null, false, false);
+    this.breach = breach;
   }
 
   /** What the code under test has thrown, where, and on whose behalf. */
@@ -24,8 +26,8 @@ public final class BrokenRule extends RuntimeException {
     return thrown instanceof BrokenRule rule
         ? rule
         : new BrokenRule(
-            "no assertion fails, nothing is thrown",
-            thrown + (trace.length == 0 ? "" : ", at " + trace[0] + callers(trace)));
+            Invariant.NOTHING_THROWN.broken(
+                thrown + (trace.length == 0 ? "" : ", at " + trace[0] + callers(trace))));
   }
 
   /** The nearest callers, up to the simulator that drives the code. */
@@ -42,7 +44,7 @@ public final class BrokenRule extends RuntimeException {
     return names.isEmpty() ? "" : CALLERS + String.join(" < ", names);
   }
 
-  public String invariant() {
-    return invariant;
+  public Breach breach() {
+    return breach;
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -89,9 +90,12 @@ final class Decisions {
     List<Integer> before = log.configuration.acceptors();
     if (!group.wasWanted(before, sorted)) {
       throw new BrokenRule(
-          "validity",
-          "node %s changed the voters in slot %s from %s to %s, which nobody asked for"
-              .formatted(node, slot, before, sorted));
+          Invariant.VALIDITY
+              .broken(
+                  "node %s changed the voters in slot %s from %s to %s, which nobody asked for"
+                      .formatted(node, slot, before, sorted))
+              .by(node)
+              .inSlot(slot));
     }
     Configuration next = log.configuration.next(sorted, sorted);
     Value change = Value.change(SessionId.OPERATOR, next.version(), ConfigurationBytes.of(next));
@@ -122,15 +126,21 @@ final class Decisions {
     long from = log.nextSlot;
     if (restored == null) {
       throw new BrokenRule(
-          "snapshots are whole",
-          "node %s restored %s bytes that no member has taken as a snapshot"
-              .formatted(node, snapshot.length));
+          Invariant.SNAPSHOTS_ARE_WHOLE
+              .broken(
+                  "node %s restored %s bytes that no member has taken as a snapshot"
+                      .formatted(node, snapshot.length))
+              .by(node));
     }
     if (restored.nextSlot < from) {
       throw new BrokenRule(
-          "no way back",
-          "node %s restored a snapshot of the state before slot %s, but had decided slot %s"
-              .formatted(node, restored.nextSlot, from - 1));
+          Invariant.NO_WAY_BACK
+              .broken(
+                  "node %s restored a snapshot of the state before slot %s, but had decided slot %s"
+                      .formatted(node, restored.nextSlot, from - 1))
+              .by(node)
+              .belowSlot(restored.nextSlot)
+              .inSlot(from - 1));
     }
     log = restored;
     whenDurable.execute(() -> skip(from, restored));

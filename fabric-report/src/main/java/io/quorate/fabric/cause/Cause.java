@@ -67,7 +67,7 @@ public record Cause(
    */
   public static @Nullable Cause of(SavedRun run) {
     if (!run.violations().isEmpty()) {
-      return ViolationCause.of(run, run.violations().getFirst());
+      return ViolationCause.of(run);
     }
     return run.histories().stream()
         .filter(each -> each.findings().isInvalid())

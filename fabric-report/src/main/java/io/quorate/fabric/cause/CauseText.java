@@ -134,7 +134,7 @@ public final class CauseText {
       return " These operations matter, in the longest order that the model accepts; times are"
           + " those of the requests.";
     }
-    List<String> members = Suspects.of(run.fabric(), run.violations().getFirst()).members();
+    List<String> members = Suspects.of(run).members();
     if (members.isEmpty()) {
       return "";
     }

@@ -1,5 +1,7 @@
 package io.quorate.fabric.cause;
 
+import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.breach.Invariant.Evidence;
 import io.quorate.fabric.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
@@ -8,34 +10,15 @@ import java.util.stream.Stream;
 
 /** Chooses, for the rule that broke, the facts that no single step shows. */
 final class Facts {
-  /** These are broken at the client's edge. */
-  private static final List<String> OF_REPLIES = List.of("right answers", "answered once");
-
-  /** These are broken by a member that takes a slot for decided. */
-  private static final List<String> OF_LEARNING =
-      List.of("delivered when chosen", "stored what was delivered", "agreement", "delivery order");
-
-  /** These depend on what a member remembers of earlier requests. */
-  private static final List<String> OF_SESSIONS =
-      List.of("exactly once", "equal execution", "sessions kept");
-
-  /** These are broken by the last of several messages that belong together. */
-  private static final List<String> OF_SERIES =
-      List.of(
-          "snapshots are whole",
-          "silent until recovered",
-          "recovery from a consistent set",
-          "recovered what was told");
-
   private final EventGraph graph;
   private final Suspects suspects;
   private final Tallies tallies;
   private final Traffic traffic;
-  private final String rule;
+  private final Invariant rule;
   private final CausalStep step;
 
-  /** Takes the name of the rule, and the step that is blamed for breaking it. */
-  Facts(EventGraph graph, Suspects suspects, Tallies tallies, String rule, CausalStep step) {
+  /** Takes the rule, and the step that is blamed for breaking it. */
+  Facts(EventGraph graph, Suspects suspects, Tallies tallies, Invariant rule, CausalStep step) {
     this.graph = graph;
     this.suspects = suspects;
     this.tallies = tallies;
@@ -63,24 +46,24 @@ final class Facts {
 
   /** For a rule that a step broke, the most telling first; {@code hosts} may be involved. */
   List<String> ofStep(long leaseNs, Set<String> hosts) {
-    boolean isThrown = rule.endsWith("nothing is thrown");
+
     Optional<EarlierVotes> votes =
-        EarlierVotes.of(graph, suspects, step).filter(_ -> rule.equals("chosen stays chosen"));
+        EarlierVotes.of(graph, suspects, step).filter(_ -> rule.isShownBy(Evidence.EARLIER_VOTES));
     String read = new Confirmations(graph, step, leaseNs).text();
     String request = request();
     return nonEmpty(
         Stream.of(
             HostHistories.of(graph, hosts),
-            OF_REPLIES.contains(rule) ? tallies.replies() : "",
-            rule.equals("validity") ? traffic.damage() : "",
+            rule.isShownBy(Evidence.REPLIES) ? tallies.replies() : "",
+            rule.isShownBy(Evidence.DAMAGE) ? traffic.damage() : "",
             votes.map(EarlierVotes::text).orElse(""),
-            rule.endsWith("reads") ? read : "",
-            OF_LEARNING.contains(rule) ? heard() : "",
-            OF_SERIES.contains(rule) ? traffic.ofSameType(step) : "",
-            (isThrown || OF_SESSIONS.contains(rule)) && !request.isEmpty()
+            rule.isShownBy(Evidence.CONFIRMATIONS) ? read : "",
+            rule.isShownBy(Evidence.LEARNING) ? heard() : "",
+            rule.isShownBy(Evidence.SERIES) ? traffic.ofSameType(step) : "",
+            rule.isShownBy(Evidence.SESSIONS) && !request.isEmpty()
                 ? traffic.ofRequest(request)
                 : "",
-            disk(votes.map(EarlierVotes::asked).orElse(List.of()), isThrown),
+            disk(votes.map(EarlierVotes::asked).orElse(List.of())),
             read.isEmpty() ? tallies.election(step) : ""));
   }
 
@@ -96,22 +79,12 @@ final class Facts {
   }
 
   /** The disk of a member whose memory is in question. */
-  private String disk(List<String> voters, boolean isThrown) {
-    if (rule.equals("stored first") || (isThrown && step.restarts())) {
+  private String disk(List<String> voters) {
+    if (rule.isShownBy(Evidence.WRITES)
+        || (rule.equals(Invariant.NOTHING_THROWN) && step.restarts())) {
       return Restarts.written(graph, step.node());
     }
-    boolean isOfMemory =
-        isThrown
-            || rule.startsWith("equal ")
-            || Stream.of(
-                    "promise",
-                    "pledge",
-                    "exactly once",
-                    "delivery order",
-                    "one value a ballot",
-                    "hosts follow the log",
-                    "no vote after a lost disk")
-                .anyMatch(rule::equals);
+    boolean isOfMemory = rule.isShownBy(Evidence.MEMORY);
     Occurrence differs = graph.last(Occurrence::notesAnotherState);
     Stream<String> nodes =
         isOfMemory ? Stream.of(differs == null ? step.node() : differs.node()) : voters.stream();

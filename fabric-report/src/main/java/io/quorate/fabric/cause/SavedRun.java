@@ -48,6 +48,7 @@ public final class SavedRun {
   private String outcome = "unknown";
   private long endNs;
   private @Nullable NeededFaults neededFaults;
+  private @Nullable ViolationFile firstViolation;
 
   private SavedRun(Path directory) {
     this.directory = directory;
@@ -66,6 +67,7 @@ public final class SavedRun {
     }
     SavedRun run = new SavedRun(directory);
     run.neededFaults = NeededFaults.savedIn(directory);
+    run.firstViolation = ViolationFile.read(run.file(ViolationFile.NAME));
     Path file = run.file(run.isLive() ? LIVE : SUMMARY);
     try {
       JsonObject summary = JsonText.object(Files.exists(file) ? TextFile.read(file).text() : "{}");
@@ -84,6 +86,9 @@ public final class SavedRun {
     String end = isLive() ? "duration-ns" : "end-ns";
     endNs = summary.has(end) ? summary.number(end) : 0;
     if (isLive()) {
+      if (firstViolation != null) {
+        violations.add(firstViolation.violation());
+      }
       Stream.of("violations", "problems", "app-failures")
           .filter(summary::has)
           .flatMap(key -> summary.texts(key).stream())
@@ -154,9 +159,14 @@ public final class SavedRun {
     return endNs;
   }
 
-  /** A live run records neither names nor times of its violations: they count as at its end. */
+  /** What a live run has found outside its replay has no name, and counts as at its end. */
   public List<Violation> violations() {
     return violations;
+  }
+
+  /** What the first violation is about; null if the run has recorded only its sentence. */
+  @Nullable ViolationFile subjects() {
+    return firstViolation != null && firstViolation.hasSubjects() ? firstViolation : null;
   }
 
   /** One for each service; none for a plain network. */

@@ -3,12 +3,10 @@ package io.quorate.fabric.cause;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.trace.TraceEvent;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +30,7 @@ record Suspects(
     Set<String> namedRequests) {
   static final Pattern GROUP = Pattern.compile(" ?\\(group (\\d{1,9})\\)$");
 
-  private static final Pattern SLOT =
-      Pattern.compile("(before |below )?\\bslots?( below| was| is)?[ =](\\d{1,18})\\b");
-  private static final Pattern NODES =
-      Pattern.compile("\\bnodes? \\[?(\\d{1,9}(?:(?:, | and )\\d{1,9}){0,99})\\b");
-  private static final Pattern REQUEST =
-      Pattern.compile("([\\w-]{1,99}\\.\\d{1,9})(?::? request)? (\\d{1,9})\\b");
-  private static final int NAMED_MAX = 3;
+  static final int NAMED_MAX = 3;
 
   /** Suspects nothing yet. */
   static Suspects none(@Nullable Fabric fabric, int group, long timeNs) {
@@ -65,45 +57,36 @@ record Suspects(
             .orElse(null);
   }
 
-  /** Those that the violation's text names, which is all that a run records of it. */
-  static Suspects of(@Nullable Fabric fabric, Violation violation) {
-    String text = violation.what();
-    Suspects suspects = none(fabric, groupOf(text), violation.timeNs());
-    SLOT.matcher(text).results().limit(NAMED_MAX).forEach(suspects::addSlot);
-    suspects.addRequestsIn(text);
-    NODES
-        .matcher(text)
-        .results()
-        .flatMap(found -> Pattern.compile("\\D+").splitAsStream(found.group(1)))
-        .map(Integer::parseInt)
-        .filter(node -> node >= 1 && node <= suspects.members.size())
-        .forEach(node -> suspects.nodes.add(suspects.members.get(node - 1)));
-    if (fabric != null) {
-      suspects.addNamed(fabric, List.of(text.split("[^\\w-]+")));
+  /** Those of the run's first violation. */
+  static Suspects of(SavedRun run) {
+    ViolationFile saved = run.subjects();
+    if (saved == null) {
+      return ViolationText.suspects(run.fabric(), run.violations().getFirst());
     }
+    Suspects suspects = none(run.fabric(), saved.group(), saved.timeNs());
+    saved.members().forEach(suspects::addMember);
+    suspects.addNamed(run.fabric(), saved.nodes());
+    saved.slots().stream().limit(NAMED_MAX + 1).forEach(suspects.slots::add);
+    saved.requests().stream().limit(NAMED_MAX).forEach(suspects::addRequest);
     return suspects;
   }
 
-  void addRequestsIn(String violation) {
-    REQUEST
-        .matcher(violation)
-        .results()
-        .limit(NAMED_MAX)
-        .forEach(found -> namedRequests.add(found.group(1) + " " + found.group(2)));
-    requests.addAll(namedRequests);
+  void addMember(int node) {
+    if (node >= 1 && node <= members.size()) {
+      nodes.add(members.get(node - 1));
+    }
   }
 
-  private void addSlot(MatchResult found) {
-    long slot = Long.parseLong(found.group(3));
-    boolean isBound = found.group(1) != null || " below".equals(found.group(2));
-    if (isBound && slot > 0) {
-      slots.add(slot - 1);
-    }
-    slots.add(slot);
+  void addRequest(String name) {
+    namedRequests.add(name);
+    requests.add(name);
   }
 
   /** A service host stands for its switch, which hands it the packets. */
-  private void addNamed(Fabric fabric, List<String> words) {
+  void addNamed(@Nullable Fabric fabric, List<String> words) {
+    if (fabric == null) {
+      return;
+    }
     fabric.switches().stream().map(each -> each.name()).filter(words::contains).forEach(nodes::add);
     for (Host host : fabric.hosts()) {
       if (words.contains(host.name()) && host.role() != Host.Role.CLIENT) {
@@ -113,7 +96,7 @@ record Suspects(
     }
   }
 
-  private static int groupOf(String text) {
+  static int groupOf(String text) {
     Matcher named = GROUP.matcher(text);
     return text.endsWith(")") && named.find() ? Integer.parseInt(named.group(1)) : 0;
   }

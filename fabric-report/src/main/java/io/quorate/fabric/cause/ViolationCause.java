@@ -3,6 +3,8 @@ package io.quorate.fabric.cause;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.breach.Invariant.Evidence;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.trace.TraceEvent;
@@ -21,26 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the cause of a violated invariant, an exception or a lack of progress. */
 final class ViolationCause {
-  /** These are checked when the time is up, so no single step breaks them. */
-  private static final List<String> AT_THE_END =
-      List.of("", "snapshots are whole", "loss of memory is reported");
-
-  /** These are broken by steps that do not come. */
-  private static final List<String> OF_PROGRESS =
-      List.of("liveness", "convergence", "a minority stops nobody");
-
-  /** These are about ordinary hosts and their apps, so no step of Paxos leads to them. */
-  private static final List<String> OF_THE_NETWORK =
-      List.of(
-          "expect",
-          "expect after healing",
-          "unique addresses",
-          "no forwarding loop",
-          "isolation",
-          "no needless flooding",
-          "no app fails",
-          "tables converge");
-
   private static final int SLOTS_MAX = 3;
 
   /** With the summary and a heading, they fit in ten lines. */
@@ -50,31 +32,37 @@ final class ViolationCause {
 
   private final SavedRun run;
   private final Violation violation;
+  private final Invariant invariant;
   private final boolean besidePaxos;
   private final Suspects suspects;
+  private final boolean isAtTheEnd;
   private final EventGraph graph;
   private final Tallies tallies;
 
-  private ViolationCause(SavedRun run, Violation violation) {
+  private ViolationCause(SavedRun run) {
     this.run = run;
-    this.violation = violation;
+    this.violation = run.violations().getFirst();
+    this.invariant = Invariant.named(violation.invariant());
     Fabric fabric = run.fabric();
-    this.besidePaxos =
-        fabric != null && fabric.hasPaxos() && OF_THE_NETWORK.contains(violation.invariant());
-    this.suspects =
-        besidePaxos ? Suspects.none(null, 0, violation.timeNs()) : Suspects.of(fabric, violation);
+    this.besidePaxos = fabric != null && fabric.hasPaxos() && invariant.isShownBy(Evidence.NETWORK);
+    this.suspects = besidePaxos ? Suspects.none(null, 0, violation.timeNs()) : Suspects.of(run);
+    // Corrupt snapshots are counted at the end, unless a member has restored one.
+    this.isAtTheEnd =
+        invariant.name().isEmpty()
+            || invariant.isShownBy(Evidence.FINAL_STATE)
+            || (invariant.equals(Invariant.SNAPSHOTS_ARE_WHOLE) && suspects.nodes().isEmpty());
     this.graph = EventGraph.read(run, suspects);
     this.tallies = new Tallies(fabric, graph, suspects);
   }
 
-  static Cause of(SavedRun run, Violation violation) {
-    return new ViolationCause(run, violation).cause();
+  static Cause of(SavedRun run) {
+    return new ViolationCause(run).cause();
   }
 
   private Cause cause() {
     String what = what();
-    if (!besidePaxos) {
-      suspects.addRequestsIn(what);
+    if (!besidePaxos && run.subjects() == null) {
+      ViolationText.addRequests(what, suspects);
     }
     Occurrence last = lastEvent();
     if (last != null) {
@@ -91,9 +79,7 @@ final class ViolationCause {
     Narration narration = new Narration(suspects, !graph.states().isEmpty());
     Blame blame = blame(steps, culprit);
     List<CausalStep> key = keySteps(blame, culprit);
-    String rule =
-        Rules.broken(
-            violation.invariant(), Words.ofViolation(withHostNames(what), suspects.members()));
+    String rule = withRule(Words.ofViolation(withHostNames(what), suspects.members()));
     SavedRun.CheckedHistory history = history();
     return new Cause(
         Cause.summary(
@@ -110,6 +96,12 @@ final class ViolationCause {
         blame == null ? List.of() : sentences(key, blame, narration),
         withEnd(told.stream().map(narration::sentence).toList()),
         withEnd(Outline.of(told, standingOut(blame, culprit), narration)));
+  }
+
+  /** What was seen, after the rule's name and what it demands. */
+  private String withRule(String what) {
+    String demand = invariant.demand().isEmpty() ? "" : " (" + invariant.demand() + ")";
+    return invariant.name().isEmpty() ? what : invariant.name() + demand + ": " + what;
   }
 
   /** What was seen, preferably as the timeline has it. */
@@ -133,12 +125,7 @@ final class ViolationCause {
   }
 
   private boolean isOfProgress() {
-    return OF_PROGRESS.contains(violation.invariant());
-  }
-
-  /** A member that restores a snapshot breaks that rule in a step of its own. */
-  private boolean isAtTheEnd() {
-    return AT_THE_END.contains(violation.invariant()) && !violation.what().contains(" restored ");
+    return invariant.isShownBy(Evidence.STALL);
   }
 
   private long slot() {
@@ -154,7 +141,7 @@ final class ViolationCause {
 
   private @Nullable Blame blame(List<CausalStep> steps, @Nullable CausalStep culprit) {
     Diagnosis diagnosis = new Diagnosis(steps, graph, suspects, hosts());
-    // A live run's violations have no name, and no time of their own.
+    // A live run's problems have no name, and no time of their own.
     if (besidePaxos || violation.invariant().isEmpty()) {
       return null;
     }
@@ -164,7 +151,7 @@ final class ViolationCause {
 
   /** The hosts that the violation names or, if it is about answers, all. */
   private Set<String> hosts() {
-    boolean isOfAnswers = violation.invariant().contains("answer");
+    boolean isOfAnswers = invariant.isShownBy(Evidence.ALL_HOSTS);
     return tallies.hosts().stream()
         .map(Host::name)
         .filter(host -> isOfAnswers || suspects.nodes().contains(host))
@@ -222,7 +209,7 @@ final class ViolationCause {
 
   /** What no single step shows. */
   private List<String> facts(Blame blame) {
-    Facts facts = new Facts(graph, suspects, tallies, violation.invariant(), blame.step());
+    Facts facts = new Facts(graph, suspects, tallies, invariant, blame.step());
     List<String> telling = isOfProgress() ? facts.ofStall() : facts.ofStep(leaseNs(), hosts());
     return Stream.concat(telling.stream(), Stream.of(standing(blame)))
         .filter(each -> !each.isEmpty())
@@ -260,7 +247,7 @@ final class ViolationCause {
 
   /** The event at which the violation was noticed, if one was recorded at that time. */
   private @Nullable Occurrence lastEvent() {
-    if (besidePaxos || isOfProgress() || isAtTheEnd()) {
+    if (besidePaxos || isOfProgress() || isAtTheEnd) {
       return null;
     }
     return graph.events().reversed().stream()
@@ -293,7 +280,7 @@ final class ViolationCause {
         suspects.slots().add(last.event.slot() - 1);
       }
     }
-    if (violation.invariant().equals("liveness")) {
+    if (invariant.equals(Invariant.LIVENESS)) {
       graph.nextSlots().values().stream().max(Long::compare).ifPresent(suspects.slots()::add);
     }
     if (last != null && suspects.requests().isEmpty()) {

@@ -1,7 +1,11 @@
 package io.quorate.fabric.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +94,42 @@ final class ExplanationTest {
     assertThat(explanation.lines().get(2))
         .startsWith("It has gone wrong by 0.000005 s: B receives LEARN")
         .endsWith("although its own is the vote [slot 7 = x, ballot 0.1].");
+  }
+
+  @Test
+  void theSlotComesFromWhatTheViolationCarriesAndNotFromItsSentence() throws IOException {
+    var _ = failed("slot 3 differs", B_DELIVERS.replace("900000", "800000"));
+    assertThat(Objects.requireNonNull(Cause.of(SavedRun.open(run))).slot()).isEqualTo(3);
+
+    Breach breach = Invariant.AGREEMENT.broken("slot 3 differs").inSlot(7);
+    ViolationFile.write(run.resolve(ViolationFile.NAME), 900_000, breach);
+
+    assertThat(Objects.requireNonNull(Cause.of(SavedRun.open(run))).slot()).isEqualTo(7);
+  }
+
+  @Test
+  void aViolationInTheReplayOfALiveRunIsExplainedWithItsRuleAndTime() throws IOException {
+    write("live.json", "{'outcome':'violation','duration-ns':5000000}");
+    write("timeline.jsonl", B_DELIVERS);
+    write(
+        ViolationFile.NAME,
+        "{'format':1,'invariant':'agreement','time-ns':900000,'what':'they differ','group':0,"
+            + "'members':[],'nodes':[],'slots':[7],'requests':[]}");
+
+    assertThat(CauseText.of(run).lines())
+        .anyMatch(line -> line.startsWith("Broken rule: agreement (all members deliver"))
+        .anyMatch(line -> line.startsWith("It goes wrong at 0.000900 s: B delivers slot 7"));
+  }
+
+  @Test
+  void aViolationFileThatIsDamagedOrOfALaterFormatIsRefusedByName() throws IOException {
+    write("summary.json", "{'outcome':'violation'}");
+    for (String text : List.of("{'format':2}", "{'format':1}", "[")) {
+      write(ViolationFile.NAME, text);
+      assertThatThrownBy(() -> SavedRun.open(run))
+          .isInstanceOf(BadFile.class)
+          .hasMessageContaining(ViolationFile.NAME);
+    }
   }
 
   @Test

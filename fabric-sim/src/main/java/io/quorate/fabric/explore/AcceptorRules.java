@@ -1,6 +1,8 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.switchprogram.BrokenRule;
+import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.StoreRecord;
@@ -58,9 +60,13 @@ final class AcceptorRules {
   private void decide(StoreRecord.Delivered delivered, List<Past.Fact> facts) {
     if (delivered.slot() != deliveredBelow) {
       throw new BrokenRule(
-          "delivery order",
-          "node %s delivered slot %s, but its next slot was %s"
-              .formatted(node, delivered.slot(), deliveredBelow));
+          Invariant.DELIVERY_ORDER
+              .broken(
+                  "node %s delivered slot %s, but its next slot was %s"
+                      .formatted(node, delivered.slot(), deliveredBelow))
+              .by(node)
+              .inSlot(delivered.slot())
+              .inSlot(deliveredBelow));
     }
     deliveredBelow++;
     PaxosPast.Cast own = votes.get(delivered.slot());
@@ -70,7 +76,7 @@ final class AcceptorRules {
   }
 
   void delivered(long slot, String value, List<Past.Fact> facts) {
-    requireStored(slot < deliveredBelow, "the delivery of slot " + slot);
+    requireStored(slot < deliveredBelow, "the delivery of slot " + slot, slot);
     facts.add(new PaxosPast.Learned(node, slot, value));
   }
 
@@ -109,7 +115,9 @@ final class AcceptorRules {
   private void requireNotBelowPromise(Ballot ballot, String did) {
     if (ballot.compareTo(promised) < 0) {
       throw new BrokenRule(
-          "promise", "node %s %s in %s after promising %s".formatted(node, did, ballot, promised));
+          Invariant.PROMISE
+              .broken("node %s %s in %s after promising %s".formatted(node, did, ballot, promised))
+              .by(node));
     }
   }
 
@@ -117,10 +125,17 @@ final class AcceptorRules {
     requireStored(ballot.compareTo(promised) <= 0, message);
   }
 
-  private void requireStored(boolean isStored, Object what) {
+  private void requireStored(boolean isStored, Message message) {
+    requireStored(isStored, message, PaxosLabels.slot(message));
+  }
+
+  private void requireStored(boolean isStored, Object what, long slot) {
     if (!isStored) {
       throw new BrokenRule(
-          "stored first", "node " + node + " acted before storing the state for: " + what);
+          Invariant.STORED_FIRST
+              .broken("node " + node + " acted before storing the state for: " + what)
+              .by(node)
+              .inSlot(slot));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.fabric.explore;
 
 import io.quorate.base.disk.StagedDirectory;
+import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.report.Line;
@@ -107,6 +108,8 @@ public record Explored(
         try (TimelineWriter timeline = TimelineWriter.create(draft.file(RunDirectory.TIMELINE))) {
           found.timeline().forEach(timeline::log);
         }
+        ViolationFile.write(
+            draft.file(ViolationFile.NAME), found.violation().timeNs(), found.breach());
         draft.write("summary.txt", report().text());
         draft.write("summary.json", report().json());
         draft.moveTo(draft.place());

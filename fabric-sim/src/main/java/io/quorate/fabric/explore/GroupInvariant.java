@@ -1,5 +1,6 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.List;
 import java.util.function.Function;
@@ -17,7 +18,8 @@ public record GroupInvariant<P, V>(
   @SuppressWarnings("unchecked") // They came from the view.
   void check(List<Object> views) {
     if (!holds.test((List<V>) views)) {
-      throw new BrokenRule(name, "it does not hold for the members " + views);
+      throw new BrokenRule(
+          Invariant.named(name).broken("it does not hold for the members " + views));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.paxos.Ballot;
 import java.util.Collections;
@@ -47,9 +48,13 @@ record PaxosPast(int members, Set<Cast> votes) implements Past {
   static void requireOneValue(Cast one, Cast other) {
     if (conflict(one, other) && one.ballot().equals(other.ballot())) {
       throw new BrokenRule(
-          "one value a ballot",
-          "in ballot %s slot %s got %s and %s"
-              .formatted(one.ballot(), one.slot(), one.value(), other.value()));
+          Invariant.ONE_VALUE_A_BALLOT
+              .broken(
+                  "in ballot %s slot %s got %s and %s"
+                      .formatted(one.ballot(), one.slot(), one.value(), other.value()))
+              .inSlot(one.slot())
+              .aboutRequest(one.value())
+              .aboutRequest(other.value()));
     }
   }
 
@@ -57,9 +62,14 @@ record PaxosPast(int members, Set<Cast> votes) implements Past {
     requireOneValue(one, other);
     if (conflict(one, other) && one.ballot().compareTo(other.ballot()) < 0 && isChosen(one)) {
       throw new BrokenRule(
-          "chosen stays chosen",
-          "slot %s: %s was chosen in %s, and %s proposes %s"
-              .formatted(one.slot(), one.value(), one.ballot(), other.ballot(), other.value()));
+          Invariant.CHOSEN_STAYS_CHOSEN
+              .broken(
+                  "slot %s: %s was chosen in %s, and %s proposes %s"
+                      .formatted(
+                          one.slot(), one.value(), one.ballot(), other.ballot(), other.value()))
+              .inSlot(one.slot())
+              .aboutRequest(one.value())
+              .aboutRequest(other.value()));
     }
   }
 
@@ -71,14 +81,22 @@ record PaxosPast(int members, Set<Cast> votes) implements Past {
             .orElseThrow(
                 () ->
                     new BrokenRule(
-                        "delivered when chosen",
-                        "node %s delivered slot %s before a quorum voted for it"
-                            .formatted(learned.node(), learned.slot())));
+                        Invariant.DELIVERED_WHEN_CHOSEN
+                            .broken(
+                                "node %s delivered slot %s before a quorum voted for it"
+                                    .formatted(learned.node(), learned.slot()))
+                            .by(learned.node())
+                            .inSlot(learned.slot())));
     if (!chosen.value().equals(learned.value())) {
       throw new BrokenRule(
-          "agreement",
-          "slot %s: %s was chosen, but node %s delivered %s"
-              .formatted(learned.slot(), chosen.value(), learned.node(), learned.value()));
+          Invariant.AGREEMENT
+              .broken(
+                  "slot %s: %s was chosen, but node %s delivered %s"
+                      .formatted(learned.slot(), chosen.value(), learned.node(), learned.value()))
+              .by(learned.node())
+              .inSlot(learned.slot())
+              .aboutRequest(chosen.value())
+              .aboutRequest(learned.value()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Labels;
 import io.quorate.fabric.switchprogram.BrokenRule;
@@ -200,14 +201,23 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
   public void decided(long slot, byte[] request) {
     if (slot != nextSlot++) {
       throw new BrokenRule(
-          "delivery order",
-          "node %s delivered slot %s, but its next slot was %s".formatted(id, slot, nextSlot - 1));
+          Invariant.DELIVERY_ORDER
+              .broken(
+                  "node %s delivered slot %s, but its next slot was %s"
+                      .formatted(id, slot, nextSlot - 1))
+              .by(id)
+              .inSlot(slot)
+              .inSlot(nextSlot - 1));
     }
     long number = request.length == 0 ? 0 : request[request.length - 1];
     if (request.length > 0 && !Arrays.equals(request, requestBytes(number))) {
       throw new BrokenRule(
-          "validity",
-          "node %s delivered in slot %s a value that was never submitted".formatted(id, slot));
+          Invariant.VALIDITY
+              .broken(
+                  "node %s delivered in slot %s a value that was never submitted"
+                      .formatted(id, slot))
+              .by(id)
+              .inSlot(slot));
     }
     add(new Decide(slot, request.length == 0 ? NO_OP : Actor.requestName(number)));
   }

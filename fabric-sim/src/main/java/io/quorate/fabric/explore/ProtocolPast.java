@@ -1,5 +1,6 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,9 +38,14 @@ record ProtocolPast(
     String before = more.put(decision.slot(), decision.value());
     if (before != null && !before.equals(decision.value())) {
       throw new BrokenRule(
-          "agreement",
-          "slot %s: %s was delivered before, but node %s delivered %s"
-              .formatted(decision.slot(), before, decision.node(), decision.value()));
+          Invariant.AGREEMENT
+              .broken(
+                  "slot %s: %s was delivered before, but node %s delivered %s"
+                      .formatted(decision.slot(), before, decision.node(), decision.value()))
+              .by(decision.node())
+              .inSlot(decision.slot())
+              .aboutRequest(before)
+              .aboutRequest(decision.value()));
     }
     return new ProtocolPast(members, invariants, more, views);
   }

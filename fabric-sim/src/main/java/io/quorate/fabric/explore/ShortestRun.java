@@ -1,5 +1,6 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.explore.Actor.Act;
 import io.quorate.fabric.explore.Actor.Caption;
 import io.quorate.fabric.explore.ActorHost.Done;
@@ -39,6 +40,7 @@ public final class ShortestRun {
   private Past past;
   private long nowNs;
   private @Nullable Violation violation;
+  private @Nullable Breach breach;
 
   private ShortestRun(LocalStates locals, Past past, int steps) {
     this.locals = locals;
@@ -68,6 +70,10 @@ public final class ShortestRun {
 
   public Violation violation() {
     return Objects.requireNonNull(violation);
+  }
+
+  Breach breach() {
+    return Objects.requireNonNull(breach);
   }
 
   /** The number of steps after the group's start. */
@@ -131,9 +137,9 @@ public final class ShortestRun {
         throw done.broken();
       }
     } catch (BrokenRule broken) {
-      String what = String.valueOf(broken.getMessage());
-      violation = new Violation(broken.invariant(), nowNs, what);
-      timeline.add(TraceEvent.violation(nowNs, broken.invariant(), what));
+      breach = broken.breach();
+      violation = new Violation(breach.invariant().name(), nowNs, breach.what());
+      timeline.add(TraceEvent.violation(nowNs, violation.invariant(), violation.what()));
     }
     if (!host.isUp() && violation == null) {
       states.put(member, "");

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
@@ -79,14 +80,23 @@ public final class Activation implements Observer {
                           ? ""
                           : " and is " + term.configuration());
       report.violation(
-          "activation rule",
-          "node %d takes a configuration (%s) to govern from slot %d, but %s"
-              .formatted(node, told.configuration(), told.fromSlot(), chosen));
+          Invariant.ACTIVATION_RULE
+              .broken(
+                  "node %d takes a configuration (%s) to govern from slot %d, but %s"
+                      .formatted(node, told.configuration(), told.fromSlot(), chosen))
+              .by(node)
+              .inSlot(told.fromSlot())
+              .inSlot(term == null ? -1 : term.chosenIn())
+              .inSlot(term == null ? -1 : term.fromSlot()));
     } else if (told.inForce() && next.of(node) < told.fromSlot()) {
       report.violation(
-          "activation rule",
-          "node %d treats a configuration (%s) as in force, which governs from slot %d, but its next slot is %d"
-              .formatted(node, told.configuration(), told.fromSlot(), next.of(node)));
+          Invariant.ACTIVATION_RULE
+              .broken(
+                  "node %d treats a configuration (%s) as in force, which governs from slot %d, but its next slot is %d"
+                      .formatted(node, told.configuration(), told.fromSlot(), next.of(node)))
+              .by(node)
+              .inSlot(told.fromSlot())
+              .inSlot(next.of(node)));
     }
   }
 
@@ -111,13 +121,16 @@ public final class Activation implements Observer {
   private void voted(int node, long slot) {
     if (changes.isKnown(slot) && !changes.at(slot).isAcceptor(node)) {
       report.violation(
-          "only acceptors vote",
-          "node "
-              + node
-              + " votes in slot "
-              + slot
-              + ", whose configuration is "
-              + changes.at(slot));
+          Invariant.ONLY_ACCEPTORS_VOTE
+              .broken(
+                  "node "
+                      + node
+                      + " votes in slot "
+                      + slot
+                      + ", whose configuration is "
+                      + changes.at(slot))
+              .by(node)
+              .inSlot(slot));
     }
   }
 
@@ -137,9 +150,12 @@ public final class Activation implements Observer {
             .count();
     if (enough < there.quorums().phase1()) {
       report.violation(
-          "phase 1 before phase 2",
-          "node %d proposes in slot %d with ballot %s; the slot's configuration is %s, and besides its own it has complete promises only from %s"
-              .formatted(ballot.node(), slot, ballot, there, promisers));
+          Invariant.PHASE_1_BEFORE_PHASE_2
+              .broken(
+                  "node %d proposes in slot %d with ballot %s; the slot's configuration is %s, and besides its own it has complete promises only from %s"
+                      .formatted(ballot.node(), slot, ballot, there, promisers))
+              .by(ballot.node())
+              .inSlot(slot));
     } else {
       prepared.put(ballot, there.version());
     }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
@@ -70,7 +71,8 @@ public final class AnsweredOnce implements Observer {
     count.answered++;
     if (count.answered > count.asked) {
       answeredTooOften++;
-      report.violation("answered once", excess(request, count));
+      report.violation(
+          Invariant.ANSWERED_ONCE.broken(excess(request, count)).aboutRequest(request.name()));
     }
   }
 

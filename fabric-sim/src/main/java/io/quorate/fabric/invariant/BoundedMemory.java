@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Configuration;
@@ -87,15 +88,19 @@ public final class BoundedMemory implements Observer {
           following < Long.MAX_VALUE && haveReached(following, successor(needed, term));
       if (!isOver && !haveReached(below, term.configuration())) {
         report.violation(
-            "watermark",
-            ("node %d says that slots below %d may be forgotten, but too few members have delivered"
-                    + " them: %d must have, of %s; %s")
-                .formatted(
-                    node,
-                    below,
-                    term.configuration().quorums().meetingPhase1(),
-                    term.configuration(),
-                    progress(term.configuration())));
+            Invariant.WATERMARK
+                .broken(
+                    ("node %d says that slots below %d may be forgotten, but too few members have delivered"
+                            + " them: %d must have, of %s; %s")
+                        .formatted(
+                            node,
+                            below,
+                            term.configuration().quorums().meetingPhase1(),
+                            term.configuration(),
+                            progress(term.configuration())))
+                .by(node)
+                .by(term.configuration().acceptors())
+                .belowSlot(below));
       }
       following = term.fromSlot();
     }
@@ -122,18 +127,22 @@ public final class BoundedMemory implements Observer {
     long forgotten = slot - windowSlots;
     if (forgotten >= watermark || forgotten >= next(node)) {
       report.violation(
-          "bounded memory",
-          "node %d votes for slot %d, which in a window of %d slots overwrites slot %d, although %s"
-              .formatted(
-                  node,
-                  slot,
-                  windowSlots,
-                  forgotten,
-                  forgotten >= next(node)
-                      ? "it has delivered only the slots below " + next(node)
-                      : "the watermark is only "
-                          + watermark
-                          + ", so others may still need that slot"));
+          Invariant.BOUNDED_MEMORY
+              .broken(
+                  "node %d votes for slot %d, which in a window of %d slots overwrites slot %d, although %s"
+                      .formatted(
+                          node,
+                          slot,
+                          windowSlots,
+                          forgotten,
+                          forgotten >= next(node)
+                              ? "it has delivered only the slots below " + next(node)
+                              : "the watermark is only "
+                                  + watermark
+                                  + ", so others may still need that slot"))
+              .by(node)
+              .inSlot(slot)
+              .inSlot(forgotten));
     }
   }
 }

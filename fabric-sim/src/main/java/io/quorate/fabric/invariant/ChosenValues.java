@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
@@ -142,20 +143,24 @@ public final class ChosenValues implements Observer {
         && accept.ballot().compareTo(already.ballot()) > 0
         && !accept.value().equals(already.value())) {
       report.violation(
-          "chosen stays chosen",
-          "slot "
-              + accept.slot()
-              + ": "
-              + ValueText.of(already.value())
-              + " was chosen in "
-              + already.ballot()
-              + " by the votes of "
-              + already.nodes()
-              + ", and "
-              + accept.ballot()
-              + " proposes "
-              + ValueText.of(accept.value())
-              + ValueText.difference(already.value(), accept.value()));
+          Invariant.CHOSEN_STAYS_CHOSEN
+              .broken(
+                  "slot "
+                      + accept.slot()
+                      + ": "
+                      + ValueText.of(already.value())
+                      + " was chosen in "
+                      + already.ballot()
+                      + " by the votes of "
+                      + already.nodes()
+                      + ", and "
+                      + accept.ballot()
+                      + " proposes "
+                      + ValueText.of(accept.value())
+                      + ValueText.difference(already.value(), accept.value()))
+              .inSlot(accept.slot())
+              .about(already.value())
+              .about(accept.value()));
     }
   }
 
@@ -190,14 +195,17 @@ public final class ChosenValues implements Observer {
     Proposal proposal = proposals.of(learn.ballot().packed()).get(learn.slot());
     if (proposal == null) {
       report.violation(
-          "vote for a proposal",
-          "node "
-              + node
-              + " voted in "
-              + learn.ballot()
-              + " for slot "
-              + learn.slot()
-              + ", where nothing was proposed");
+          Invariant.VOTE_FOR_A_PROPOSAL
+              .broken(
+                  "node "
+                      + node
+                      + " voted in "
+                      + learn.ballot()
+                      + " for slot "
+                      + learn.slot()
+                      + ", where nothing was proposed")
+              .by(node)
+              .inSlot(learn.slot()));
       return;
     }
     if (chosen.get(learn.slot()) != null) {
@@ -297,25 +305,33 @@ public final class ChosenValues implements Observer {
     Chosen expected = chosen.get(delivery.slot());
     if (expected == null) {
       report.violation(
-          "delivered when chosen",
-          "node "
-              + node
-              + " delivered slot "
-              + delivery.slot()
-              + " before a quorum voted for it: "
-              + votes(delivery.slot()));
+          Invariant.DELIVERED_WHEN_CHOSEN
+              .broken(
+                  "node "
+                      + node
+                      + " delivered slot "
+                      + delivery.slot()
+                      + " before a quorum voted for it: "
+                      + votes(delivery.slot()))
+              .by(node)
+              .inSlot(delivery.slot()));
     } else if (!isPart(expected.value(), delivery)) {
       report.violation(
-          "agreement",
-          "slot "
-              + delivery.slot()
-              + ": "
-              + ValueText.of(expected.value())
-              + " was chosen, but node "
-              + node
-              + " delivered "
-              + ValueText.of(delivery.value())
-              + ValueText.difference(expected.value(), delivery.value()));
+          Invariant.AGREEMENT
+              .broken(
+                  "slot "
+                      + delivery.slot()
+                      + ": "
+                      + ValueText.of(expected.value())
+                      + " was chosen, but node "
+                      + node
+                      + " delivered "
+                      + ValueText.of(delivery.value())
+                      + ValueText.difference(expected.value(), delivery.value()))
+              .by(node)
+              .inSlot(delivery.slot())
+              .about(expected.value())
+              .about(delivery.value()));
     }
   }
 }

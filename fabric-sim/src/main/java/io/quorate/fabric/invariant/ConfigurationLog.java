@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Configuration;
@@ -87,9 +88,13 @@ public final class ConfigurationLog implements Observer {
         || read.version() != last.configuration().version() + 1
         || last.fromSlot() > slot) {
       report.violation(
-          "one change at a time",
-          "node %d accepts in slot %d a change of the group to (%s), but the last configuration is (%s), which governs from slot %d"
-              .formatted(node, slot, read, last.configuration(), last.fromSlot()));
+          Invariant.ONE_CHANGE_AT_A_TIME
+              .broken(
+                  "node %d accepts in slot %d a change of the group to (%s), but the last configuration is (%s), which governs from slot %d"
+                      .formatted(node, slot, read, last.configuration(), last.fromSlot()))
+              .by(node)
+              .inSlot(slot)
+              .inSlot(last.fromSlot()));
       return;
     }
     terms.add(new Term(slot, slot + windowSlots + 1, read));

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
  * {@link FreshReads} does. It assumes that clocks keep to the lease's bound.
  */
 public final class ConfirmedReads implements Observer {
-  private static final String RULE = "confirmed reads";
 
   /** A round of heartbeats; later ones compare higher. */
   private record Round(long ballot, long number) implements Comparable<Round> {
@@ -148,9 +148,12 @@ public final class ConfirmedReads implements Observer {
   private void check(int node, Arrival arrival) {
     if (next.of(node) < arrival.deliveredBelow()) {
       report.violation(
-          RULE,
-          "node %d answers a read without slot %d, which was delivered before the read arrived"
-              .formatted(node, next.of(node)));
+          Invariant.CONFIRMED_READS
+              .broken(
+                  "node %d answers a read without slot %d, which was delivered before the read arrived"
+                      .formatted(node, next.of(node)))
+              .by(node)
+              .inSlot(next.of(node)));
     }
     Configuration now = changes.knownAt(next.of(node));
     List<Integer> confirming =
@@ -158,9 +161,12 @@ public final class ConfirmedReads implements Observer {
     // After a change, the configuration that counts depends on a slot that only the leader knows.
     if (now.equals(changes.at(0)) && confirming.size() < now.quorums().meetingPhase1()) {
       report.violation(
-          RULE,
-          "node %d answers a read, but that it led when the read arrived is confirmed only by nodes %s; it needs %d acceptors, itself included, whose lease still ran then or who answer a heartbeat sent after the read arrived"
-              .formatted(node, confirming, now.quorums().meetingPhase1()));
+          Invariant.CONFIRMED_READS
+              .broken(
+                  "node %d answers a read, but that it led when the read arrived is confirmed only by nodes %s; it needs %d acceptors, itself included, whose lease still ran then or who answer a heartbeat sent after the read arrived"
+                      .formatted(node, confirming, now.quorums().meetingPhase1()))
+              .by(node)
+              .by(confirming));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Effect;
@@ -40,12 +41,18 @@ public final class CurrentReads implements Observer {
   public void readAnswered(int node, long read, long nextSlot) {
     if (read < 0 || read >= floors.size()) {
       report.violation(
-          "validity", "node " + node + " answers read " + read + ", which nobody sent");
+          Invariant.VALIDITY
+              .broken("node " + node + " answers read " + read + ", which nobody sent")
+              .by(node));
     } else if (nextSlot < floors.get((int) read)) {
       report.violation(
-          "fresh reads",
-          "node %s answers read %s from the state before slot %s, but slot %s was executed before the read began"
-              .formatted(node, read, nextSlot, floors.get((int) read) - 1));
+          Invariant.FRESH_READS
+              .broken(
+                  "node %s answers read %s from the state before slot %s, but slot %s was executed before the read began"
+                      .formatted(node, read, nextSlot, floors.get((int) read) - 1))
+              .by(node)
+              .belowSlot(nextSlot)
+              .inSlot(floors.get((int) read) - 1));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
@@ -65,17 +66,20 @@ public final class DecisionsKept implements Observer {
     Value before = value == null ? null : delivered.putIfAbsent(slot, value);
     if (value == null || (before != null && !before.equals(value))) {
       report.violation(
-          "stored what was delivered",
-          value == null || before == null
-              ? "node %d stores its own vote as the decision of slot %d, but has stored no vote there"
-                  .formatted(node, slot)
-              : "node %d stores %s as the decision of slot %d, but others have stored %s%s"
-                  .formatted(
-                      node,
-                      ValueText.of(value),
-                      slot,
-                      ValueText.of(before),
-                      ValueText.difference(before, value)));
+          Invariant.STORED_WHAT_WAS_DELIVERED
+              .broken(
+                  value == null || before == null
+                      ? "node %d stores its own vote as the decision of slot %d, but has stored no vote there"
+                          .formatted(node, slot)
+                      : "node %d stores %s as the decision of slot %d, but others have stored %s%s"
+                          .formatted(
+                              node,
+                              ValueText.of(value),
+                              slot,
+                              ValueText.of(before),
+                              ValueText.difference(before, value)))
+              .by(node)
+              .inSlot(slot));
     }
   }
 }

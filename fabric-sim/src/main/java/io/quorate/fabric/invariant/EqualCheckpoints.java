@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.store.StoreRecord;
@@ -38,15 +39,19 @@ public final class EqualCheckpoints implements Observer {
     Stored first = states.putIfAbsent(nextSlot, new Stored(node, state));
     if (first != null && !first.state().equals(state)) {
       report.violation(
-          "equal checkpoints",
-          "nodes %d and %d have stored different states before slot %d (%d and %d bytes, which differ from byte %d on)"
-              .formatted(
-                  first.node(),
-                  node,
-                  nextSlot,
-                  first.state().remaining(),
-                  state.remaining(),
-                  state.mismatch(first.state())));
+          Invariant.EQUAL_CHECKPOINTS
+              .broken(
+                  "nodes %d and %d have stored different states before slot %d (%d and %d bytes, which differ from byte %d on)"
+                      .formatted(
+                          first.node(),
+                          node,
+                          nextSlot,
+                          first.state().remaining(),
+                          state.remaining(),
+                          state.mismatch(first.state())))
+              .by(first.node())
+              .by(node)
+              .belowSlot(nextSlot));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.switchprogram.PaxosFrame;
@@ -88,15 +89,20 @@ public final class FreshReads implements Observer {
     shown.merge(request, shows, Math::min);
     if (shows < floor) {
       report.violation(
-          "fresh reads",
-          "node "
-              + node
-              + " answers a read from the state before slot "
-              + shows
-              + ", but before the read a client had seen slot "
-              + (floor - 1)
-              + ": "
-              + result);
+          Invariant.FRESH_READS
+              .broken(
+                  "node "
+                      + node
+                      + " answers a read from the state before slot "
+                      + shows
+                      + ", but before the read a client had seen slot "
+                      + (floor - 1)
+                      + ": "
+                      + result)
+              .by(node)
+              .belowSlot(shows)
+              .inSlot(floor - 1)
+              .about(result));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
@@ -88,24 +89,33 @@ public final class HandOvers implements Observer {
   private void drained(int node, int heir, Term term) {
     if (deliveredBelow[heir] < term.proposedBelow) {
       report.violation(
-          "drained before handed over",
-          "node %d hands over to node %d, which has not delivered slot %d; node %d has proposed up to slot %d, and has itself delivered the slots below %d"
-              .formatted(
-                  node,
-                  heir,
-                  deliveredBelow[heir],
-                  node,
-                  term.proposedBelow - 1,
-                  deliveredBelow[node]));
+          Invariant.DRAINED_BEFORE_HANDED_OVER
+              .broken(
+                  "node %d hands over to node %d, which has not delivered slot %d; node %d has proposed up to slot %d, and has itself delivered the slots below %d"
+                      .formatted(
+                          node,
+                          heir,
+                          deliveredBelow[heir],
+                          node,
+                          term.proposedBelow - 1,
+                          deliveredBelow[node]))
+              .by(node)
+              .by(heir)
+              .inSlot(deliveredBelow[heir])
+              .inSlot(term.proposedBelow - 1)
+              .belowSlot(deliveredBelow[node]));
     }
   }
 
   private void earned(int node, int heir, Term term) {
     if (heir == preferred && term.heartbeats < heartbeatsLeast) {
       report.violation(
-          "handed back when earned",
-          "node %d hands back to the preferred leader, node %d, after %d of the %d heartbeats for which it must wait"
-              .formatted(node, heir, term.heartbeats, heartbeatsLeast));
+          Invariant.HANDED_BACK_WHEN_EARNED
+              .broken(
+                  "node %d hands back to the preferred leader, node %d, after %d of the %d heartbeats for which it must wait"
+                      .formatted(node, heir, term.heartbeats, heartbeatsLeast))
+              .by(node)
+              .by(heir));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
@@ -100,16 +101,19 @@ public final class LeaseRules implements Observer {
         && follower.ticks < follower.boundBelow
         && !isHandedOver(pledged)) {
       report.violation(
-          "pledge",
-          "node %d %s %s, %d ticks before the lease that it granted to %s ends; that lease lasts %d ticks, and its holder, node %d, has not handed over"
-              .formatted(
-                  node,
-                  does,
-                  ballot,
-                  follower.boundBelow - follower.ticks,
-                  pledged,
-                  leaseTicks,
-                  pledged.node()));
+          Invariant.PLEDGE
+              .broken(
+                  "node %d %s %s, %d ticks before the lease that it granted to %s ends; that lease lasts %d ticks, and its holder, node %d, has not handed over"
+                      .formatted(
+                          node,
+                          does,
+                          ballot,
+                          follower.boundBelow - follower.ticks,
+                          pledged,
+                          leaseTicks,
+                          pledged.node()))
+              .by(node)
+              .by(pledged.node()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.trace.PaxosLabels;
@@ -127,9 +128,12 @@ public final class LostDisks implements Observer {
     }
     if (asker != null && asker.isRemembered && isOfOneThatVotes(message)) {
       report.violation(
-          "no vote after a lost disk",
-          "node %d knows that it has lost its promises, but sends %s"
-              .formatted(node, PaxosLabels.describe(message)));
+          Invariant.NO_VOTE_AFTER_A_LOST_DISK
+              .broken(
+                  "node %d knows that it has lost its promises, but sends %s"
+                      .formatted(node, PaxosLabels.describe(message)))
+              .by(node)
+              .inSlot(PaxosLabels.slot(message)));
     }
   }
 

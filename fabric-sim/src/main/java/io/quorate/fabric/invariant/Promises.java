@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
@@ -68,14 +69,17 @@ public final class Promises implements Observer {
     Ballot before = promised.get(node);
     if (before != null && ballot.compareTo(before) < 0) {
       report.violation(
-          "promise", "node " + node + " " + did + " in " + ballot + " after promising " + before);
+          Invariant.PROMISE
+              .broken("node " + node + " " + did + " in " + ballot + " after promising " + before)
+              .by(node));
     }
     promised.put(node, ballot);
   }
 
   private void owned(int node, Ballot ballot) {
     if (ballot.node() != node) {
-      report.violation("ballot owner", "node " + node + " used ballot " + ballot);
+      report.violation(
+          Invariant.BALLOT_OWNER.broken("node " + node + " used ballot " + ballot).by(node));
     }
   }
 
@@ -85,15 +89,20 @@ public final class Promises implements Observer {
         proposals.of(accept.ballot().packed()).putIfAbsent(accept.slot(), accept.value());
     if (before != null && !before.equals(accept.value())) {
       report.violation(
-          "one value a ballot",
-          "node %d proposes %s for slot %d in ballot %s, where it has already proposed %s%s"
-              .formatted(
-                  node,
-                  ValueText.of(accept.value()),
-                  accept.slot(),
-                  accept.ballot(),
-                  ValueText.of(before),
-                  ValueText.difference(before, accept.value())));
+          Invariant.ONE_VALUE_A_BALLOT
+              .broken(
+                  "node %d proposes %s for slot %d in ballot %s, where it has already proposed %s%s"
+                      .formatted(
+                          node,
+                          ValueText.of(accept.value()),
+                          accept.slot(),
+                          accept.ballot(),
+                          ValueText.of(before),
+                          ValueText.difference(before, accept.value())))
+              .by(node)
+              .inSlot(accept.slot())
+              .about(accept.value())
+              .about(before));
     }
   }
 }

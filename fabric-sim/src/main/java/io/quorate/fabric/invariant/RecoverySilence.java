@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.invariant.ConfigurationLog.Term;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
@@ -89,26 +90,35 @@ public final class RecoverySilence implements Observer {
     long from = next.of(node);
     if (!areEnough(state.informants, changes.governing(from, from))) {
       report.violation(
-          "silent until recovered",
-          "node "
-              + node
-              + ", in incarnation "
-              + state.incarnation
-              + ", has complete answers to its RECOVER only from "
-              + state.informants
-              + (state.begun.isEmpty()
-                  ? ""
-                  : " (and an incomplete one from nodes " + state.begun + ")")
-              + (state.late.isEmpty()
-                  ? ""
-                  : " (and one to an earlier start from nodes " + state.late + ")")
-              + " but sends "
-              + PaxosLabels.describe(message)
-              + "; it needs the answers of "
-              + changes.governing(from, from).stream()
-                  .map(Term::configuration)
-                  .map(each -> each.quorums().recovery() + " of the acceptors " + each.acceptors())
-                  .collect(Collectors.joining(" and ")));
+          Invariant.SILENT_UNTIL_RECOVERED
+              .broken(
+                  "node "
+                      + node
+                      + ", in incarnation "
+                      + state.incarnation
+                      + ", has complete answers to its RECOVER only from "
+                      + state.informants
+                      + (state.begun.isEmpty()
+                          ? ""
+                          : " (and an incomplete one from nodes " + state.begun + ")")
+                      + (state.late.isEmpty()
+                          ? ""
+                          : " (and one to an earlier start from nodes " + state.late + ")")
+                      + " but sends "
+                      + PaxosLabels.describe(message)
+                      + "; it needs the answers of "
+                      + changes.governing(from, from).stream()
+                          .map(Term::configuration)
+                          .map(
+                              each ->
+                                  each.quorums().recovery()
+                                      + " of the acceptors "
+                                      + each.acceptors())
+                          .collect(Collectors.joining(" and ")))
+              .by(node)
+              .by(state.begun)
+              .by(state.late)
+              .inSlot(PaxosLabels.slot(message)));
     }
     recovering.remove(node);
     recovered++;

@@ -1,6 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
@@ -8,6 +9,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.SessionId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -85,14 +87,16 @@ public final class RightAnswers implements Observer, HostAgreement.Listener {
               .map(each -> "; the latest answer that is due to it is '" + each.text() + "'")
               .orElse("; no answer is due to it");
       report.violation(
-          "right answers",
-          String.format(
-              Locale.ROOT,
-              "%s:%d got '%s', which a single server would not have sent it, or not so often%s",
-              Ipv4Address.format(client),
-              port,
-              answer.text(),
-              right));
+          Invariant.RIGHT_ANSWERS
+              .broken(
+                  String.format(
+                      Locale.ROOT,
+                      "%s:%d got '%s', which a single server would not have sent it, or not so often%s",
+                      Ipv4Address.format(client),
+                      port,
+                      answer.text(),
+                      right))
+              .aboutRequest(DuplicateRequestCache.request(Udp.payload(whole, udp))));
     } else if (left > 1) {
       due.put(answer, left - 1);
     }

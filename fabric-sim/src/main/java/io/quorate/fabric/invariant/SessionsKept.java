@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.LogCursor;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ValueText;
@@ -60,16 +61,19 @@ public final class SessionsKept implements Observer {
         };
     if (last != null && ahead > 0 && ahead <= leapMax && !executed) {
       report.violation(
-          "sessions kept",
-          ("node %d %s: %s; but its session must still be known, since the table has room for %d"
-                  + " sessions, %d should be in it, and only %d of them were used since this one")
-              .formatted(
-                  node,
-                  ValueText.fate(delivery.outcome()),
-                  ValueText.of(value),
-                  sessionsMax,
-                  sessions.size() + 1,
-                  usedSince(last)));
+          Invariant.SESSIONS_KEPT
+              .broken(
+                  ("node %d %s: %s; but its session must still be known, since the table has room for %d"
+                          + " sessions, %d should be in it, and only %d of them were used since this one")
+                      .formatted(
+                          node,
+                          ValueText.fate(delivery.outcome()),
+                          ValueText.of(value),
+                          sessionsMax,
+                          sessions.size() + 1,
+                          usedSince(last)))
+              .by(node)
+              .about(value));
     }
     if (highest != null || executed) {
       long now = highest == null || (executed && ahead > 0) ? value.sequence() : highest;

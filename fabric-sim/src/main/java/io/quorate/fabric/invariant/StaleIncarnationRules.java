@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.RecoveredState;
 import io.quorate.fabric.observe.ViolationSink;
@@ -112,17 +113,20 @@ public final class StaleIncarnationRules implements Observer {
           && owner != node
           && Incarnations.isLater(speaks, learn.known().of(owner))) {
         report.violation(
-            "no vote for an earlier incarnation",
-            "node "
-                + node
-                + " votes for slot "
-                + learn.slot()
-                + " in "
-                + learn.ballot()
-                + ", proposed in incarnation "
-                + speaks
-                + ", but knows of incarnations "
-                + learn.known());
+            Invariant.NO_VOTE_FOR_AN_EARLIER_INCARNATION
+                .broken(
+                    "node "
+                        + node
+                        + " votes for slot "
+                        + learn.slot()
+                        + " in "
+                        + learn.ballot()
+                        + ", proposed in incarnation "
+                        + speaks
+                        + ", but knows of incarnations "
+                        + learn.known())
+                .by(node)
+                .inSlot(learn.slot()));
       }
     }
   }
@@ -160,24 +164,32 @@ public final class StaleIncarnationRules implements Observer {
     List<Integer> from = answers.stream().map(Answer::from).distinct().toList();
     if (from.stream().filter(there::isAcceptor).count() < there.quorums().recovery()) {
       report.violation(
-          "recovery from a consistent set",
-          "node "
-              + node
-              + " has recovered with valid answers only from "
-              + from
-              + " (it needs "
-              + there.quorums().recovery()
-              + " of the acceptors "
-              + there.acceptors()
-              + ", and has "
-              + all.stream()
-                  .map(each -> "that of node " + each.from + " in incarnation " + each.incarnation)
-                  .distinct()
-                  .collect(Collectors.joining(", "))
-              + ")"
-              + ", where incarnations "
-              + known
-              + " are known; an answer is void once its sender is known to have restarted");
+          Invariant.RECOVERY_FROM_A_CONSISTENT_SET
+              .broken(
+                  "node "
+                      + node
+                      + " has recovered with valid answers only from "
+                      + from
+                      + " (it needs "
+                      + there.quorums().recovery()
+                      + " of the acceptors "
+                      + there.acceptors()
+                      + ", and has "
+                      + all.stream()
+                          .map(
+                              each ->
+                                  "that of node "
+                                      + each.from
+                                      + " in incarnation "
+                                      + each.incarnation)
+                          .distinct()
+                          .collect(Collectors.joining(", "))
+                      + ")"
+                      + ", where incarnations "
+                      + known
+                      + " are known; an answer is void once its sender is known to have restarted")
+              .by(node)
+              .by(all.stream().map(Answer::from).toList()));
     }
   }
 
@@ -185,41 +197,53 @@ public final class StaleIncarnationRules implements Observer {
     Recovered page = told.page;
     if (memory.promised().compareTo(page.promised()) < 0) {
       report.violation(
-          "recovered what was told",
-          "node "
-              + node
-              + " has promised "
-              + memory.promised()
-              + ", but node "
-              + told.from
-              + " reported the higher promise "
-              + page.promised());
+          Invariant.RECOVERED_WHAT_WAS_TOLD
+              .broken(
+                  "node "
+                      + node
+                      + " has promised "
+                      + memory.promised()
+                      + ", but node "
+                      + told.from
+                      + " reported the higher promise "
+                      + page.promised())
+              .by(node)
+              .by(told.from));
     }
     if (memory.nextSlot() < page.deliveredBelow()) {
       report.violation(
-          "recovered what was told",
-          "node "
-              + node
-              + " resumes at slot "
-              + memory.nextSlot()
-              + ", but node "
-              + told.from
-              + " reported that it has delivered all below slot "
-              + page.deliveredBelow());
+          Invariant.RECOVERED_WHAT_WAS_TOLD
+              .broken(
+                  "node "
+                      + node
+                      + " resumes at slot "
+                      + memory.nextSlot()
+                      + ", but node "
+                      + told.from
+                      + " reported that it has delivered all below slot "
+                      + page.deliveredBelow())
+              .by(node)
+              .by(told.from)
+              .inSlot(memory.nextSlot())
+              .belowSlot(page.deliveredBelow()));
     }
     for (Message.Vote vote : page.votes()) {
       if (vote.slot() >= memory.nextSlot()
           && memory.voted().applyAsLong(vote.slot()) < vote.ballot().packed()) {
         report.violation(
-            "recovered what was told",
-            "node "
-                + node
-                + " has no vote for slot "
-                + vote.slot()
-                + ", but node "
-                + told.from
-                + " reported one in "
-                + vote.ballot());
+            Invariant.RECOVERED_WHAT_WAS_TOLD
+                .broken(
+                    "node "
+                        + node
+                        + " has no vote for slot "
+                        + vote.slot()
+                        + ", but node "
+                        + told.from
+                        + " reported one in "
+                        + vote.ballot())
+                .by(node)
+                .by(told.from)
+                .inSlot(vote.slot()));
       }
     }
   }

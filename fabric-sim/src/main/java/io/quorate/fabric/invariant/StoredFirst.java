@@ -1,10 +1,13 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.trace.PaxosLabels;
+import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
@@ -25,6 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredFirst implements Observer {
 
+  /** What a disk lacks, and the first slot without a decision if that is what it lacks. */
+  private record Lack(String text, long slot) {
+    Lack(String text) {
+      this(text, TraceEvent.NO_SLOT);
+    }
+  }
+
   /** What a node's disk is known to hold. Its methods say what it lacks, or return null. */
   private static final class Disk {
     Ballot promised;
@@ -37,26 +47,27 @@ public final class StoredFirst implements Observer {
       this.promised = promised;
     }
 
-    @Nullable String withoutPromise(Ballot ballot) {
+    @Nullable Lack withoutPromise(Ballot ballot) {
       return ballot.compareTo(promised) <= 0
           ? null
-          : "the highest promise that is durable on its disk is " + promised;
+          : new Lack("the highest promise that is durable on its disk is " + promised);
     }
 
-    @Nullable String withoutDecisionsBelow(long slot) {
+    @Nullable Lack withoutDecisionsBelow(long slot) {
       return slot <= deliveredBelow
           ? null
-          : "no decision of slot " + deliveredBelow + " is durable on its disk";
+          : new Lack(
+              "no decision of slot " + deliveredBelow + " is durable on its disk", deliveredBelow);
     }
 
-    @Nullable String withoutVote(long slot, Ballot ballot) {
+    @Nullable Lack withoutVote(long slot, Ballot ballot) {
       Ballot voted = votes.get(slot);
       if (voted == null) {
-        return "no vote in that slot is durable on its disk";
+        return new Lack("no vote in that slot is durable on its disk");
       }
       return voted.compareTo(ballot) >= 0
           ? null
-          : "the vote that is durable on its disk is of ballot " + voted;
+          : new Lack("the vote that is durable on its disk is of ballot " + voted);
     }
   }
 
@@ -120,12 +131,12 @@ public final class StoredFirst implements Observer {
   @Override
   public void sent(int node, int to, Message message) {
     Disk disk = disks.get(node);
-    String lack =
+    Lack lack =
         switch (message) {
           case Message.Promise promise -> disk.withoutPromise(promise.ballot());
           case Message.Prepare prepare -> disk.withoutPromise(prepare.ballot());
           case Message.Ack ack -> {
-            String promise = disk.withoutPromise(ack.ballot());
+            Lack promise = disk.withoutPromise(ack.ballot());
             yield promise != null ? promise : disk.withoutDecisionsBelow(ack.deliveredBelow());
           }
           case Message.Trust trust -> disk.withoutDecisionsBelow(trust.chosenBelow());
@@ -137,7 +148,10 @@ public final class StoredFirst implements Observer {
           default -> null;
         };
     if (lack != null) {
-      report(node, "sends " + PaxosLabels.describe(message), lack);
+      Breach breach =
+          breach(node, "sends " + PaxosLabels.describe(message), PaxosLabels.slot(message), lack);
+      Value value = PaxosLabels.value(message);
+      report.violation(value == null ? breach : breach.about(value));
     }
   }
 
@@ -146,9 +160,9 @@ public final class StoredFirst implements Observer {
     if (deliversEarly) {
       return;
     }
-    String lack = disks.get(node).withoutDecisionsBelow(delivery.slot() + 1);
+    Lack lack = disks.get(node).withoutDecisionsBelow(delivery.slot() + 1);
     if (lack != null) {
-      report(node, "delivers slot " + delivery.slot(), lack);
+      report.violation(breach(node, "delivers slot " + delivery.slot(), delivery.slot(), lack));
     }
     if (delivery.outcome() == Execution.Outcome.EXECUTED) {
       Value value = delivery.value();
@@ -158,13 +172,23 @@ public final class StoredFirst implements Observer {
 
   @Override
   public void installed(int node, Effect.Installed installed) {
-    String lack = disks.get(node).withoutDecisionsBelow(installed.slot());
+    Lack lack = disks.get(node).withoutDecisionsBelow(installed.slot());
     if (lack != null) {
-      report(node, "installs a snapshot of the state before slot " + installed.slot(), lack);
+      report.violation(
+          breach(
+                  node,
+                  "installs a snapshot of the state before slot " + installed.slot(),
+                  installed.slot() - 1,
+                  lack)
+              .inSlot(installed.slot()));
     }
   }
 
-  private void report(int node, String act, String lack) {
-    report.violation("stored first", "node " + node + " " + act + ", but " + lack);
+  private static Breach breach(int node, String act, long slot, Lack lack) {
+    return Invariant.STORED_FIRST
+        .broken("node " + node + " " + act + ", but " + lack.text())
+        .by(node)
+        .inSlot(slot)
+        .inSlot(lack.slot());
   }
 }

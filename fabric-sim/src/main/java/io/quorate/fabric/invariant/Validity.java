@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
 import io.quorate.fabric.observe.ValueText;
@@ -54,14 +55,18 @@ public final class Validity implements Observer {
     if (!value.isNoop() && !wasSubmitted(value)) {
       Value submitted = first.of(value.session()).get(value.sequence());
       report.violation(
-          "validity",
-          "node "
-              + node
-              + " delivered in slot "
-              + delivery.slot()
-              + " a value that was never submitted: "
-              + ValueText.of(value)
-              + (submitted == null ? "" : ValueText.difference(submitted, value)));
+          Invariant.VALIDITY
+              .broken(
+                  "node "
+                      + node
+                      + " delivered in slot "
+                      + delivery.slot()
+                      + " a value that was never submitted: "
+                      + ValueText.of(value)
+                      + (submitted == null ? "" : ValueText.difference(submitted, value)))
+              .by(node)
+              .inSlot(delivery.slot())
+              .about(value));
     }
   }
 }

@@ -3,6 +3,8 @@ package io.quorate.fabric.network;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.apps.SwitchApps;
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.controller.Update;
@@ -56,13 +58,14 @@ public final class Network {
   private static final long HOST_SPACING_NS = 1_000_000;
 
   private final Simulator simulator;
-  private final Consumer<Violation> onViolation;
+  private final Consumer<Breach> onViolation;
   private final SeededRandom random;
   private final Controller controller;
   private final SimulatedController channels;
   private final SimulatedFabric fabric;
   private final Map<String, SimulatedProber> probers = new LinkedHashMap<>();
   private final List<Violation> violations = new ArrayList<>();
+  private final List<Breach> breaches = new ArrayList<>();
   private Consumer<Supplier<String>> progress = _ -> {};
   private final Map<String, HostNode> hosts = new LinkedHashMap<>();
   private @Nullable Tap frameChecks;
@@ -96,7 +99,7 @@ public final class Network {
       Fabric description,
       Controller controller,
       @Nullable Function<? super SimulatedController, SimulatedFabric> build,
-      Consumer<Violation> onViolation) {
+      Consumer<Breach> onViolation) {
     this.simulator = simulator;
     this.onViolation = onViolation;
     this.random = random;
@@ -107,7 +110,7 @@ public final class Network {
             random,
             description.controllerLatency(),
             controller,
-            what -> violated("no app fails", what));
+            what -> violated(Invariant.NO_APP_FAILS.broken(what)));
     this.fabric =
         build == null
             ? new SimulatedFabric(simulator, random, description, channels)
@@ -116,7 +119,8 @@ public final class Network {
       addPaxosEntries(description);
     }
     description.networkHosts().forEach(each -> hosts.put(each.name(), host(each.name())));
-    LoopDetector loops = new LoopDetector(simulator, what -> violated("no forwarding loop", what));
+    LoopDetector loops =
+        new LoopDetector(simulator, what -> violated(Invariant.NO_FORWARDING_LOOP.broken(what)));
     fabric.forEveryCable(
         cable -> {
           if (cable.forth().from() instanceof SwitchNode
@@ -153,7 +157,7 @@ public final class Network {
     IsolationCheck.Leak leak =
         (from, to, what) -> {
           if (shipped || !expected.results().getOrDefault(new ReachProbe(from, to, null), true)) {
-            violated("isolation", what);
+            violated(Invariant.ISOLATION.broken(what).at(from, to));
           } else {
             warn.accept("isolation: " + from + " reaches " + to);
           }
@@ -161,7 +165,7 @@ public final class Network {
     Consumer<String> flood =
         what -> {
           if (shipped) {
-            violated("no needless flooding", what);
+            violated(Invariant.NO_NEEDLESS_FLOODING.broken(what));
           } else {
             warn.accept("needless flooding: " + what);
           }
@@ -304,14 +308,20 @@ public final class Network {
     return hosts.values().stream().filter(host -> host.ipv4() == 0).map(HostNode::name).toList();
   }
 
-  public void violated(String invariant, String what) {
-    violations.add(new Violation(invariant, simulator.nowNs(), what));
-    onViolation.accept(violations.getLast());
+  public void violated(Breach breach) {
+    violations.add(new Violation(breach.invariant().name(), simulator.nowNs(), breach.what()));
+    breaches.add(breach);
+    onViolation.accept(breach);
     simulator.stop();
   }
 
   public List<Violation> violations() {
     return List.copyOf(violations);
+  }
+
+  /** What each of the {@link #violations} is about, in the same order. */
+  public List<Breach> breaches() {
+    return List.copyOf(breaches);
   }
 
   public HostNode host(String name) {

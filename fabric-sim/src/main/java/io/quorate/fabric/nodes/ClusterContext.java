@@ -5,6 +5,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Simulator;
@@ -80,7 +81,7 @@ public record ClusterContext(
     }
   }
 
-  void violated(NodeInvariant invariant, String what) {
-    watcher.violated(invariant.text, what);
+  void violated(Breach breach) {
+    watcher.violated(breach);
   }
 }

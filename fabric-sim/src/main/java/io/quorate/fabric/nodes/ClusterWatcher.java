@@ -1,5 +1,6 @@
 package io.quorate.fabric.nodes;
 
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.trace.TraceLog;
 
 /** Notified of what happens in a {@link NodeCluster}. Nodes have the names of their switches. */
@@ -20,5 +21,5 @@ public interface ClusterWatcher {
   void answered(long latencyNs);
 
   /** Ends the run. */
-  void violated(String invariant, String what);
+  void violated(Breach breach);
 }

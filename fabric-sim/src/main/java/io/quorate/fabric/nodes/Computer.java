@@ -1,6 +1,7 @@
 package io.quorate.fabric.nodes;
 
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.SimulatedDisk;
@@ -106,7 +107,7 @@ final class Computer implements SwitchFaults {
       long delayNs = ClusterContext.anyScale(random, context.group().tickNs(), RESTART_SCALES);
       context.simulator().after(delayNs, () -> rebootIfItRuns(which));
     } else if (which.equals(process) && !disk.isFull()) {
-      context.violated(NodeInvariant.NODES_RUN, name + ": " + why);
+      context.violated(Invariant.NODES_RUN.broken(name + ": " + why).at(name));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.nodes;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.node.Stamp;
 import io.quorate.paxos.machine.StateMachine;
@@ -64,7 +65,7 @@ final class Ledger {
       return code.get();
     } catch (Throwable e) {
       context.machine().onThrown().accept(e);
-      context.violated(NodeInvariant.MACHINE_RETURNS, what.get() + " threw " + e);
+      context.violated(Invariant.MACHINE_RETURNS.broken(what.get() + " threw " + e));
       throw e;
     }
   }
@@ -89,13 +90,18 @@ final class Ledger {
     Entry entry = entries.get(index);
     if (entry.operation() != operation || !Arrays.equals(command, entry.command())) {
       context.violated(
-          NodeInvariant.SAME_COMMANDS,
-          "%s applied %s in place of %s".formatted(member, show(command), show(entry.command())));
+          Invariant.SAME_COMMANDS
+              .broken(
+                  "%s applied %s in place of %s"
+                      .formatted(member, show(command), show(entry.command())))
+              .at(member.toString()));
     } else if (!stamp.equals(entry.stamp())) {
       context.violated(
-          NodeInvariant.SAME_COMMANDS,
-          "%s applied %s with %s in place of %s"
-              .formatted(member, show(command), stamp, entry.stamp()));
+          Invariant.SAME_COMMANDS
+              .broken(
+                  "%s applied %s with %s in place of %s"
+                      .formatted(member, show(command), stamp, entry.stamp()))
+              .at(member.toString()));
     } else if (!Arrays.equals(result, entry.result())) {
       differs(member, command, result, entry.result());
     } else if (!hasRightDigest(member)) {
@@ -108,8 +114,9 @@ final class Ledger {
   private void noteExecuted(int operation, byte[] command) {
     if (executed.get(operation) || refused.get(operation)) {
       context.violated(
-          NodeInvariant.SAME_COMMANDS,
-          show(command) + (executed.get(operation) ? " ran twice" : " ran after it was refused"));
+          Invariant.SAME_COMMANDS.broken(
+              show(command)
+                  + (executed.get(operation) ? " ran twice" : " ran after it was refused")));
     }
     executed.set(operation);
     context.history().position(operation, position(2L * entries.size() + 1, operation));
@@ -171,7 +178,7 @@ final class Ledger {
   void refused(int operation, byte[] command) {
     refused.set(operation);
     if (executed.get(operation)) {
-      context.violated(NodeInvariant.SAME_COMMANDS, show(command) + " was refused after it ran");
+      context.violated(Invariant.SAME_COMMANDS.broken(show(command) + " was refused after it ran"));
     }
   }
 
@@ -197,9 +204,11 @@ final class Ledger {
   private void requireUnchanged(WatchedMachine member, Supplier<String> what) {
     if (!hasRightDigest(member)) {
       context.violated(
-          NodeInvariant.ONLY_COMMANDS_WRITE,
-          "the digest of %s differs from a single copy's after %s, which must change nothing"
-              .formatted(member, what.get()));
+          Invariant.ONLY_COMMANDS_WRITE
+              .broken(
+                  "the digest of %s differs from a single copy's after %s, which must change nothing"
+                      .formatted(member, what.get()))
+              .at(member.toString()));
     }
   }
 
@@ -227,12 +236,18 @@ final class Ledger {
   private void diverged(WatchedMachine member, String what) {
     if (member.wasRestored()) {
       context.violated(
-          NodeInvariant.EQUAL_AFTER_RESTORE,
-          what + "; does a snapshot hold the whole state, and does restore replace all of it?");
+          Invariant.EQUAL_AFTER_RESTORE
+              .broken(
+                  what
+                      + "; does a snapshot hold the whole state, and does restore replace all of it?")
+              .at(member.toString()));
     } else {
       context.violated(
-          NodeInvariant.EQUAL_COPIES,
-          what + "; does the machine use a clock, random numbers, or state that copies share?");
+          Invariant.EQUAL_COPIES
+              .broken(
+                  what
+                      + "; does the machine use a clock, random numbers, or state that copies share?")
+              .at(member.toString()));
     }
   }
 }

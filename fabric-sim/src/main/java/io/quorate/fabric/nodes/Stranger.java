@@ -1,5 +1,6 @@
 package io.quorate.fabric.nodes;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.trace.TraceEvent;
@@ -75,7 +76,7 @@ final class Stranger {
   private void check(GroupStatus status, boolean hasGroup) {
     if (status.voters().size() > (hasGroup ? 1 : 0)) {
       context.violated(
-          NodeInvariant.CLUSTERS_APART, "a node of another cluster has joined the group");
+          Invariant.CLUSTERS_APART.broken("a node of another cluster has joined the group"));
     }
   }
 }

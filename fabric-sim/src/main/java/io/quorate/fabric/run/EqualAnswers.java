@@ -1,8 +1,10 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.trace.TraceDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -53,17 +55,24 @@ final class EqualAnswers {
   private void compare(long history, String host, byte[] request, byte[] answer) {
     if (answer.length > ANSWER_BYTES_MAX) {
       report.violation(
-          "answers fit a packet",
-          "to '%s' %s answered %,d bytes; at most %,d are passed on"
-              .formatted(text(request), host, answer.length, ANSWER_BYTES_MAX));
+          Invariant.ANSWERS_FIT_A_PACKET
+              .broken(
+                  "to '%s' %s answered %,d bytes; at most %,d are passed on"
+                      .formatted(text(request), host, answer.length, ANSWER_BYTES_MAX))
+              .at(host)
+              .aboutRequest(DuplicateRequestCache.request(request)));
       return;
     }
     First first = firsts.computeIfAbsent(history, _ -> new First(host, answer.clone()));
     if (!Arrays.equals(first.answer(), answer)) {
       report.violation(
-          "copies answer alike",
-          "to '%s' %s answered '%s', %s '%s'"
-              .formatted(text(request), first.host(), text(first.answer()), host, text(answer)));
+          Invariant.COPIES_ANSWER_ALIKE
+              .broken(
+                  "to '%s' %s answered '%s', %s '%s'"
+                      .formatted(
+                          text(request), first.host(), text(first.answer()), host, text(answer)))
+              .at(first.host(), host)
+              .aboutRequest(DuplicateRequestCache.request(request)));
     }
   }
 

@@ -6,6 +6,7 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostStatus;
@@ -158,12 +159,14 @@ final class HostsRun {
     for (ServedPort each : inStep) {
       if (each.receivedDigest() != inStep.getFirst().receivedDigest()) {
         report.violation(
-            "same packets in the same order",
-            "%s and %s count as in step, but have had different packets%s"
-                .formatted(
-                    inStep.getFirst().host().name(),
-                    each.host().name(),
-                    firstMisplaced(inStep.getFirst(), each)));
+            Invariant.SAME_PACKETS_IN_THE_SAME_ORDER
+                .broken(
+                    "%s and %s count as in step, but have had different packets%s"
+                        .formatted(
+                            inStep.getFirst().host().name(),
+                            each.host().name(),
+                            firstMisplaced(inStep.getFirst(), each)))
+                .at(inStep.getFirst().host().name(), each.host().name()));
         return;
       }
     }

@@ -1,6 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
@@ -65,7 +66,7 @@ final class NetworkChecks {
     try {
       network.reload(change);
     } catch (BadFile refused) {
-      network.violated("no app fails", String.valueOf(refused.getMessage()));
+      network.violated(Invariant.NO_APP_FAILS.broken(String.valueOf(refused.getMessage())));
       return;
     }
     allowedBefore = allowed;
@@ -120,7 +121,10 @@ final class NetworkChecks {
     if (isAllowed(probe)) {
       answered++;
     } else if (allowedBefore == null || !allowedBefore.contains(probe)) {
-      network.violated("expect", new Difference(probe, true).toString());
+      network.violated(
+          Invariant.EXPECT
+              .broken(new Difference(probe, true).toString())
+              .at(probe.from(), probe.to()));
     }
   }
 
@@ -132,7 +136,9 @@ final class NetworkChecks {
       String other = host.ipv4() == 0 ? null : owners.put(address, host.name());
       if (other != null) {
         network.violated(
-            "unique addresses", other + " and " + host.name() + " have " + host.config());
+            Invariant.UNIQUE_ADDRESSES
+                .broken(other + " and " + host.name() + " have " + host.config())
+                .at(other, host.name()));
       }
     }
   }
@@ -148,7 +154,12 @@ final class NetworkChecks {
     }
     reached
         .differencesFrom(expected)
-        .forEach(each -> network.violated("expect after healing", each.toString()));
+        .forEach(
+            each ->
+                network.violated(
+                    Invariant.EXPECT_AFTER_HEALING
+                        .broken(each.toString())
+                        .at(each.probe().from(), each.probe().to())));
     checkAddresses();
     if (network.channels().isIdle()) {
       network.fabric().switches().values().forEach(this::checkEntries);
@@ -161,7 +172,8 @@ final class NetworkChecks {
     Set<Flow> installed = new LinkedHashSet<>(entries.flows());
     for (Flow wanted : network.controller().desired(node.name()).flows()) {
       if (!installed.remove(wanted) && wanted.idleTimeoutS() + wanted.hardTimeoutS() == 0) {
-        network.violated("tables converge", node.name() + " lacks " + wanted);
+        network.violated(
+            Invariant.TABLES_CONVERGE.broken(node.name() + " lacks " + wanted).at(node.name()));
       }
     }
     installed.stream()
@@ -170,7 +182,12 @@ final class NetworkChecks {
                 Controller.isLearned(flow)
                     ? stale.contains(flow.cookie())
                     : Controller.isAppEntry(flow))
-        .forEach(flow -> network.violated("tables converge", node.name() + " still has " + flow));
+        .forEach(
+            flow ->
+                network.violated(
+                    Invariant.TABLES_CONVERGE
+                        .broken(node.name() + " still has " + flow)
+                        .at(node.name())));
   }
 
   /** Those of the apps, and those about frames. */

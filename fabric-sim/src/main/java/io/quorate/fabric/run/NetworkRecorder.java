@@ -1,10 +1,11 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.flow.PacketText;
 import io.quorate.fabric.link.DropReason;
-import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.sim.ControllerListener;
 import io.quorate.fabric.sim.ControllerListener.Message;
 import io.quorate.fabric.sim.FabricNode;
@@ -103,10 +104,8 @@ final class NetworkRecorder implements Tap, FaultWatcher, ControllerListener {
     digest.add(RecordKind.DELIVERED, 0, simulator.nowNs(), position, command);
   }
 
-  void violated(Violation violation) {
-    outputs
-        .timeline()
-        .log(TraceEvent.violation(violation.timeNs(), violation.invariant(), violation.what()));
+  void violated(long timeNs, Breach breach) {
+    BreachLog.note(outputs.timeline(), timeNs, breach, breach.what());
   }
 
   @Override

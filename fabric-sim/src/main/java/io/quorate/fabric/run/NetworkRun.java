@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Sampling;
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
@@ -89,8 +90,8 @@ final class NetworkRun implements Simulation {
   }
 
   @Override
-  public void violated(String invariant, String what) {
-    network.violated(invariant, what);
+  public void violated(Breach breach) {
+    network.violated(breach);
   }
 
   @Override
@@ -103,7 +104,9 @@ final class NetworkRun implements Simulation {
   public RunResult result(Budget budget) {
     List<Violation> violations =
         network.violations().stream().limit(RunResult.VIOLATIONS_MAX).toList();
-    violations.forEach(recorder::violated);
+    for (int i = 0; i < violations.size(); i++) {
+      recorder.violated(violations.get(i).timeNs(), network.breaches().get(i));
+    }
     return new RunResult(
         recorder.digest(),
         violations,

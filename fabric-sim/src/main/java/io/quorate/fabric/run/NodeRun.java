@@ -7,6 +7,8 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.Units;
@@ -159,9 +161,9 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
     }
     if (loop.goesOn() && !condition.getAsBoolean()) {
       violated(
-          "liveness",
-          "%s, within %s:%s"
-              .formatted(otherwise.get(), Units.time(patienceNs), cluster.describe()));
+          Invariant.LIVENESS.broken(
+              "%s, within %s:%s"
+                  .formatted(otherwise.get(), Units.time(patienceNs), cluster.describe())));
     }
     return loop.goesOn();
   }
@@ -244,10 +246,10 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
 
   /** Keeps only the first violation, since later ones follow from it. */
   @Override
-  public void violated(String invariant, String what) {
+  public void violated(Breach breach) {
     if (violations.isEmpty()) {
-      violations.add(new Violation(invariant, nowNs(), what));
-      recorder.violated(violations.getFirst());
+      violations.add(new Violation(breach.invariant().name(), nowNs(), breach.what()));
+      recorder.violated(nowNs(), breach);
       simulator.stop();
     }
   }

@@ -1,6 +1,8 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.Simulator;
@@ -76,7 +78,7 @@ final class PaxosRun implements Simulation {
     context.fabric.readers().forEach(ProtocolReaders::drain);
     while (loop.goesOn() && pending() > 0) {
       if (context.simulator.nowNs() >= context.scenario.durationNs() + patienceNs || isStorming()) {
-        context.violated("liveness", "not answered after healing: " + firstPending() + storm());
+        context.violated(unanswered());
       } else {
         loop.runUntil(loop.nowNs() + SLICE_NS);
       }
@@ -106,7 +108,7 @@ final class PaxosRun implements Simulation {
       long graceNs = calm ? CALM_NS : 0;
       if (context.simulator.nowNs() >= drainedNs + patienceNs + graceNs
           || (!calm && isStorming())) {
-        context.violated("convergence", "replicas have not caught up: " + positions() + storm());
+        context.violated(lagging());
         return;
       }
       if (!calm && context.scenario.application().protocol() != null) {
@@ -165,8 +167,8 @@ final class PaxosRun implements Simulation {
   }
 
   @Override
-  public void violated(String invariant, String what) {
-    context.violated(invariant, what);
+  public void violated(Breach breach) {
+    context.violated(breach);
   }
 
   @Override
@@ -193,6 +195,24 @@ final class PaxosRun implements Simulation {
 
   private boolean areReadsAnswered() {
     return context.fabric.readers().stream().allMatch(ProtocolReaders::isDone);
+  }
+
+  private Breach unanswered() {
+    String first = clients().flatMap(each -> each.pendingNames().stream()).findFirst().orElse("");
+    return Invariant.LIVENESS
+        .broken("not answered after healing: " + firstPending() + storm())
+        .aboutRequest(first);
+  }
+
+  private Breach lagging() {
+    Breach breach =
+        Invariant.CONVERGENCE.broken("replicas have not caught up: " + positions() + storm());
+    context.serviceRuns.stream()
+        .filter(each -> !each.hasCaughtUp())
+        .findFirst()
+        .orElse(context.serviceRuns.getFirst())
+        .addPositionsTo(breach);
+    return breach;
   }
 
   private String firstPending() {

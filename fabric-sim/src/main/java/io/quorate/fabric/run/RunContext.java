@@ -6,6 +6,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.controller.Controller;
@@ -15,6 +16,7 @@ import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.network.Network;
+import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.plan.Addressing;
@@ -33,7 +35,6 @@ import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TraceDigest;
-import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.Traceable;
@@ -153,13 +154,7 @@ final class RunContext {
   private Network network(
       SeededRandom random, Function<@Nullable SimulatedController, SimulatedFabric> build) {
     Controller controller = new Controller(scenario.fabric(), Store.inMemory(), 0);
-    return new Network(
-        simulator,
-        random,
-        scenario.fabric(),
-        controller,
-        build,
-        each -> keep(each.invariant(), each.what()));
+    return new Network(simulator, random, scenario.fabric(), controller, build, this::keep);
   }
 
   /** Starts the fabric, the faults and the clients. */
@@ -227,19 +222,23 @@ final class RunContext {
   }
 
   /** Keeps a violation and stops the simulator. */
-  void violated(String invariant, String what) {
+  void violated(Breach breach) {
     if (network == null) {
-      keep(invariant, what);
+      keep(breach);
     } else {
-      network.violated(invariant, what);
+      network.violated(breach);
     }
   }
 
-  private void keep(String invariant, String what) {
+  private void keep(Breach breach) {
     if (violations.size() < RunResult.VIOLATIONS_MAX) {
-      violations.add(new Violation(invariant, simulator.nowNs(), what));
+      violations.add(new Violation(breach.invariant().name(), simulator.nowNs(), breach.what()));
       if (timeline.isOn()) {
-        timeline.log(TraceEvent.violation(simulator.nowNs(), invariant, requests.withNames(what)));
+        BreachLog.note(
+            timeline,
+            simulator.nowNs(),
+            breach.nameRequests(requests::of),
+            requests.withNames(breach.what()));
       }
     }
     simulator.stop();

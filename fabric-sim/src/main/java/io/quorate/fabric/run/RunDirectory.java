@@ -6,12 +6,14 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.cause.VerdictFile;
+import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
+import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.sampling.SampleCapture;
 import io.quorate.fabric.scenario.ProgramVersion;
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *   history.edn      the clients' requests and answers, as Jepsen's tools read it
  *   history.jsonl    the same, a JSON object a line; history-2.edn and so on of a further group
  *   verdict.json     what the check of the history found, if the model is the user's own
+ *   violation.json   the nodes, slots and requests of the first violation
  *   trace.pcapng     every frame, on every port
  *   samples.pcapng   sFlow and IPFIX datagrams, if the fabric has sampling
  *   timeline.jsonl   what `quorate trace` draws
@@ -70,6 +73,7 @@ public final class RunDirectory implements AutoCloseable {
   private final Scenario scenario;
   private final PcapngWriter capture;
   private final TimelineWriter timeline;
+  private final BreachLog breaches;
   private final SlotsFile slots;
   private final @Nullable SampleCapture samples;
   private Path place;
@@ -88,6 +92,7 @@ public final class RunDirectory implements AutoCloseable {
             draft.file("trace.pcapng"),
             "Quorate: fabric " + scenario.fabric().name() + ", seed " + scenario.seed());
     this.timeline = TimelineWriter.create(draft.file(TIMELINE));
+    this.breaches = new BreachLog(timeline);
     this.slots = SlotsFile.create(draft.file(SlotsFile.NAME));
     this.samples =
         scenario.fabric().sampling() == null
@@ -157,7 +162,7 @@ public final class RunDirectory implements AutoCloseable {
 
   /** Where the run writes while it goes. */
   public Outputs outputs() {
-    return new Outputs(capture, timeline, slots, samples == null ? DatagramSink.NONE : samples);
+    return new Outputs(capture, breaches, slots, samples == null ? DatagramSink.NONE : samples);
   }
 
   /**
@@ -178,6 +183,7 @@ public final class RunDirectory implements AutoCloseable {
         VerdictFile.write(history, service.verdict(), scenario.application().model());
         HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
       }
+      ViolationFile.write(draft.file(ViolationFile.NAME), breaches, 0);
       draft.write(SCENARIO, ScenarioFile.write(scenario, result));
       Report report = SimulatedReport.of(scenario, result);
       draft.write(SUMMARY, report.text());

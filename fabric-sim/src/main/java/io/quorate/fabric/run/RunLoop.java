@@ -1,9 +1,9 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import java.io.UncheckedIOException;
-import java.util.function.BiConsumer;
 
 /** The course of every run: load and faults until the scenario's duration, and then recovery. */
 final class RunLoop {
@@ -53,15 +53,14 @@ final class RunLoop {
     return simulation.simulator().nowNs();
   }
 
-  /** Reports what a simulation throws as a violation: the invariant, and what happened. */
-  static void reportingExceptions(Runnable steps, BiConsumer<String, String> violated) {
+  /** Reports what a simulation throws as a violation. */
+  static void reportingExceptions(Runnable steps, ViolationSink report) {
     try {
       steps.run();
     } catch (UncheckedIOException unwritable) {
       throw unwritable;
     } catch (AssertionError | RuntimeException broken) {
-      BrokenRule rule = BrokenRule.of(broken);
-      violated.accept(rule.invariant(), String.valueOf(rule.getMessage()));
+      report.violation(BrokenRule.of(broken).breach());
     }
   }
 }

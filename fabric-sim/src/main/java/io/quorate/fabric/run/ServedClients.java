@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.HostStatus;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  * the conditions. docs/guarantees/replication.md states the promise and what it leaves out.
  */
 final class ServedClients {
-
-  static final String INVARIANT = "a minority stops nobody";
 
   /** A member's time as the leader in one ballot, as far as it was seen. */
   private record Term(Ballot ballot, long fromNs, long toNs) {}
@@ -113,14 +112,16 @@ final class ServedClients {
     boolean isLed = nowNs - Math.max(sinceNs, ledSinceNs) > bound.withLeaderNs();
     if (isLed || nowNs - sinceNs > bound.ns()) {
       report.violation(
-          INVARIANT,
-          String.format(
-              Locale.ROOT,
-              "%s has had a way to a healthy quorum%s for more than %d ms, and is not answered: %s",
-              client.name(),
-              isLed ? " and its leader" : "",
-              (isLed ? bound.withLeaderNs() : bound.ns()) / 1_000_000,
-              processes.longestPending()));
+          Invariant.A_MINORITY_STOPS_NOBODY
+              .broken(
+                  String.format(
+                      Locale.ROOT,
+                      "%s has had a way to a healthy quorum%s for more than %d ms, and is not answered: %s",
+                      client.name(),
+                      isLed ? " and its leader" : "",
+                      (isLed ? bound.withLeaderNs() : bound.ns()) / 1_000_000,
+                      processes.longestPending()))
+              .aboutRequest(processes.longestPendingName()));
     }
   }
 

@@ -3,6 +3,8 @@ package io.quorate.fabric.run;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.SessionPlace;
@@ -135,8 +137,12 @@ final class ServiceRun {
         firstNumber);
   }
 
-  private void violated(String invariant, String what) {
-    context.violated(invariant, what + suffix);
+  private void violated(Breach breach) {
+    context.violated(inOwnGroup(breach));
+  }
+
+  private Breach inOwnGroup(Breach breach) {
+    return suffix.isEmpty() ? breach : breach.inGroup(serviceFabric.group().id());
   }
 
   private void chosen(int node, long slot, Ballot ballot) {
@@ -190,8 +196,14 @@ final class ServiceRun {
     List<Integer> without = invariants.recovery().recovering();
     if (hasLostMemory() && !watch.reportLoss().containsAll(without)) {
       violated(
-          "loss of memory is reported",
-          "nodes " + without + " are without memory, only " + watch.reportLoss() + " say so");
+          Invariant.LOSS_OF_MEMORY_IS_REPORTED
+              .broken(
+                  "nodes "
+                      + without
+                      + " are without memory, only "
+                      + watch.reportLoss()
+                      + " say so")
+              .by(without));
     }
   }
 
@@ -203,7 +215,9 @@ final class ServiceRun {
     long broken =
         members().stream().mapToLong(each -> each.counted(Counters::snapshotsBroken)).sum();
     if (broken > 0) {
-      violated("snapshots are whole", broken + " were not what their names say, or of no use");
+      violated(
+          Invariant.SNAPSHOTS_ARE_WHOLE.broken(
+              broken + " were not what their names say, or of no use"));
     }
   }
 
@@ -254,6 +268,14 @@ final class ServiceRun {
             .mapToLong(SimulatedInstance::nextSlot)
             .reduce(watch.tally().slots(), Math::max);
     return current.stream().allMatch(each -> each.nextSlot() == end) && hosts.haveAll();
+  }
+
+  /** Adds the members, their next slots and the hosts to a violation of convergence. */
+  void addPositionsTo(Breach breach) {
+    members().forEach(each -> inOwnGroup(breach).by(each.node()).inSlot(each.nextSlot()));
+    serviceFabric.hosts().stream()
+        .filter(serviceFabric::serves)
+        .forEach(each -> breach.at(each.name()));
   }
 
   /** The progress of each replica and host, each followed by a comma. */

@@ -1,6 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.sim.Simulator;
 
 /** What a {@link RunLoop} runs: switches with Paxos, nodes, or a plain network. */
@@ -23,7 +24,7 @@ interface Simulation {
 
   boolean isViolated();
 
-  void violated(String invariant, String what);
+  void violated(Breach breach);
 
   Progress.Status status();
 

@@ -1,6 +1,7 @@
 package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.switchprogram.BrokenRule;
@@ -30,7 +31,7 @@ public record Failure(String invariant, String place) {
     int callers = violation.what().lastIndexOf(BrokenRule.CALLERS);
     String what = callers < 0 ? violation.what() : violation.what().substring(0, callers);
     int place = what.lastIndexOf(THROWN);
-    boolean thrown = violation.invariant().endsWith("nothing is thrown") && place >= 0;
+    boolean thrown = violation.invariant().equals(Invariant.NOTHING_THROWN.name()) && place >= 0;
     return new Failure(
         violation.invariant(), thrown ? what.substring(place + THROWN.length()) : "");
   }

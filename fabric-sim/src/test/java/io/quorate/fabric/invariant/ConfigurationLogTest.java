@@ -22,7 +22,7 @@ final class ConfigurationLogTest {
 
   private final List<String> reports = new ArrayList<>();
   private final ConfigurationLog changes =
-      new ConfigurationLog(FIRST, WINDOW, (invariant, problem) -> reports.add(invariant));
+      new ConfigurationLog(FIRST, WINDOW, breach -> reports.add(breach.invariant().name()));
 
   @Test
   void aSlotIsKnownUpToAWindowAboveTheNext() {

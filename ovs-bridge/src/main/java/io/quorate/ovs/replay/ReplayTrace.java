@@ -2,6 +2,8 @@ package io.quorate.ovs.replay;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
@@ -65,8 +67,9 @@ final class ReplayTrace {
     nowNs = timeNs;
   }
 
-  void violated(String invariant, String what) {
-    timeline.log(TraceEvent.violation(nowNs, invariant, what));
+  void violated(Breach breach) {
+    breach.nameRequests(value -> DuplicateRequestCache.request(HostAgreement.payload(value)));
+    BreachLog.note(timeline, nowNs, breach, breach.what());
   }
 
   Instance of(InstanceMachine.Position position) {

@@ -64,7 +64,9 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
     ReplayTrace trace = new ReplayTrace(fabric, timeline);
     List<GroupObservers> groups =
         fabric.perService().stream()
-            .map(serviceFabric -> watch(serviceFabric, violations, slots, trace))
+            .map(
+                serviceFabric ->
+                    watch(serviceFabric, fabric.others().isEmpty(), violations, slots, trace))
             .toList();
     Map<String, Long> offsetsNs = RecordingClocks.read(inputs);
     List<InstanceReplay> instances = new ArrayList<>();
@@ -82,13 +84,17 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
   }
 
   private static GroupObservers watch(
-      Fabric serviceFabric, List<String> violations, SlotLog slots, ReplayTrace trace) {
+      Fabric serviceFabric,
+      boolean isAlone,
+      List<String> violations,
+      SlotLog slots,
+      ReplayTrace trace) {
     int group = serviceFabric.group().id();
     return new GroupObservers(
-        (invariant, what) -> {
+        breach -> {
           if (violations.size() < VIOLATIONS_MAX) {
-            violations.add(invariant + ", group " + group + ": " + what);
-            trace.violated(invariant, what);
+            violations.add(breach.invariant().name() + ", group " + group + ": " + breach.what());
+            trace.violated(isAlone ? breach : breach.inGroup(group));
           }
         },
         group,

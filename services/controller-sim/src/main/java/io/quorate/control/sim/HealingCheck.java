@@ -6,6 +6,7 @@ import static io.quorate.control.sim.RunScope.SECOND;
 import io.quorate.base.json.JsonText;
 import io.quorate.control.inventory.InterfaceRecord;
 import io.quorate.control.records.RecordSet;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.run.Figure;
@@ -25,7 +26,7 @@ final class HealingCheck {
   /** A first packet may be lost while a router asks for its next hop. */
   private static final int ATTEMPTS = 5;
 
-  record Difference(ControlInvariant invariant, String what) {}
+  record Difference(Invariant invariant, String what) {}
 
   private final RunScope scope;
   private final Site site;
@@ -100,7 +101,7 @@ final class HealingCheck {
         log.all("interfaces").stream()
             .map(each -> RecordSet.parse(InterfaceRecord.class, JsonText.write(each.fields())))
             .toList();
-    ControlInvariant status = ControlInvariant.STATUS_TRUE;
+    Invariant status = ControlInvariant.STATUS_TRUE;
     return missing(actual, stored)
         .flatMap(each -> differs(status, "the store lacks %s", each))
         .or(
@@ -113,7 +114,7 @@ final class HealingCheck {
     for (BridgeMachine bridge : site.bridges()) {
       List<Object> wanted = items(implied.of(bridge.name));
       List<Object> installed = items(Entries.of(bridge.datapath.pipeline));
-      ControlInvariant flows = ControlInvariant.FLOWS_MATCH;
+      Invariant flows = ControlInvariant.FLOWS_MATCH;
       Optional<Difference> difference =
           missing(wanted, installed)
               .flatMap(each -> differs(flows, "%s lacks %s", bridge, each))
@@ -168,8 +169,7 @@ final class HealingCheck {
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // The annotation would be a dependency.
-  static Optional<Difference> differs(
-      ControlInvariant invariant, String format, Object... arguments) {
+  static Optional<Difference> differs(Invariant invariant, String format, Object... arguments) {
     return Optional.of(new Difference(invariant, format.formatted(arguments)));
   }
 

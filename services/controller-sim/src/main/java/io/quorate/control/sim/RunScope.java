@@ -1,5 +1,6 @@
 package io.quorate.control.sim;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.nodes.ClusterContext;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.random.TextDigest;
@@ -68,8 +69,8 @@ final class RunScope {
 
   /** Ends the run. */
   @SuppressWarnings("AnnotateFormatMethod") // The annotation would be a dependency.
-  void violated(ControlInvariant invariant, String format, Object... arguments) {
-    context.watcher().violated(invariant.text, format.formatted(arguments));
+  void violated(Invariant invariant, String format, Object... arguments) {
+    context.watcher().violated(invariant.broken(format.formatted(arguments)));
   }
 
   /** Runs an action again and again, with pauses of this mean length, until a time. */

@@ -2,6 +2,7 @@ package io.quorate.control.sim;
 
 import static io.quorate.fabric.planted.PlantedBug.named;
 
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.planted.PlantedBug;
 import java.util.List;
 
@@ -14,7 +15,7 @@ final class ControllerBugs {
    *
    * @param seed where the search begins; it showed the bug when it was chosen
    */
-  record Case(PlantedBug bug, ControlInvariant check, long seed) {
+  record Case(PlantedBug bug, Invariant check, long seed) {
     @Override
     public String toString() {
       return bug.name();

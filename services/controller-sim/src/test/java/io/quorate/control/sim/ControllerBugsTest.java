@@ -29,7 +29,7 @@ final class ControllerBugsTest {
     for (ControllerBugs.Case each : ControllerBugs.ALL) {
       assertThat(Mutant.sources(each.bug())).isNotEmpty();
       assertThat(page)
-          .contains("| `%s` | %s | %s |".formatted(each, each.bug().wrong(), each.check().text));
+          .contains("| `%s` | %s | %s |".formatted(each, each.bug().wrong(), each.check().name()));
     }
   }
 
@@ -43,7 +43,7 @@ final class ControllerBugsTest {
     for (long seed = planted.seed(); seed < planted.seed() + SEEDS_MAX; seed++) {
       List<String> problems = trial.apply(ControllerTrial.NAME, seed);
       System.out.println(planted + ", seed " + seed + ": " + problems);
-      if (problems.stream().anyMatch(line -> line.startsWith(planted.check().text))) {
+      if (problems.stream().anyMatch(line -> line.startsWith(planted.check().name()))) {
         assertThat(
                 SOUND.computeIfAbsent(
                     seed, it -> new ControllerTrial().apply(ControllerTrial.NAME, it)))

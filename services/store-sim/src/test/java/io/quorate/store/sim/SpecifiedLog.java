@@ -1,6 +1,7 @@
 package io.quorate.store.sim;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -152,6 +153,6 @@ final class SpecifiedLog {
   }
 
   void violated(String invariant, String what) {
-    Objects.requireNonNull(context).watcher().violated(invariant, what);
+    Objects.requireNonNull(context).watcher().violated(Invariant.named(invariant).broken(what));
   }
 }
