@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the history of a run beside an existing network, and notes what it could not check. */
-final class AttachedHistory {
+final class AttachedHistory implements RunEnding.HistoryCheck {
   private final AttachPlan plan;
   private final List<String> problems = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
@@ -90,6 +90,16 @@ final class AttachedHistory {
     return MergedHistory.of(histories, faults, originNs);
   }
 
+  /** Saves only what the user's own model found, for the run's page. */
+  @Override
+  public @Nullable Verdict checkAndSave(History history, Path historyFile) {
+    Verdict verdict = check(history);
+    if (verdict != null && model != null && !keyValue) {
+      VerdictFile.write(historyFile, verdict, model);
+    }
+    return verdict;
+  }
+
   /** Returns null if the history cannot be checked. */
   @Nullable Verdict check(History history) {
     if (model == null) {
@@ -117,13 +127,6 @@ final class AttachedHistory {
       return lenient;
     }
     return verdict;
-  }
-
-  /** Saves what the user's own model found, for the run's page. */
-  void save(@Nullable Verdict verdict, Path directory) {
-    if (verdict != null && model != null && !keyValue) {
-      VerdictFile.write(directory.resolve("history.edn"), verdict, model);
-    }
   }
 
   /** The counts of what was seen at the clients' ports. */

@@ -170,8 +170,6 @@ public final class AttachedRun {
         load = drive(workload);
       }
       LiveResult result = check(load);
-      List<TimedFault> happened = new ArrayList<>(outside.faults());
-      plan.faults().faults().stream().limit(faults.player().injected()).forEach(happened::add);
       return new Finished(
           new LiveRunDirectory.Heading(
               attached.fabric(),
@@ -179,9 +177,16 @@ public final class AttachedRun {
               plan.seed(),
               elapsedNs,
               workload == null ? "" : workload.toString(),
-              FaultSchedule.inOrder(happened)),
+              happened()),
           result);
     }
+  }
+
+  /** The user's faults, and those of the plan that were injected. */
+  private FaultSchedule happened() {
+    List<TimedFault> all = new ArrayList<>(outside.faults());
+    plan.faults().faults().stream().limit(faults.player().injected()).forEach(all::add);
+    return FaultSchedule.inOrder(all);
   }
 
   private long begin() {
@@ -249,16 +254,15 @@ public final class AttachedRun {
     GroupProgress progress = faults.progress();
     Map<Integer, Long> slots = progress.nextSlots();
     boolean calm = problems.isEmpty() && outside.obstacle().isEmpty() && progress.haveCaughtUp();
-    Recordings recordings = new Recordings(attached.fabric(), progress, directory);
     Recordings.awaitFlushed(attached);
     if (attached.isPresent()) {
       var _ = counters.writeFlows(directory);
     }
     outside.close();
     PortRecorder.Recorded recorded = ports.stop();
-    recordings.copy(attached);
+    Recordings.copy(attached, directory);
     HostVerdict said = hostVerdict();
-    HostLogs hosts = compareHosts(recordings, said, calm && slots.equals(progress.nextSlots()));
+    boolean settled = calm && slots.equals(progress.nextSlots());
     Map<String, String> figures = load == null ? new LinkedHashMap<>() : load.figures();
     AttachedHistory observed =
         new AttachedHistory(
@@ -274,16 +278,15 @@ public final class AttachedRun {
     marks.addAll(outside.marks());
     marks.sort(Comparator.comparingLong(MergedHistory.FaultMark::timeNs));
     History history = observed.merged(marks, originNs);
-    LiveResult.ServiceResult service =
-        new LiveResult.ServiceResult(
-            attached.fabric().group().id(), observed.check(history), history, hosts, said);
-    ReplayedRun replayed =
-        recordings.replay(counters, observed.recordedBy(), List.of(service), originNs);
-    figures.put("members", members(replayed));
-    observed.save(service.verdict(), directory);
+    RunEnding ending =
+        new RunEnding(attached.fabric(), plan.workload(), happened(), progress, directory);
+    ending.addFigures(figures);
+    ending.addService(new RunEnding.Seen(history, history, said, settled), observed);
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
-    return new LiveResult(List.of(service), replayed, problems, unchecked, figures);
+    LiveResult result =
+        ending.finish(counters, observed.recordedBy(), originNs, problems, unchecked);
+    return result.withFigure("members", members(result.replayed()));
   }
 
   /** The user's servers may end with the run, and do end with Mininet. */
@@ -292,16 +295,6 @@ public final class AttachedRun {
     begun.addAll(outside.faults());
     long endNs = originNs + elapsedNs - (attached.isPresent() ? 0 : OutsideFaults.SHUTDOWN_NS);
     return faults.progress().hostVerdict(0, begun, originNs, endNs);
-  }
-
-  /** Unless the run has {@code settled}, a host's last packets may still be on their way. */
-  private HostLogs compareHosts(Recordings recordings, HostVerdict said, boolean settled) {
-    HostLogs hosts = recordings.hosts(0, said, true);
-    if (settled || hosts.differences().isEmpty()) {
-      return hosts;
-    }
-    unchecked.add("whether every host gets the last packets: the run ended before all had them");
-    return recordings.hosts(0, said, false);
   }
 
   private String members(ReplayedRun replayed) {

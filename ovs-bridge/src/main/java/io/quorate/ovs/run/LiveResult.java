@@ -51,6 +51,12 @@ public record LiveResult(
     figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
   }
 
+  LiveResult withFigure(String label, String text) {
+    Map<String, String> more = new LinkedHashMap<>(figures);
+    more.put(label, text);
+    return new LiveResult(services, replayed, problems, unchecked, more);
+  }
+
   public RunOutcome outcome() {
     boolean wrong =
         !problems.isEmpty()

@@ -1,17 +1,11 @@
 package io.quorate.ovs.run;
 
-import io.quorate.check.Checker;
 import io.quorate.check.history.History;
-import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Verdict;
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.sampling.LiveSampling;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
@@ -124,59 +118,30 @@ public final class LiveRun {
     Map<String, String> probed = runLoad(load, clients, sampling, problems);
     problems.addAll(load.problems());
     problems.addAll(faults.controller().takeProblems());
-    Recordings recordings = new Recordings(live.fabric(), faults.progress(), directory);
     Recordings.awaitFlushed(live);
     RunCounters tally = Objects.requireNonNull(counters);
     List<SwitchTally> counted = tally.writeFlows(directory);
     Map<String, String> sampled = sampling == null ? Map.of() : sampling.finish(counted);
-    Map<String, String> figures = load.figures();
-    figures.putAll(probed);
-    figures.putAll(sampled);
-    recordings.copy(live);
-    List<LiveResult.ServiceResult> services = new ArrayList<>();
+    RunEnding ending =
+        new RunEnding(
+            live.fabric(), scenario.workload(), scenario.faults(), faults.progress(), directory);
+    List.of(load.figures(), probed, sampled).forEach(ending::addFigures);
+    Recordings.copy(live, directory);
     for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
       History history =
           MergedHistory.of(
               LiveLoad.histories(live.fabric().hosts(), clients, serviceIndex),
               faults.player().marks(),
               originNs);
-      figures.putAll(longestWait(scenario, serviceIndex, history));
       HostVerdict said =
           faults
               .progress()
               .hostVerdict(serviceIndex, faults.player().begun(), originNs, Long.MAX_VALUE);
-      HostLogs logs = recordings.hosts(serviceIndex, said, true);
-      services.add(check(scenario, serviceIndex, history, budget, directory, logs, said));
+      ending.addService(
+          new RunEnding.Seen(history, history, said, true),
+          RunEnding.HistoryCheck.against(scenario.application().model(), budget));
     }
-
-    ReplayedRun replayed = recordings.replay(tally, scenario.workload(), services, originNs);
-    return new LiveResult(services, replayed, problems, List.of(), figures);
-  }
-
-  /** That line of the report, by its label. */
-  static Map<String, String> longestWait(LiveScenario scenario, int serviceIndex, History history) {
-    Fabric serviceFabric = scenario.fabric().perService().get(serviceIndex);
-    return Map.of(
-        serviceIndex == 0 ? "longest wait" : "longest wait " + serviceFabric.group().id(),
-        ClientWaits.text(serviceFabric, scenario.workload(), scenario.faults(), history));
-  }
-
-  /** Checks a service's history, and stores the verdict in the directory. */
-  static LiveResult.ServiceResult check(
-      LiveScenario scenario,
-      int serviceIndex,
-      History history,
-      Budget budget,
-      Path directory,
-      HostLogs logs,
-      HostVerdict said)
-      throws IOException {
-    int group = scenario.fabric().services().get(serviceIndex).group().id();
-    Model<?> model = scenario.application().model();
-    Verdict verdict = Checker.check(history, model, budget);
-    String name = serviceIndex == 0 ? "history.edn" : "history-" + group + ".edn";
-    VerdictFile.write(directory.resolve(name), verdict, model);
-    return new LiveResult.ServiceResult(group, verdict, history, logs, said);
+    return ending.finish(tally, scenario.workload(), originNs, problems, List.of());
   }
 
   /** Ordinary hosts probe each other meanwhile; returns the report's lines about that. */

@@ -18,7 +18,6 @@ import io.quorate.fabric.report.Report;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.machine.MachineRequest;
 import io.quorate.ovs.replay.RecordingClocks;
-import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LinkMode;
@@ -157,41 +156,30 @@ public final class MachineRun implements AutoCloseable {
     load.run(clients, this::begin, cancelled, machines::awaitAll);
     machines.awaitAll();
     var _ = counters.writeFlows(directory);
-    Map<String, String> figures = load.figures();
+    RunEnding ending =
+        new RunEnding(fabric, scenario.workload(), scenario.faults(), progress, directory);
+    ending.addFigures(load.figures());
     collect(directory);
-    Recordings recordings = new Recordings(fabric, progress, directory);
-    List<LiveResult.ServiceResult> services = new ArrayList<>();
-    List<History> estimates = new ArrayList<>();
+    boolean widens = machines.withClients().size() > 1;
+    int stride = fabric.hosts().size() * scenario.workload().processesPerClient();
     for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
       List<WidenedHistory.Recorded> recorded = recorded(directory, serviceIndex, clocks);
       History estimate =
           MergedHistory.ofEvents(WidenedHistory.estimated(recorded), marks(), originNs);
-      estimates.add(estimate);
-      figures.putAll(LiveRun.longestWait(scenario, serviceIndex, estimate));
-      History history = estimate;
-      if (machines.withClients().size() > 1) {
-        int stride = fabric.hosts().size() * scenario.workload().processesPerClient();
-        history =
-            MergedHistory.ofEvents(WidenedHistory.widened(recorded, stride), marks(), originNs);
-        figures.putIfAbsent(
-            "clocks",
-            "operations are widened by up to %.1f ms"
-                .formatted(WidenedHistory.errorNs(recorded) / 1e6));
+      History history =
+          widens
+              ? MergedHistory.ofEvents(WidenedHistory.widened(recorded, stride), marks(), originNs)
+              : estimate;
+      ending.addService(
+          new RunEnding.Seen(history, estimate, hostVerdict(serviceIndex), true),
+          RunEnding.HistoryCheck.against(scenario.application().model(), budget));
+      if (widens && serviceIndex == 0) {
+        double errorMs = WidenedHistory.errorNs(recorded) / 1e6;
+        ending.addFigures(
+            Map.of("clocks", "operations are widened by up to %.1f ms".formatted(errorMs)));
       }
-      HostVerdict said = hostVerdict(serviceIndex);
-      services.add(
-          LiveRun.check(
-              scenario,
-              serviceIndex,
-              history,
-              budget,
-              directory,
-              recordings.hosts(serviceIndex, said, true),
-              said));
     }
-    ReplayedRun replayed =
-        recordings.replay(counters, scenario.workload(), services, estimates, originNs);
-    return new LiveResult(services, replayed, load.problems(), unchecked, figures);
+    return ending.finish(counters, scenario.workload(), originNs, load.problems(), unchecked);
   }
 
   private long begin() {

@@ -1,0 +1,152 @@
+package io.quorate.ovs.run;
+
+import io.quorate.check.Checker;
+import io.quorate.check.history.History;
+import io.quorate.check.model.Model;
+import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.cause.VerdictFile;
+import io.quorate.fabric.cause.ViolationFile;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.observe.BreachLog;
+import io.quorate.ovs.replay.ReplayedRun;
+import io.quorate.ovs.topology.RunFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends a live, an attached or a several-machine run, once its recordings are in its directory. For
+ * each service it checks the history, compares the hosts' logs and finds the longest wait. Then it
+ * replays the members' inputs.
+ */
+final class RunEnding {
+
+  /** Checks a history, and saves the findings beside its file. Returns null if it cannot. */
+  interface HistoryCheck {
+    @Nullable Verdict checkAndSave(History history, Path historyFile);
+
+    static HistoryCheck against(Model<?> model, Budget budget) {
+      return (history, historyFile) -> {
+        Verdict verdict = Checker.check(history, model, budget);
+        VerdictFile.write(historyFile, verdict, model);
+        return verdict;
+      };
+    }
+  }
+
+  /**
+   * What a run has seen of one service.
+   *
+   * @param history is checked
+   * @param estimate the same operations at their likeliest times, for the timeline and the waits
+   * @param settled false if a host's last packets may still be on their way
+   */
+  record Seen(History history, History estimate, HostVerdict said, boolean settled) {}
+
+  private final Fabric fabric;
+  private final @Nullable Workload workload;
+  private final FaultSchedule faults;
+  private final GroupProgress progress;
+  private final Path directory;
+  private final Map<String, String> figures = new LinkedHashMap<>();
+  private final List<LiveResult.ServiceResult> services = new ArrayList<>();
+  private final List<History> estimates = new ArrayList<>();
+  private final List<String> unsettled = new ArrayList<>();
+
+  /** {@code workload} is null if only the user's clients ran, for which no wait has a bound. */
+  RunEnding(
+      Fabric fabric,
+      @Nullable Workload workload,
+      FaultSchedule faults,
+      GroupProgress progress,
+      Path directory) {
+    this.fabric = fabric;
+    this.workload = workload;
+    this.faults = faults;
+    this.progress = progress;
+    this.directory = directory;
+  }
+
+  /** Adds lines to the report, by their labels. A label keeps its first place. */
+  void addFigures(Map<String, String> lines) {
+    figures.putAll(lines);
+  }
+
+  /** Checks the next of the fabric's services. */
+  void addService(Seen seen, HistoryCheck check) {
+    int index = services.size();
+    Fabric serviceFabric = fabric.perService().get(index);
+    int group = serviceFabric.group().id();
+    if (workload != null) {
+      figures.put(
+          index == 0 ? "longest wait" : "longest wait " + group,
+          ClientWaits.text(serviceFabric, workload, faults, seen.estimate()));
+    }
+    HostLogs hosts = compareHosts(index, seen.said(), true);
+    if (!seen.settled() && !hosts.differences().isEmpty()) {
+      unsettled.add("whether every host gets the last packets: the run ended before all had them");
+      hosts = compareHosts(index, seen.said(), false);
+    }
+    Path file = directory.resolve(index == 0 ? "history.edn" : "history-" + group + ".edn");
+    Verdict verdict = check.checkAndSave(seen.history(), file);
+    services.add(new LiveResult.ServiceResult(group, verdict, seen.history(), hosts, seen.said()));
+    estimates.add(seen.estimate());
+  }
+
+  private HostLogs compareHosts(int serviceIndex, HostVerdict said, boolean areFinal) {
+    Map<String, HostLogs.Claim> claims = new TreeMap<>();
+    progress
+        .serviceHosts(serviceIndex)
+        .forEach(name -> claims.put(name, new HostLogs.Claim(-1, true)));
+    for (HostStatus host : said.hosts()) {
+      long packets = areFinal && host.hasAll() ? host.packets() : -1;
+      claims.put(host.name(), new HostLogs.Claim(packets, said.wasDisturbed(host.name())));
+    }
+    return HostLogs.compare(
+        RunFile.HOSTS.in(directory),
+        claims,
+        progress.givenUp(serviceIndex),
+        progress.notServed(serviceIndex));
+  }
+
+  /**
+   * Replays the inputs, writes the {@link LiveTimeline} on the way, and returns the run's result.
+   *
+   * @param recordedBy the workload whose clients recorded the histories; null if they did not
+   */
+  LiveResult finish(
+      RunCounters counters,
+      @Nullable Workload recordedBy,
+      long originNs,
+      List<String> problems,
+      List<String> unchecked)
+      throws IOException {
+    Path file = directory.resolve(LiveTimeline.FILE);
+    try (LiveTimeline timeline = new LiveTimeline(file, fabric, recordedBy, estimates, originNs)) {
+      services.forEach(each -> timeline.addHostEvents(each.said().notes().events()));
+      BreachLog log = new BreachLog(timeline);
+      ReplayedRun replayed =
+          counters.replay(
+              directory.resolve(LiveRunDirectory.FABRIC),
+              RunFile.INPUTS.in(directory),
+              directory,
+              log);
+      ViolationFile.write(directory.resolve(ViolationFile.NAME), log, originNs);
+      List<String> open = Stream.concat(unchecked.stream(), unsettled.stream()).toList();
+      return new LiveResult(services, replayed, problems, open, figures);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+}
