@@ -7,7 +7,7 @@ import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.export.Statistics;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.sampling.SampleCapture;
+import io.quorate.fabric.trace.SampleCapture;
 import io.quorate.ovs.sampling.CollectorSocket;
 import java.nio.file.Path;
 import java.util.EnumSet;

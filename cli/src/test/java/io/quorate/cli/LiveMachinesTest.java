@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.Machines;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.machines.Machines;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fixture.Patience;

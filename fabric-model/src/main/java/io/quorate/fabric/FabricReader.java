@@ -5,7 +5,6 @@ import io.quorate.fabric.Nodes.SwitchDraft;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
-import io.quorate.fabric.machines.MachinesReader;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.PipelineFile;

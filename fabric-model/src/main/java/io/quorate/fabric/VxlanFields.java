@@ -5,7 +5,6 @@ import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.flow.VxlanPort;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Vxlan;
 import java.util.LinkedHashMap;

@@ -3,7 +3,10 @@
  * read from {@code fabric.yaml}. Plain values; nothing here runs. The simulator and the live bridge
  * are both built from it.
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>{@code docs/guarantees/releases.md} says what is promised.
+ *
+ * <p>Offered to programs, except for {@code LinkPorts}, {@code Machine}, {@code Machines} and
+ * {@code TopologyChange}.
  */
 @NullMarked
 package io.quorate.fabric;

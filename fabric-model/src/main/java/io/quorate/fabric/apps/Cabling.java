@@ -2,8 +2,8 @@ package io.quorate.fabric.apps;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.switchapp.FabricView;
 import io.quorate.fabric.switchapp.Port;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.quorate.fabric.controller;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.link.LinkPorts;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.Snapshot;
 import java.util.ArrayList;

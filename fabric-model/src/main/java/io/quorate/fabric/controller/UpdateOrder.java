@@ -2,9 +2,9 @@ package io.quorate.fabric.controller;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.Flow;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.sampling.SamplerTables;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.quorate.fabric.fault;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
-import io.quorate.fabric.link.TopologyChange;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -3,6 +3,8 @@ package io.quorate.fabric.machines;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.Machine;
+import io.quorate.fabric.Machines;
 import io.quorate.fabric.Switch;
 import java.util.List;
 

@@ -2,6 +2,8 @@ package io.quorate.fabric.machines;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.Machine;
+import io.quorate.fabric.Machines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

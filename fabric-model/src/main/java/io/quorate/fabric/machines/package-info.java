@@ -1,7 +1,7 @@
 /**
- * One fabric on several machines: which machine runs what ({@link
- * io.quorate.fabric.machines.Machines}), what each knows of the others ({@link
- * io.quorate.fabric.machines.Roster}), and how their clocks relate. No sockets and no real clocks.
+ * One fabric on several machines: which machine runs what ({@link io.quorate.fabric.Machines}),
+ * what each knows of the others ({@link io.quorate.fabric.machines.Roster}), and how their clocks
+ * relate. No sockets and no real clocks.
  *
  * <p>Internal: may change in any version.
  */

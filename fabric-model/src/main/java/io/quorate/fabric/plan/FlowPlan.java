@@ -1,6 +1,7 @@
 package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.file.Entry;
@@ -41,7 +42,7 @@ public final class FlowPlan {
   public static final long COOKIE_RETURN = 0x14;
 
   /** Port by which frames of a switch's own programs enter its pipeline. */
-  public static final int PAXOS_PORT = 100;
+  public static final int PAXOS_PORT = LinkPorts.PAXOS_PORT;
 
   private static final int COOKIE_PLACE_SHIFT = 8;
   private static final String NEEDED =

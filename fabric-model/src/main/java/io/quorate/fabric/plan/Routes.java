@@ -2,8 +2,8 @@ package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.link.LinkPorts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

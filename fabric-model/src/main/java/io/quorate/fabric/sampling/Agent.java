@@ -1,5 +1,6 @@
 package io.quorate.fabric.sampling;
 
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.export.CollectorChannel;
 import io.quorate.fabric.export.Discard;
@@ -10,7 +11,6 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.FrameObserver;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.flow.Ports;
-import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +148,7 @@ public final class Agent implements FrameObserver {
   }
 
   private static int ifIndex(int port) {
-    return port == FlowPlan.PAXOS_PORT || port == Ports.LOCAL ? Sflow.INTERNAL : port;
+    return port == LinkPorts.PAXOS_PORT || port == Ports.LOCAL ? Sflow.INTERNAL : port;
   }
 
   private static int output(Outcome outcome) {

@@ -3,7 +3,8 @@
  * This package depends on neither the simulator nor sockets, so simulated and live fabrics produce
  * the same formats.
  *
- * <p>Offered to programs, except for {@code PaxosLabels} and {@code PerfettoWriter}.
+ * <p>Offered to programs, except for {@code PaxosLabels}, {@code PerfettoWriter} and {@code
+ * SampleCapture}.
  */
 @NullMarked
 package io.quorate.fabric.trace;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.Machines;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import java.nio.file.Path;

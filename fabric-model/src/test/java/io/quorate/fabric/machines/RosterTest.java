@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Machines;
 import io.quorate.fabric.file.TextFile;
 import java.util.List;
 import java.util.TreeSet;

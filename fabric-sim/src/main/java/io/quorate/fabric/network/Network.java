@@ -2,13 +2,13 @@ package io.quorate.fabric.network;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.apps.SwitchApps;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.controller.Update;
-import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.PaxosApps;

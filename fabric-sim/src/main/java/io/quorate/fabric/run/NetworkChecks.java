@@ -1,11 +1,11 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Flow;
-import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.reach.AddressSpaces;

@@ -1,13 +1,13 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.link.Impairment;
-import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.time.EventTarget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

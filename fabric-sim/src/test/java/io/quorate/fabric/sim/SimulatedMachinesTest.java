@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Machines;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.machines.Founding;
 import io.quorate.fabric.machines.MachineReport;
-import io.quorate.fabric.machines.Machines;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.machines.Roster;
 import io.quorate.fabric.random.SeededRandom;

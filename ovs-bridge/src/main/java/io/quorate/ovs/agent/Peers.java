@@ -2,9 +2,9 @@ package io.quorate.ovs.agent;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.machines.Machine;
+import io.quorate.fabric.Machine;
+import io.quorate.fabric.Machines;
 import io.quorate.fabric.machines.MachineReport;
-import io.quorate.fabric.machines.Machines;
 import io.quorate.fabric.machines.Part;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.machine.AgentRequest;

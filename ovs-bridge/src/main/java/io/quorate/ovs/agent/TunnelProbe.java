@@ -2,8 +2,8 @@ package io.quorate.ovs.agent;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.machines.Machine;
-import io.quorate.fabric.machines.Machines;
+import io.quorate.fabric.Machine;
+import io.quorate.fabric.Machines;
 import io.quorate.fabric.machines.Part;
 import java.io.IOException;
 import java.net.InetAddress;

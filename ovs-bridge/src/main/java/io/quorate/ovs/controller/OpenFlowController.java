@@ -1,6 +1,7 @@
 package io.quorate.ovs.controller;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.EventLoop;
@@ -9,7 +10,6 @@ import io.quorate.fabric.controller.Output;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.controller.UpdateOrder;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.switchapp.Table;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;

@@ -2,8 +2,8 @@ package io.quorate.ovs.launch;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.ovs.host.DhcpClients;

@@ -2,8 +2,8 @@ package io.quorate.ovs.link;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.link.DropReason;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.link.Medium;
 import io.quorate.fabric.trace.PcapngWriter;
 import java.io.UncheckedIOException;

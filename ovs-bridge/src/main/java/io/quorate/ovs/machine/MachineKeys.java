@@ -2,7 +2,7 @@ package io.quorate.ovs.machine;
 
 import static io.quorate.net.tls.PemFiles.der;
 
-import io.quorate.fabric.machines.Machines;
+import io.quorate.fabric.Machines;
 import io.quorate.trunk.config.TlsConfig;
 import java.io.IOException;
 import java.math.BigInteger;

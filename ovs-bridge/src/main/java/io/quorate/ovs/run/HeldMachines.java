@@ -2,13 +2,13 @@ package io.quorate.ovs.run;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.Machine;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.machines.Machine;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.tally.FlowsFile;

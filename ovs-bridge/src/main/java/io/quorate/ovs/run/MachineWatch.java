@@ -1,8 +1,8 @@
 package io.quorate.ovs.run;
 
+import io.quorate.fabric.Machine;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.machines.Machine;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.machine.JoinedFabric;

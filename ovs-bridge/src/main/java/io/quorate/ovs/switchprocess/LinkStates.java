@@ -2,8 +2,8 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.openflow.OpenFlowSwitch;

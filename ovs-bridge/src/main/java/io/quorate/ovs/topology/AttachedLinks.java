@@ -2,8 +2,8 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.ovs.topology.Mininet.FoundHost;
 import io.quorate.ovs.topology.Mininet.Port;
 import io.quorate.ovs.topology.Mininet.Trunk;

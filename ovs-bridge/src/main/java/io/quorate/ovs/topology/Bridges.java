@@ -2,10 +2,10 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.VxlanPort;
-import io.quorate.fabric.link.LinkPorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.link.LinkPorts;
+import io.quorate.fabric.LinkPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,8 +2,8 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.plan.FlowPlan;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

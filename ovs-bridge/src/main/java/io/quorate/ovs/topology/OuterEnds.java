@@ -3,7 +3,7 @@ package io.quorate.ovs.topology;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
-import io.quorate.fabric.machines.Machine;
+import io.quorate.fabric.Machine;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.packet.MacAddress;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.TopologyChange;
+import io.quorate.fabric.TopologyChange.Parts;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.link.LinkPorts;
-import io.quorate.fabric.link.TopologyChange;
-import io.quorate.fabric.link.TopologyChange.Parts;
 import io.quorate.ovs.link.LinkControl;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -2,8 +2,8 @@ package io.quorate.ovs.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Machine;
 import io.quorate.fabric.machines.Founding;
-import io.quorate.fabric.machines.Machine;
 import io.quorate.fabric.machines.MachineReport;
 import io.quorate.fabric.machines.Part;
 import io.quorate.ovs.topology.AgentFiles;

@@ -3,8 +3,8 @@ package io.quorate.ovs.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fabric.machines.Machine;
-import io.quorate.fabric.machines.Machines;
+import io.quorate.fabric.Machine;
+import io.quorate.fabric.Machines;
 import io.quorate.ovs.auth.GroupKey;
 import io.quorate.trunk.Trunk;
 import io.quorate.trunk.config.Address;

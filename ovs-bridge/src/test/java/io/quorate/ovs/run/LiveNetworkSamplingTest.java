@@ -3,7 +3,7 @@ package io.quorate.ovs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.sampling.SampleCapture;
+import io.quorate.fabric.trace.SampleCapture;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.LiveReload;
 import io.quorate.ovs.topology.LinkMode;

@@ -19,6 +19,7 @@ import io.quorate.store.proto.StoreCommand;
 import io.quorate.store.status.Code;
 import io.quorate.store.status.EtcdError;
 import io.quorate.store.status.StatusException;
+import io.quorate.store.transfer.StoreContents;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class Backend {
 
   /** The group's name in its nodes. */
-  public static final String GROUP = "store";
+  public static final String GROUP = StoreContents.GROUP;
 
   private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 

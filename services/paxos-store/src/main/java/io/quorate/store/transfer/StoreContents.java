@@ -11,7 +11,6 @@ import io.quorate.node.NodeConfig;
 import io.quorate.store.keys.KeyRange;
 import io.quorate.store.machine.FirstState;
 import io.quorate.store.machine.StoreMachine;
-import io.quorate.store.service.Backend;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeMs the logged time at that slot
  */
 public record StoreContents(StoreMachine machine, long slot, long timeMs) {
+  /** The name of a store's group, in its nodes and its backups. */
+  public static final String GROUP = "store";
 
   /**
    * A new group.
@@ -59,7 +60,7 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
     StoreMachine machine = new StoreMachine();
     try (InputStream in = SavedSnapshot.open(file)) {
       Backup backup = Backup.load(in, machine);
-      if (!backup.group().equals(Backend.GROUP)) {
+      if (!backup.group().equals(GROUP)) {
         throw new IOException("it is a backup of the group " + backup.group() + ", not of a store");
       }
       return new StoreContents(machine, backup.slot(), backup.timeMs());
@@ -83,7 +84,7 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
 
   /** As {@link #isStore(Path)}, for a group in a data directory. */
   public static boolean isStore(DataDirectory directory, String group) {
-    if (!group.equals(Backend.GROUP)) {
+    if (!group.equals(GROUP)) {
       return false;
     }
     try (InputStream in = piped(out -> directory.backup(group, out))) {
@@ -115,7 +116,7 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
     try {
       Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".quorate.", ".part");
       try (OutputStream out = Files.newOutputStream(part)) {
-        Backup.write(Backend.GROUP, slot, timeMs, machine, out);
+        Backup.write(GROUP, slot, timeMs, machine, out);
         FileTrees.sync(part);
         AtomicFile.renameDurably(part, file);
       } finally {
@@ -164,7 +165,7 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
   /** The node's token covers the whole state, so it also detects a mistyped revision. */
   private Founded found(List<NodeConfig> nodes, long revision, @Nullable String nodeToken) {
     StoreMachine first = FirstState.after(machine, revision, timeMs);
-    try (InputStream in = piped(out -> Backup.write(Backend.GROUP, slot, timeMs, first, out))) {
+    try (InputStream in = piped(out -> Backup.write(GROUP, slot, timeMs, first, out))) {
       NewGroup group =
           nodeToken == null ? Backup.restore(in, nodes) : Backup.restore(in, nodes, nodeToken);
       return new Founded(group, revision, group.token() + "-" + revision);

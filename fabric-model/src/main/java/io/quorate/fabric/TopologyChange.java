@@ -1,9 +1,5 @@
-package io.quorate.fabric.link;
+package io.quorate.fabric;
 
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Host;
-import io.quorate.fabric.Link;
-import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.VxlanPort;
 import java.util.ArrayList;

@@ -1,10 +1,9 @@
-package io.quorate.fabric.sampling;
+package io.quorate.fabric.trace;
 
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.trace.PcapngWriter;
 import java.nio.file.Path;
 
 /** Records a run's sFlow and IPFIX datagrams as UDP packets in a pcapng file. */

@@ -1,8 +1,5 @@
-package io.quorate.fabric.link;
+package io.quorate.fabric;
 
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Link;
-import io.quorate.fabric.Switch;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * order. A host's ports are numbered from 1, in the order of its links.
  */
 public final class LinkPorts {
+  /** No link is plugged into this port, by which a switch's own programs send. */
+  public static final int PAXOS_PORT = PortNumberReader.PAXOS;
+
   private record LinkEnd(String link, String node) {}
 
   private record NodePort(String node, int number) {}

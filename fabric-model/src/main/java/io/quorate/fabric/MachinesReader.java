@@ -1,9 +1,5 @@
-package io.quorate.fabric.machines;
+package io.quorate.fabric;
 
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Host;
-import io.quorate.fabric.Link;
-import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.AddressWords;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
@@ -24,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads {@code machines} and {@code underlay} of a fabric file, and checks them against the rest.
  */
-public final class MachinesReader {
-  public static final String KEY = "machines";
-  public static final String UNDERLAY = "underlay";
+final class MachinesReader {
+  static final String KEY = "machines";
+  static final String UNDERLAY = "underlay";
 
   /** One answer of a control socket must hold what each machine says of all others. */
   private static final int MACHINES_MAX = 32;
@@ -75,7 +71,7 @@ public final class MachinesReader {
   }
 
   /** {@code root} is the file that {@code fabric} was read from. */
-  public static Machines read(Entry root, Fabric fabric) {
+  static Machines read(Entry root, Fabric fabric) {
     Entry list = section(root, KEY);
     Entry underlay = section(root, UNDERLAY);
     if (list == null) {

@@ -1,4 +1,4 @@
-package io.quorate.fabric.machines;
+package io.quorate.fabric;
 
 import java.util.Collections;
 import java.util.List;

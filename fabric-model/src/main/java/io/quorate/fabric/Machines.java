@@ -1,7 +1,5 @@
-package io.quorate.fabric.machines;
+package io.quorate.fabric;
 
-import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.Link;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
 import java.util.List;
