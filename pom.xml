@@ -36,6 +36,8 @@
     <module>libraries/fabric-flow</module>
     <module>libraries/openflow</module>
     <module>libraries/telemetry</module>
+    <module>libraries/fabric-description</module>
+    <module>libraries/switch-apps</module>
     <module>services/paxos-store</module>
     <module>services/store-sim</module>
     <module>services/controller</module>

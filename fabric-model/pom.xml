@@ -10,9 +10,19 @@
   </parent>
   <artifactId>fabric-model</artifactId>
   <name>Quorate: fabric-model</name>
-  <description>What a fabric is and does: description, switch apps, programs, control logic, faults, observers, traces.</description>
+  <description>Paxos in switches: programs, service hosts, clients, observers and traces.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>fabric-description</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>switch-apps</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>fabric-flow</artifactId>
@@ -37,11 +47,6 @@
       <groupId>io.quorate</groupId>
       <artifactId>checkers</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <!-- For the YAML reader of base. -->
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -115,7 +120,7 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
-          <artifactId>fabric-flow</artifactId>
+          <artifactId>fabric-description</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -74,7 +74,7 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
-          <artifactId>fabric-model</artifactId>
+          <artifactId>fabric-description</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

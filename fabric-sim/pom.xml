@@ -126,6 +126,13 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>fabric-description</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>fabric-model</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -54,7 +54,7 @@
           </archive>
         </configuration>
         <executions>
-          <!-- For the tests of sampling in fabric-model. -->
+          <!-- For the tests of sampling in switch-apps. -->
           <execution>
             <goals>
               <goal>test-jar</goal>

@@ -27,7 +27,7 @@
     <!-- Only for SwitchTables.of, whose callers have it, and for two constants that the compiler inlines. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>fabric-model</artifactId>
+      <artifactId>switch-apps</artifactId>
       <version>${project.version}</version>
       <optional>true</optional>
     </dependency>

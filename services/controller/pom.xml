@@ -21,6 +21,17 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>switch-apps</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>fabric-description</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The controller uses none of it, but programs written for its releases may count on it. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>fabric-model</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -111,13 +122,6 @@
           <groupId>io.quorate</groupId>
           <artifactId>fixtures</artifactId>
           <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>fabric-model</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>

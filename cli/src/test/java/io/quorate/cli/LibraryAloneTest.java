@@ -70,7 +70,8 @@ final class LibraryAloneTest {
   @CsvSource({
     "checkers, base",
     "trunk, base",
-    "fabric-model, base fabric-flow telemetry",
+    "fabric-model, base fabric-flow telemetry fabric-description switch-apps snakeyaml-engine",
+    "controller, fabric-model",
     "ovs-bridge, openflow"
   })
   void aLibraryBringsWhatWasSplitFromIt(String library, String parts) throws IOException {

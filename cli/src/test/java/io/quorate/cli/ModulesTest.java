@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,10 +22,11 @@ final class ModulesTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
 
-  /** A line of the diagram: a module, and those that it depends on. */
+  /** A line of the diagram: a module, those that it depends on, and in brackets an optional one. */
   private static final Pattern ARROW =
       Pattern.compile(
-          "^    ([a-z-]+)(?: +──► ([a-z-]+(?:, [a-z-]+)*))?(?:  |$)", Pattern.MULTILINE);
+          "^    ([a-z-]+)(?: +──► ([a-z-]+(?:, [a-z-]+)*)(?:, \\[([a-z-]+)])?)?(?:  |$)",
+          Pattern.MULTILINE);
 
   private static final Pattern FOLDER = Pattern.compile("^    ([a-z-]+)/ ", Pattern.MULTILINE);
 
@@ -37,26 +39,54 @@ final class ModulesTest {
 
   @Test
   void modulesDependOnEachOtherAsTheDiagramSays() throws IOException {
-    Map<String, List<String>> arrows = new TreeMap<>();
-    for (Matcher line = ARROW.matcher(Files.readString(ROOT.resolve("ARCHITECTURE.md")));
-        line.find(); ) {
-      String targets = line.group(2);
-      arrows.put(line.group(1), targets == null ? List.of() : List.of(targets.split(", ")));
-    }
+    Map<String, List<String>> arrows = arrows(2);
+    Map<String, List<String>> optional = arrows(3);
 
     assertThat(arrows).containsOnlyKeys(modules().keySet());
     for (Map.Entry<String, List<String>> module : arrows.entrySet()) {
-      List<String> declared =
-          OWN_DEPENDENCY
-              .matcher(Files.readString(folder(module.getKey()).resolve("pom.xml")))
-              .results()
-              .filter(each -> !each.group(2).contains("<scope>test</scope>"))
-              .filter(each -> !each.group(2).contains("<optional>true</optional>"))
-              .map(each -> each.group(1))
-              .toList();
-      assertThat(module.getValue()).as(module.getKey()).isSubsetOf(declared);
-      assertThat(declared).as(module.getKey()).isSubsetOf(below(module.getKey(), arrows).toList());
+      String name = module.getKey();
+      List<String> declared = dependencies(name, false);
+      assertThat(module.getValue()).as(name).isSubsetOf(declared);
+      assertThat(declared).as(name).isSubsetOf(below(name, arrows).toList());
+      assertThat(dependencies(name, true)).as("optional in " + name).isEqualTo(optional.get(name));
     }
+  }
+
+  /** Not even optionally, or in its tests. */
+  @Test
+  void noLibraryDependsOnPaxosInSwitches() throws IOException {
+    Map<String, List<String>> all = new TreeMap<>();
+    for (String module : modules().keySet()) {
+      all.put(module, declarations(module).map(each -> each.group(1)).toList());
+    }
+    for (Map.Entry<String, Path> module : modules().entrySet()) {
+      if (module.getValue().startsWith(ROOT.resolve("libraries"))) {
+        assertThat(below(module.getKey(), all)).as(module.getKey()).doesNotContain("fabric-model");
+      }
+    }
+  }
+
+  /** By module, the names in one group of {@link #ARROW}. */
+  private static Map<String, List<String>> arrows(int group) throws IOException {
+    Map<String, List<String>> arrows = new TreeMap<>();
+    for (Matcher line = ARROW.matcher(Files.readString(ROOT.resolve("ARCHITECTURE.md")));
+        line.find(); ) {
+      String targets = line.group(group);
+      arrows.put(line.group(1), targets == null ? List.of() : List.of(targets.split(", ")));
+    }
+    return arrows;
+  }
+
+  private static Stream<MatchResult> declarations(String module) throws IOException {
+    return OWN_DEPENDENCY.matcher(Files.readString(folder(module).resolve("pom.xml"))).results();
+  }
+
+  private static List<String> dependencies(String module, boolean optional) throws IOException {
+    return declarations(module)
+        .filter(each -> !each.group(2).contains("<scope>test</scope>"))
+        .filter(each -> each.group(2).contains("<optional>true</optional>") == optional)
+        .map(each -> each.group(1))
+        .toList();
   }
 
   private static Stream<String> below(String module, Map<String, List<String>> arrows) {

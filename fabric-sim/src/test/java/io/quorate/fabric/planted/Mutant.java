@@ -87,6 +87,8 @@ public final class Mutant extends ClassLoader {
                 "paxos-core",
                 "paxos-node",
                 "services/paxos-store",
+                "libraries/fabric-description",
+                "libraries/switch-apps",
                 "fabric-model",
                 "fabric-report",
                 "fabric-sim",

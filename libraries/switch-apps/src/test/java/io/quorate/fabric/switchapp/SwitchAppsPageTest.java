@@ -160,7 +160,8 @@ final class SwitchAppsPageTest {
     String page = Files.readString(TestFabrics.root().resolve("docs/files/pipeline.md"));
     try (Stream<Path> files =
         Files.list(
-            TestFabrics.root().resolve("fabric-model/src/main/java/io/quorate/fabric/apps"))) {
+            TestFabrics.root()
+                .resolve("libraries/switch-apps/src/main/java/io/quorate/fabric/apps"))) {
       List<String> names =
           files
               .map(file -> String.valueOf(file.getFileName()))

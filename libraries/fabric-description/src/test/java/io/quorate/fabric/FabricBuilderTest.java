@@ -197,7 +197,8 @@ final class FabricBuilderTest {
 
     Path root = Path.of(System.getProperty("quorate.root", ".."));
     String page = Files.readString(root.resolve("docs/files/fabric-file.md"));
-    String itself = "fabric-model/src/test/java/io/quorate/fabric/FabricBuilderTest.java";
+    String itself =
+        "libraries/fabric-description/src/test/java/io/quorate/fabric/FabricBuilderTest.java";
 
     assertThat(small).isEqualTo(parse(block("yaml", page)));
     assertThat(withoutSpaces(Files.readString(root.resolve(itself))))
