@@ -1,0 +1,14 @@
+/**
+ * The description of a fabric: switches, hosts, links, the Paxos group and the service they offer,
+ * read from {@code fabric.yaml}. Plain values; nothing here runs. The simulator and the live bridge
+ * are both built from it.
+ *
+ * <p>{@code docs/guarantees/releases.md} says what is promised.
+ *
+ * <p>Offered to programs, except for {@code LinkPorts}, {@code Machine}, {@code Machines} and
+ * {@code TopologyChange}.
+ */
+@NullMarked
+package io.quorate.fabric;
+
+import org.jspecify.annotations.NullMarked;
