@@ -33,7 +33,7 @@ final class HostMember {
     this.machine =
         new InstanceMachine(
             position,
-            ProgramRevision.LOGGED,
+            ProgramRevision.PRESENT,
             0,
             1,
             1,

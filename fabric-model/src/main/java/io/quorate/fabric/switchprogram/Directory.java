@@ -4,27 +4,20 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.index.LongMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up a fabric's hosts by address. All switches have the same directory. */
 public final class Directory {
 
   private final Fabric fabric;
-  private final Map<String, Integer> switches = new LinkedHashMap<>();
   private final LongMap<Host> byIpv4 = new LongMap<>();
   private final LongMap<Integer> serviceNumbers = new LongMap<>();
-  private final LongMap<Integer> switchNumbers = new LongMap<>();
   private final List<Host> serviceHosts = new ArrayList<>();
 
   public Directory(Fabric fabric) {
     this.fabric = fabric;
-    fabric.switches().forEach(each -> switches.put(each.name(), switches.size()));
     for (Host host : fabric.hosts()) {
-      switchNumbers.put(host.ipv4(), switchNumber(host.attachedTo()));
       byIpv4.put(host.ipv4(), host);
       if (fabric.serves(host)) {
         serviceNumbers.put(host.ipv4(), serviceHosts.size());
@@ -51,16 +44,6 @@ public final class Directory {
   public int serviceNumber(int ipv4) {
     Integer number = serviceNumbers.get(ipv4);
     return number == null ? -1 : number;
-  }
-
-  /** The index of a switch in the fabric, or -1. */
-  int switchNumber(String name) {
-    return switches.getOrDefault(name, -1);
-  }
-
-  /** The index of the switch that a host of the fabric is attached to. */
-  int switchNumber(Host host) {
-    return Objects.requireNonNull(switchNumbers.get(host.ipv4()));
   }
 
   /** MAC address behind an IPv4 address of the fabric, the service's included; -1 if unknown. */

@@ -6,58 +6,65 @@ import io.quorate.fabric.packet.Frame;
 import io.quorate.paxos.Effect;
 import java.util.List;
 
-/**
- * What a switch does with ordered packets and the hosts' replies. By itself it does nothing, which
- * is how a recording is replayed: files and timers are not among its inputs.
- */
-public class HostSide {
+/** What a switch does with ordered packets and the hosts' replies. The defaults do nothing. */
+public interface HostSide {
 
-  private final Directory directory;
-
-  HostSide(Directory directory) {
-    this.directory = directory;
+  /** Creates the host side of one service at one switch. */
+  interface Factory {
+    HostSide make(
+        SwitchPrograms.Setup setup,
+        ProgramHost host,
+        ProgramCounters counters,
+        Registers registers);
   }
 
-  /** MAC address of a client; -1 if there is none with the address. */
-  final long mac(int clientIpv4) {
-    return directory.mac(clientIpv4);
+  /** The host side of a replay, which does nothing: files and timers are not among its inputs. */
+  static HostSide idle(Directory directory) {
+    return () -> directory;
+  }
+
+  Directory directory();
+
+  /** The longest packet of a client that it takes, IPv4 header included. */
+  default int packetBytesMax() {
+    return 0xffff;
   }
 
   /** {@code isNew} is false if this switch has had the delivery before. */
-  void delivered(Effect.Deliver delivery, boolean isNew) {}
+  default void delivered(Effect.Deliver delivery, boolean isNew) {}
 
   /** The replica goes on at this slot; {@code hasSkipped} if it never delivered some before it. */
-  void reached(long slot, boolean hasSkipped) {}
+  default void reached(long slot, boolean hasSkipped) {}
 
   /** Hosts get packets only while their switch is a learner. */
-  void serve(boolean on) {}
+  default void serve(boolean on) {}
 
-  Verdict onReply(Frame frame) {
+  default Verdict onReply(Frame frame) {
     return Verdict.STOP;
   }
 
-  Verdict consolidate(Frame frame) {
+  default Verdict consolidate(Frame frame) {
     return Verdict.STOP;
   }
 
-  void pump() {}
+  default void pump() {}
 
-  long dueNs() {
+  default long dueNs() {
     return Long.MAX_VALUE;
   }
 
-  boolean isWaiting() {
+  default boolean isWaiting() {
     return false;
   }
 
   /** Packets that were sent to hosts may not have left the switch. */
-  void doubt() {}
+  default void doubt() {}
 
-  List<HostStatus> hosts() {
+  default List<HostStatus> hosts() {
     return List.of();
   }
 
-  boolean resync(String host) {
+  default boolean resync(String host) {
     return false;
   }
 }

@@ -49,20 +49,24 @@ public final class Ingress {
 
   private final Reassembly fragments = new Reassembly();
 
-  /** True in the replay of a revision that took no packet longer than a message. */
-  private final boolean refusesLong;
+  private final int packetBytesMax;
 
   private long unfinished;
   private long stamped;
 
   /**
+   * @param packetBytesMax longer packets are refused
    * @param registers hold an upper bound on all sequence numbers issued and horizons received
    */
   Ingress(
-      SwitchPrograms.Setup setup, ProgramHost host, ProgramCounters counters, Registers registers) {
+      SwitchPrograms.Setup setup,
+      int packetBytesMax,
+      ProgramHost host,
+      ProgramCounters counters,
+      Registers registers) {
     this.directory = setup.directory();
     this.switchName = setup.at().name();
-    this.refusesLong = setup.revision() != ProgramRevision.LOGGED;
+    this.packetBytesMax = packetBytesMax;
     this.registers = registers;
     this.host = host;
     this.counters = counters;
@@ -72,6 +76,13 @@ public final class Ingress {
   /** Packets stamped and wrapped so far. */
   public long stamped() {
     return stamped;
+  }
+
+  /**
+   * False if each packet must fit one message. It then has no fragments, and is ordered as it is.
+   */
+  private boolean takesLongPackets() {
+    return packetBytesMax > valueBytesMax;
   }
 
   Verdict run(Frame frame) {
@@ -88,7 +99,7 @@ public final class Ingress {
     if (client == null || !client.attachedTo().equals(switchName)) {
       return drop(Reason.BAD_PACKET);
     }
-    if (Ipv4.isFragment(bytes, ip) && refusesLong) {
+    if (Ipv4.isFragment(bytes, ip) && !takesLongPackets()) {
       return drop(Reason.FRAGMENT);
     }
     byte[] whole = Ipv4.isFragment(bytes, ip) ? reassembled(bytes, ip) : bytes;
@@ -118,7 +129,7 @@ public final class Ingress {
     if (Udp.destinationPort(bytes, udp) != directory.fabric().service().udpPort()) {
       return refuse(bytes, ip, Icmp.CODE_PORT, Reason.NOT_UDP);
     }
-    if (Ipv4.totalBytes(bytes, ip) > valueBytesMax && refusesLong) {
+    if (Ipv4.totalBytes(bytes, ip) > packetBytesMax) {
       return refuse(bytes, ip, Icmp.CODE_FRAGMENTATION_NEEDED, Reason.PACKET_TOO_LONG);
     }
     if (isCopy(bytes, ip, udp, client)) {
@@ -126,7 +137,7 @@ public final class Ingress {
     }
     long session = SessionId.ofPacket(client.ipv4(), Udp.sourcePort(bytes, udp));
     byte[] packet = Arrays.copyOfRange(bytes, ip, Ipv4.end(bytes, ip));
-    if (!refusesLong) {
+    if (takesLongPackets()) {
       // The identification has done its job; members tell a retry's age by this time.
       int seconds = (int) (host.nowNs() / SECOND_NS) & 0xffff;
       Ipv4.setIdentification(packet, 0, seconds, !Ipv4.allowsFragments(packet, 0));
@@ -232,7 +243,7 @@ public final class Ingress {
     byte[] answer = Icmp.echoReply(bytes, ip, icmp);
     Ethernet.setSource(answer, directory.fabric().service().mac());
     int mtuBytes = directory.fabric().mtuBytes();
-    if (Ipv4.totalBytes(bytes, ip) <= mtuBytes || refusesLong) {
+    if (Ipv4.totalBytes(bytes, ip) <= mtuBytes || !takesLongPackets()) {
       host.emit(answer);
     } else {
       int at = Ipv4.at(answer);
@@ -243,7 +254,7 @@ public final class Ingress {
   }
 
   private Verdict refuse(byte[] bytes, int ip, int code, Reason reason) {
-    int mtuBytes = code == Icmp.CODE_FRAGMENTATION_NEEDED ? valueBytesMax : 0;
+    int mtuBytes = code == Icmp.CODE_FRAGMENTATION_NEEDED ? packetBytesMax : 0;
     byte[] answer = Icmp.unreachable(bytes, ip, code, mtuBytes);
     Ethernet.setSource(answer, directory.fabric().service().mac());
     host.emit(answer);

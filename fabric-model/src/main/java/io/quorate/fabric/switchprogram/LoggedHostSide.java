@@ -21,7 +21,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /** Runs {@link ServiceHosts} in a switch: its notes are REPLY messages. */
-final class LoggedHostSide extends HostSide implements HostOutput {
+final class LoggedHostSide implements HostSide, HostOutput {
 
   private static final byte[] NOTHING = {};
 
@@ -45,7 +45,6 @@ final class LoggedHostSide extends HostSide implements HostOutput {
       ProgramHost host,
       ProgramCounters counters,
       Registers registers) {
-    super(setup.directory());
     this.setup = setup;
     this.hostSetup = hostSetup;
     this.group = setup.directory().fabric().group();
@@ -73,31 +72,36 @@ final class LoggedHostSide extends HostSide implements HostOutput {
   }
 
   @Override
-  void delivered(Effect.Deliver delivery, boolean isNew) {
+  public Directory directory() {
+    return setup.directory();
+  }
+
+  @Override
+  public void delivered(Effect.Deliver delivery, boolean isNew) {
     boolean isExecuted = delivery.outcome() == Execution.Outcome.EXECUTED;
     byte[] value = isExecuted ? delivery.value().bytes() : NOTHING;
     hosts.delivered(delivery.slot(), delivery.index(), delivery.last(), value);
   }
 
   @Override
-  void reached(long slot, boolean hasSkipped) {
+  public void reached(long slot, boolean hasSkipped) {
     hosts.reached(slot);
   }
 
   @Override
-  void serve(boolean on) {
+  public void serve(boolean on) {
     isServing = on;
     hosts.serve(on);
   }
 
   @Override
-  Verdict onReply(Frame frame) {
+  public Verdict onReply(Frame frame) {
     hosts.fromHost(frame.bytes());
     return Verdict.STOP;
   }
 
   @Override
-  Verdict consolidate(Frame frame) {
+  public Verdict consolidate(Frame frame) {
     if (!(PaxosFrame.read(frame.bytes()) instanceof Decoded.Frame read)) {
       counters.count(Reason.MALFORMED_FRAME);
     } else if (read.envelope().message() instanceof Message.Reply(Value note)
@@ -110,7 +114,7 @@ final class LoggedHostSide extends HostSide implements HostOutput {
   }
 
   @Override
-  void pump() {
+  public void pump() {
     hosts.pump();
     while (!own.isEmpty()) {
       for (Value note = own.poll(); note != null; note = own.poll()) {
@@ -121,27 +125,27 @@ final class LoggedHostSide extends HostSide implements HostOutput {
   }
 
   @Override
-  long dueNs() {
+  public long dueNs() {
     return hosts.dueNs();
   }
 
   @Override
-  void doubt() {
+  public void doubt() {
     hosts.doubt();
   }
 
   @Override
-  boolean isWaiting() {
+  public boolean isWaiting() {
     return hosts.isWaiting();
   }
 
   @Override
-  List<HostStatus> hosts() {
+  public List<HostStatus> hosts() {
     return hosts.status();
   }
 
   @Override
-  boolean resync(String name) {
+  public boolean resync(String name) {
     return hosts.resync(name);
   }
 

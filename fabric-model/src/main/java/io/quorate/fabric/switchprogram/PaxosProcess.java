@@ -84,7 +84,7 @@ public final class PaxosProcess implements MemberProgram {
   /** Creates the journal that stores the replica's records. Call before the first step. */
   public void keepOn(LogDisk disk, ProgramRevision revision) {
     journal = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
-    if (delivery == null && revision != ProgramRevision.FULL) {
+    if (delivery == null && revision.isLean()) {
       journal.deliverEarly();
     }
   }
@@ -284,7 +284,9 @@ public final class PaxosProcess implements MemberProgram {
     if (forwarded) {
       host.sent(0, message);
       long clientMac =
-          delivery == null ? SessionId.mac(session) : delivery.mac(SessionId.ipv4(session));
+          delivery == null
+              ? SessionId.mac(session)
+              : delivery.directory().mac(SessionId.ipv4(session));
       host.emit(PaxosFrame.of(clientMac, ownMac, replica.envelope(message)));
     }
   }

@@ -75,13 +75,13 @@ public final class ProgramCounters {
   /** One cell for each reason, so that counting allocates nothing. */
   private final EnumMap<Reason, long[]> counts = new EnumMap<>(Reason.class);
 
-  ProgramCounters() {
+  public ProgramCounters() {
     for (Reason reason : Reason.values()) {
       counts.put(reason, new long[1]);
     }
   }
 
-  void count(Reason reason) {
+  public void count(Reason reason) {
     cell(reason)[0]++;
   }
 

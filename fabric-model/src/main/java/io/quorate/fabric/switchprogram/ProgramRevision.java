@@ -1,16 +1,20 @@
 package io.quorate.fabric.switchprogram;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * Which frames a switch's programs send. A recording replays only with the revision that made it.
+ * Which frames a switch's programs send. A recording replays only with the revision that made it;
+ * {@code ovs.replay} has the earlier ones.
+ *
+ * @param isLean with lean votes and {@link Journal#deliverEarly}
+ * @param formerHosts makes the host side of a revision that fed hosts without a log; otherwise null
  */
-public enum ProgramRevision {
+public record ProgramRevision(boolean isLean, HostSide.@Nullable Factory formerHosts) {
 
-  /** As in commit e45452b7: all votes and replies are sent, and every effect waits for the log. */
-  FULL,
+  public static final ProgramRevision PRESENT = new ProgramRevision(true, null);
 
-  /** With lean votes, {@link LocalReplies} and {@link Journal#deliverEarly}. */
-  LEAN,
-
-  /** Hosts are fed from a log, and vote; long packets travel in pieces. The present one. */
-  LOGGED
+  /** True if the frames of the host side are part of a recording's digest. */
+  public boolean recordsHostSide() {
+    return formerHosts != null;
+  }
 }

@@ -83,26 +83,14 @@ public interface Registers {
 
     static final int NEXT_INDEX = 2;
 
-    /** In earlier revisions, nonzero while packets may not have left the switch. */
-    static final int HANDING_OVER = 3;
-
-    /** Nonzero if the local service hosts have diverged; in earlier revisions, a bit for each. */
+    /** Nonzero if the local service hosts have diverged. Only old recordings use 3 and 5. */
     static final int GIVEN_UP = 4;
-
-    /** In earlier revisions, the highest reply number received at this edge. */
-    static final int ANSWERED = 5;
 
     /** The cluster id of the group whose slots are counted here; 0 if it is unknown. */
     static final int CLUSTER = 6;
 
     /** Start of the registers of {@link ServiceHosts}, the first of which is the edge's. */
     static final int HOSTS = 8;
-
-    /**
-     * In recordings of earlier revisions, the start of two arrays indexed by edge switch and
-     * service host: replies sent, then requests delivered.
-     */
-    static final int ANSWERS = 8;
 
     private Places() {}
 

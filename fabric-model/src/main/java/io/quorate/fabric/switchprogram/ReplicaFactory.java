@@ -54,7 +54,7 @@ public final class ReplicaFactory {
       int serviceIndex,
       SeededRandom random,
       Supplier<StateMachine> machines) {
-    this(serviceFabric, serviceIndex, random, machines, ProgramRevision.LOGGED);
+    this(serviceFabric, serviceIndex, random, machines, ProgramRevision.PRESENT);
   }
 
   private ReplicaFactory(
@@ -128,7 +128,7 @@ public final class ReplicaFactory {
         group.durability(),
         succession(group),
         new ReadRules(READS_MAX, group.reads().lease()),
-        revision != ProgramRevision.FULL);
+        revision.isLean());
   }
 
   private Limits limits() {

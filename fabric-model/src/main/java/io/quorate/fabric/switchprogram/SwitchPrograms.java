@@ -62,16 +62,18 @@ public final class SwitchPrograms {
     this.packets = directory.fabric().service().delivery() == Service.Delivery.PACKETS;
     this.group = directory.fabric().group();
     this.proxyArp = new ProxyArp(directory);
-    this.ingresses = () -> new Ingress(setup, host, counters, registers);
-    this.ingress = ingresses.get();
     HostSetup hostSetup = setup.hosts();
-    if (packets && setup.revision() != ProgramRevision.LOGGED) {
-      this.hosts = new FormerHostSide(setup, host, counters, registers);
+    HostSide.Factory former = setup.revision().formerHosts();
+    if (packets && former != null) {
+      this.hosts = former.make(setup, host, counters, registers);
     } else if (packets && hostSetup != null) {
       this.hosts = new LoggedHostSide(setup, hostSetup, host, counters, registers);
     } else {
-      this.hosts = new HostSide(directory);
+      this.hosts = HostSide.idle(directory);
     }
+    int packetBytesMax = hosts.packetBytesMax();
+    this.ingresses = () -> new Ingress(setup, packetBytesMax, host, counters, registers);
+    this.ingress = ingresses.get();
     this.member =
         member == null ? null : member.make(host, counters, registers, packets ? hosts : null);
   }

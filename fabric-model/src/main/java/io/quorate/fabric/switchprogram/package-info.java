@@ -1,7 +1,7 @@
 /**
  * The switch programs behind {@code run_code:N}. They wrap client packets ({@code Ingress}), order
  * them ({@code PaxosProcess}), and hand them and the hosts' replies to {@code fabric.hosts} ({@code
- * LoggedHostSide}). {@code FormerHostSide} and what only it uses replay older recordings.
+ * LoggedHostSide}).
  *
  * <p>A program sees a frame and its switch's state. It may rewrite the frame, emit others and stop
  * the flow's remaining actions. It does no I/O, so the simulator and the bridge run the same code.

@@ -25,7 +25,6 @@ import io.quorate.paxos.wire.EtherType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -211,7 +210,11 @@ class FlowPlanTest {
                 RECOVERED,
                 HANDOVER ->
                 List.of(member + " runs " + Programs.ON_CONTROL);
-            case CLIENT, READ, REPLY, REFUSAL -> List.of();
+            case REPLY ->
+                replicatesPackets(wired)
+                    ? List.of(member + " runs " + Programs.CONSOLIDATE)
+                    : List.of();
+            case CLIENT, READ, REFUSAL -> List.of();
           };
       Walk walk = wired.emit(wired.members().getFirst(), ofType(type, mac, 1));
       assertThat(walk.programs).as("%s", type).isEqualTo(expected);
@@ -228,7 +231,12 @@ class FlowPlanTest {
     for (Host client : wired.hosts(Host.Role.CLIENT)) {
       for (String member : wired.members()) {
         WiredPipelines fresh = WiredPipelines.shipped(name);
-        Walk walk = fresh.emit(member, reply(fresh, client));
+        Walk walk = fresh.emit(member, reply(client));
+        if (replicatesPackets(fresh)) {
+          assertThat(walk.programs)
+              .containsExactly(client.attachedTo() + " runs " + Programs.CONSOLIDATE);
+          walk = fresh.emit(client.attachedTo(), datagram(fresh.fabric.service(), client));
+        }
         assertThat(walk.hosts).containsExactly(client.name());
         byte[] frame = walk.frames.getFirst();
         assertThat(Ethernet.destination(frame)).isEqualTo(client.mac());
@@ -237,27 +245,22 @@ class FlowPlanTest {
     }
   }
 
-  private byte[] reply(WiredPipelines wired, Host client) {
-    if (!replicatesPackets(wired)) {
-      Value result = Value.of(SessionId.ofClient(client.mac(), 0), 1, TEXT);
-      return paxos(client.mac(), 1, 1, new Message.Reply(result));
-    }
-    Service service = wired.fabric.service();
-    byte[] packet = Udp.frame(0, 0, service.ipv4(), client.ipv4(), 7_000, 40_000, TEXT);
-    Value result =
-        Value.of(
-            SessionId.ofPacket(client.ipv4(), 40_000),
-            1,
-            Arrays.copyOfRange(packet, Ethernet.HEADER_BYTES, packet.length));
+  private byte[] reply(Host client) {
+    Value result = Value.of(SessionId.ofClient(client.mac(), 0), 1, TEXT);
     return paxos(client.mac(), 1, 1, new Message.Reply(result));
+  }
+
+  /** What an edge switch sends on once the hosts agree. */
+  private static byte[] datagram(Service service, Host client) {
+    return Udp.frame(
+        client.mac(), service.mac(), service.ipv4(), client.ipv4(), 7_000, 40_000, TEXT);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {40_000, 7_000})
-  void aServiceHostsOwnPacketBecomesTheClientsAnswer(int clientPort) {
+  void aServiceHostsAnswerGoesToItsSwitchsProgramAndNotToTheClient(int clientPort) {
     for (String name : List.of("wan-three", "leaf-spine-five")) {
-      WiredPipelines wired =
-          new WiredPipelines(TestFabrics.changed(name, "agree: majority", "agree: 1"));
+      WiredPipelines wired = WiredPipelines.shipped(name);
       Host client = wired.hosts(Host.Role.CLIENT).getLast();
       for (Host host : wired.hosts(Host.Role.SERVICE)) {
         byte[] answer =
@@ -270,9 +273,8 @@ class FlowPlanTest {
                 clientPort,
                 host.name().getBytes(StandardCharsets.US_ASCII));
         Walk walk = wired.send(host, answer);
-        assertThat(walk.hosts).as("answer of %s", host.name()).containsExactly(client.name());
-        byte[] frame = walk.frames.getFirst();
-        assertThat(Ipv4.source(frame, Ipv4.at(frame))).isEqualTo(wired.fabric.service().ipv4());
+        assertThat(walk.hosts).as("answer of %s", host.name()).isEmpty();
+        assertThat(walk.programs).containsExactly(host.attachedTo() + " runs " + Programs.ON_REPLY);
       }
     }
   }

@@ -3,6 +3,7 @@ package io.quorate.fabric.plan;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.flow.Datapath;
@@ -11,11 +12,11 @@ import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Pipeline;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
-import io.quorate.fabric.switchprogram.AskedBefore;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.ProgramHost;
 import io.quorate.fabric.switchprogram.ProgramRevision;
+import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
@@ -35,7 +36,8 @@ import java.util.SplittableRandom;
 
 /**
  * The pipelines of a fabric with all their entries, wired to each other, without time: a frame is
- * walked until nothing moves any more. Programs at the edges run; those of Paxos are only noted.
+ * walked until nothing moves any more. Programs at the edges run; those of Paxos and of the service
+ * hosts are only noted.
  */
 final class WiredPipelines {
 
@@ -47,7 +49,7 @@ final class WiredPipelines {
     /** Switches in the order in which they were visited. */
     final List<String> switches = new ArrayList<>();
 
-    /** Paxos programs that would have run, as {@code S1 runs 2}. */
+    /** The programs that would have run, as {@code S1 runs 2}. */
     final List<String> programs = new ArrayList<>();
 
     /** Frames that reached hosts, as host names; and the frames. */
@@ -88,10 +90,10 @@ final class WiredPipelines {
       Directory directory = new Directory(fabric);
       this.programs =
           new SwitchPrograms(
-              new SwitchPrograms.Setup(directory, of, ProgramRevision.LEAN, 1400, null),
+              new SwitchPrograms.Setup(directory, of, ProgramRevision.PRESENT, 1400, null),
               replica == null ? null : MemberProgram.paxos(replica),
               this,
-              AskedBefore.times(1 << 20, directory));
+              Registers.inMemory(Registers.Places.count(directory)));
     }
 
     @Override
@@ -111,7 +113,10 @@ final class WiredPipelines {
 
     @Override
     public Verdict run(int program, Frame frame, int inPort) {
-      if (program <= Programs.ON_CONTROL) {
+      boolean isOfHostSide =
+          fabric.service().delivery() == Service.Delivery.PACKETS
+              && (program == Programs.ON_REPLY || program == Programs.CONSOLIDATE);
+      if (program <= Programs.ON_CONTROL || isOfHostSide) {
         walk.programs.add(of.name() + " runs " + program);
         return Verdict.STOP;
       }

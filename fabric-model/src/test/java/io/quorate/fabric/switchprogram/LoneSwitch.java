@@ -25,12 +25,8 @@ import io.quorate.paxos.wire.Decoded;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /** The programs of one switch, and a note of all that they asked for. */
@@ -73,24 +69,11 @@ final class LoneSwitch implements ProgramHost {
   final List<Effect.Deliver> delivered = new ArrayList<>();
   final List<Integer> leaders = new ArrayList<>();
 
-  /** Payloads of the frames handed to each service host, in order. */
-  final Map<String, List<String>> handed = new LinkedHashMap<>();
-
-  final List<byte[]> handedFrames = new ArrayList<>();
-
-  /** Hosts to which nothing can be handed now. */
-  final Set<String> unreachable = new LinkedHashSet<>();
-
-  /** Its hosts were asked often before. */
   LoneSwitch(Fabric fabric, String switchName) {
-    this(fabric, switchName, AskedBefore.times(1 << 20, new Directory(fabric)));
+    this(fabric, switchName, Registers.inMemory(Registers.Places.count(new Directory(fabric))));
   }
 
   LoneSwitch(Fabric fabric, String switchName, Registers registers) {
-    this(fabric, switchName, registers, ProgramRevision.LOGGED);
-  }
-
-  LoneSwitch(Fabric fabric, String switchName, Registers registers, ProgramRevision revision) {
     this.fabric = fabric;
     this.directory = new Directory(fabric);
     int node = new FlowPlan(fabric).node(switchName);
@@ -107,25 +90,12 @@ final class LoneSwitch implements ProgramHost {
             new SwitchPrograms.Setup(
                 directory,
                 TestFabrics.switchNamed(fabric, switchName),
-                revision,
+                ProgramRevision.PRESENT,
                 VALUE_BYTES_MAX,
                 null),
             replica == null ? null : MemberProgram.paxos(replica),
             this,
             registers);
-  }
-
-  /** With the programs that replay older recordings, and their default of {@code agree}. */
-  static LoneSwitch former(String switchName) {
-    return former(TestFabrics.agreeing(1), switchName);
-  }
-
-  static LoneSwitch former(Fabric fabric, String switchName) {
-    return former(fabric, switchName, AskedBefore.times(1 << 20, new Directory(fabric)));
-  }
-
-  static LoneSwitch former(Fabric fabric, String switchName, Registers registers) {
-    return new LoneSwitch(fabric, switchName, registers, ProgramRevision.LEAN);
   }
 
   static LoneSwitch of(String fabric, String switchName) {
@@ -208,20 +178,6 @@ final class LoneSwitch implements ProgramHost {
     return frame;
   }
 
-  /** What a service host answers a client's first process. */
-  byte[] answer(String serviceHost, String client, String text) {
-    Host from = host(serviceHost);
-    Host to = host(client);
-    return Udp.frame(
-        to.mac(),
-        from.mac(),
-        from.ipv4(),
-        to.ipv4(),
-        service().udpPort(),
-        40_000,
-        text.getBytes(StandardCharsets.ISO_8859_1));
-  }
-
   /** A frame of another member's replica. */
   byte[] from(int sender, Message message) {
     return PaxosFrame.of(0x027a_0001_0001L, 0x027a_0001_0000L + sender, envelope(sender, message));
@@ -249,12 +205,7 @@ final class LoneSwitch implements ProgramHost {
 
   @Override
   public boolean handOver(Host to, byte[] frame) {
-    if (unreachable.contains(to.name())) {
-      return false;
-    }
-    handed.computeIfAbsent(to.name(), key -> new ArrayList<>()).add(payload(frame));
-    handedFrames.add(frame);
-    return true;
+    return false;
   }
 
   @Override

@@ -29,16 +29,12 @@ import java.util.Arrays;
 final class InputEncoder {
 
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
+
+  /** Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}. */
   static final int FORMAT = 5;
 
   /** Has no {@code SYNC_STARTED}: each step started the sync that it needed. */
   static final int OLDEST_FORMAT = 2;
-
-  /** Earlier formats were recorded with {@code ProgramRevision.FULL}. */
-  static final int FIRST_LEAN_FORMAT = 4;
-
-  /** From this one on, {@code ProgramRevision.LOGGED}. */
-  static final int FIRST_LOGGED_FORMAT = 5;
 
   static final int BLOCK_HEADER_BYTES = 8;
   static final int BLOCK_BYTES = 1 << 16;

@@ -1,7 +1,6 @@
 package io.quorate.ovs.record;
 
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.switchprogram.ProgramRevision;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -114,14 +113,9 @@ public final class InputLogReader implements AutoCloseable {
     return parser.format() > InputEncoder.OLDEST_FORMAT;
   }
 
-  /** The revision of the programs that made the recording. */
-  public ProgramRevision revision() {
-    if (parser.format() >= InputEncoder.FIRST_LOGGED_FORMAT) {
-      return ProgramRevision.LOGGED;
-    }
-    return parser.format() >= InputEncoder.FIRST_LEAN_FORMAT
-        ? ProgramRevision.LEAN
-        : ProgramRevision.FULL;
+  /** The recording's format, which also says which revision of the programs made it. */
+  public long format() {
+    return parser.format();
   }
 
   /**

@@ -170,7 +170,7 @@ final class InstanceReplay implements AutoCloseable {
     machine =
         new InstanceMachine(
             position,
-            reader.revision(),
+            Revisions.of(reader.format()),
             started.timeNs(),
             started.seed(),
             started.incarnation(),

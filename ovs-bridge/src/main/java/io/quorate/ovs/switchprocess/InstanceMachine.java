@@ -203,7 +203,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   public Verdict arrived(int program, Frame frame) {
     Verdict verdict = programs().run(program, frame);
     boolean isOfHostSide = program == Programs.ON_REPLY || program == Programs.CONSOLIDATE;
-    if (!isOfHostSide || revision != ProgramRevision.LOGGED) {
+    if (!isOfHostSide || revision.recordsHostSide()) {
       digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
     }
     return verdict;
@@ -245,7 +245,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   @Override
   public boolean handOver(Host to, byte[] frame) {
     boolean taken = output.handOver(to, frame);
-    if (taken && revision != ProgramRevision.LOGGED) {
+    if (taken && revision.recordsHostSide()) {
       digest.add(HANDED_OVER, node, 0, to.ipv4(), frame);
     }
     return taken;

@@ -98,7 +98,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
     this.machine =
         new InstanceMachine(
             config.position(),
-            ProgramRevision.LOGGED,
+            ProgramRevision.PRESENT,
             startNs,
             config.seed(),
             config.incarnation(),

@@ -90,7 +90,7 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
       InstanceMachine machine =
           new InstanceMachine(
               position,
-              ProgramRevision.LOGGED,
+              ProgramRevision.PRESENT,
               0,
               1,
               2,

@@ -1,4 +1,4 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.flow.Verdict;
@@ -6,7 +6,11 @@ import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
@@ -18,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * address as its source. Replies are numbered per host and edge, so that the edge can detect
  * duplicates and lagging hosts.
  */
-public final class OnReply {
+final class OnReply {
 
   /**
    * The low bits of a REPLY's sequence hold the reply number; the high bits hold the host index.

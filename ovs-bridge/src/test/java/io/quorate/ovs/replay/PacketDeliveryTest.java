@@ -1,4 +1,4 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,11 +6,10 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
-import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.message.Message;
+import io.quorate.paxos.machine.Execution.Outcome;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,34 +22,25 @@ import org.pcap4j.packet.UdpPacket;
 /** Ordered packets are rewritten for each local host, and none is missed. */
 class PacketDeliveryTest {
 
-  private static final Ballot BOOT = new Ballot(0, 1);
   private static final int IP = Ethernet.HEADER_BYTES;
 
-  /** Well within the window: the leader says from time to time what may be forgotten. */
-  private static final int HEARTBEAT_SLOTS = 1024;
-
-  final LoneSwitch s2 = LoneSwitch.former("S2").booted();
+  final FormerSwitch s2 = new FormerSwitch("S2");
   private long sequence;
   private long slot;
 
-  /** The client's packet, as the leader S1 and this switch agree on it for the next slot. */
+  /** The client's packet, delivered in the next slot. */
   private void ordered(byte[] request) {
     byte[] packet = Arrays.copyOfRange(request, IP, request.length);
-    chosen(Value.of(7, ++sequence, packet));
+    chosen(Value.of(7, ++sequence, packet), Outcome.EXECUTED);
   }
 
   void ordered(String text) {
     ordered(s2.request("c1", (int) sequence, text));
   }
 
-  private void chosen(Value value) {
-    s2.run(Programs.ON_ACCEPT, s2.from(1, new Message.Accept(BOOT, slot, value)));
-    s2.run(Programs.ON_LEARN, s2.from(1, new Message.Learn(BOOT, slot)));
-    slot++;
-    s2.programs.pump();
-    if (slot % HEARTBEAT_SLOTS == 0) {
-      s2.run(Programs.ON_CONTROL, s2.from(1, new Message.Trust(BOOT, slot, slot, 0)));
-    }
+  private void chosen(Value value, Outcome outcome) {
+    s2.hosts.delivered(new Effect.Deliver(slot++, value, outcome, 0), true);
+    s2.hosts.pump();
   }
 
   @Test
@@ -67,18 +57,16 @@ class PacketDeliveryTest {
   @Test
   void aRepeatedRequestIsHandedOverOnce() {
     byte[] packet = Arrays.copyOfRange(s2.request("c1", 1, "once"), IP, 14 + 28 + 4);
-    chosen(Value.of(7, 1, packet));
-    chosen(Value.of(7, 1, packet));
+    chosen(Value.of(7, 1, packet), Outcome.EXECUTED);
+    chosen(Value.of(7, 1, packet), Outcome.REPEATED);
 
     assertThat(s2.handed.get("h4")).containsExactly("once");
-    assertThat(s2.delivered).hasSize(2);
   }
 
   @Test
   void noopsAreHandedToNobody() {
-    chosen(Value.NOOP);
+    chosen(Value.NOOP, Outcome.NOOP);
 
-    assertThat(s2.delivered).hasSize(1);
     assertThat(s2.handed).isEmpty();
   }
 
@@ -98,7 +86,7 @@ class PacketDeliveryTest {
       assertThat(Arrays.copyOfRange(frame, IP + 20, IP + 26))
           .as("ports and length")
           .isEqualTo(Arrays.copyOfRange(request, IP + 20, IP + 26));
-      assertThat(LoneSwitch.payload(frame)).isEqualTo("c1.0 1 put k v");
+      assertThat(FormerSwitch.payload(frame)).isEqualTo("c1.0 1 put k v");
       assertChecksumsAsPcap4jSeesThem(frame);
     }
   }
@@ -134,7 +122,7 @@ class PacketDeliveryTest {
     assertThat(s2.handed).doesNotContainKey("h5");
 
     s2.unreachable.clear();
-    s2.programs.pump();
+    s2.hosts.pump();
     ordered("three");
 
     assertThat(s2.handed.get("h5")).containsExactly("one", "two", "three");
@@ -150,7 +138,7 @@ class PacketDeliveryTest {
     all.forEach(this::ordered);
 
     s2.unreachable.clear();
-    s2.programs.pump();
+    s2.hosts.pump();
 
     assertThat(s2.handed.get("h5")).isEqualTo(all);
     assertThat(s2.count(Reason.HOST_GIVEN_UP)).isZero();
@@ -167,19 +155,19 @@ class PacketDeliveryTest {
     assertThat(s2.count(Reason.HOST_GIVEN_UP)).isEqualTo(1);
 
     s2.unreachable.clear();
-    s2.programs.pump();
+    s2.hosts.pump();
     ordered("later");
 
     assertThat(s2.handed.get("h5")).containsExactly("in step");
     assertThat(s2.handed.get("h4")).hasSize(PacketDelivery.WAITING_MAX + 3).endsWith("later");
-    assertThat(s2.run(Programs.ON_REPLY, s2.answer("h5", "c1", "out of step")).goesOn()).isFalse();
+    assertThat(s2.onReply(s2.answer("h5", "c1", "out of step")).goesOn()).isFalse();
     assertThat(s2.count(Reason.BAD_REPLY)).isEqualTo(1);
-    assertThat(s2.run(Programs.ON_REPLY, s2.answer("h4", "c1", "in step")).goesOn()).isTrue();
+    assertThat(s2.onReply(s2.answer("h4", "c1", "in step")).goesOn()).isTrue();
   }
 
   @Test
   void anOrderedValueThatIsNoPacketIsCounted() {
-    chosen(Value.of(7, ++sequence, new byte[] {1, 2, 3}));
+    chosen(Value.of(7, ++sequence, new byte[] {1, 2, 3}), Outcome.EXECUTED);
 
     assertThat(s2.handed).isEmpty();
     assertThat(s2.count(Reason.UNDELIVERABLE)).isEqualTo(1);

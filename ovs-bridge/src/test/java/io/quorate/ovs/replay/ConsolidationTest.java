@@ -1,18 +1,20 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Addressing;
-import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.switchprogram.LoneSwitch.Ran;
+import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fabric.switchprogram.SessionId;
+import io.quorate.ovs.replay.FormerSwitch.Ran;
 import io.quorate.paxos.Value;
+import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
@@ -28,18 +30,18 @@ class ConsolidationTest {
 
   private static final int IP = Ethernet.HEADER_BYTES;
 
-  private LoneSwitch s1 = LoneSwitch.former("S1").booted();
-  private LoneSwitch s2 = LoneSwitch.former("S2").booted();
-  private final LoneSwitch wan = LoneSwitch.former("WAN0");
+  private FormerSwitch s1 = new FormerSwitch("S1");
+  private FormerSwitch s2 = new FormerSwitch("S2");
+  private final FormerSwitch wan = new FormerSwitch("WAN0");
 
-  private static byte[] reply(LoneSwitch at, String host, String client, String text) {
-    Ran ran = at.run(Programs.ON_REPLY, at.answer(host, client, text));
+  private static byte[] reply(FormerSwitch at, String host, String client, String text) {
+    Ran ran = at.onReply(at.answer(host, client, text));
     assertThat(ran.goesOn()).isTrue();
     return ran.frame();
   }
 
-  private static boolean leaves(LoneSwitch at, String host, String text) {
-    return at.run(Programs.ON_REPLY, at.answer(host, "c1", text)).goesOn();
+  private static boolean leaves(FormerSwitch at, String host, String text) {
+    return at.onReply(at.answer(host, "c1", text)).goesOn();
   }
 
   private byte[] h1Says(String text) {
@@ -50,15 +52,15 @@ class ConsolidationTest {
     return reply(s2, "h4", "c1", text);
   }
 
-  private LoneSwitch edgeWhereSoManyAgree(int hosts) {
-    Fabric fabric = TestFabrics.agreeing(hosts);
-    s1 = LoneSwitch.former(fabric, "S1").booted();
-    s2 = LoneSwitch.former(fabric, "S2").booted();
-    return LoneSwitch.former(fabric, "WAN0");
+  private FormerSwitch edgeWhereSoManyAgree(int hosts) {
+    Fabric fabric = FormerSwitch.agreeing(hosts);
+    s1 = new FormerSwitch(fabric, "S1");
+    s2 = new FormerSwitch(fabric, "S2");
+    return new FormerSwitch(fabric, "WAN0");
   }
 
-  private boolean passesOn(LoneSwitch edge, byte[] reply) {
-    return edge.run(Programs.CONSOLIDATE, reply).goesOn();
+  private boolean passesOn(FormerSwitch edge, byte[] reply) {
+    return edge.consolidate(reply).goesOn();
   }
 
   @Test
@@ -67,7 +69,7 @@ class ConsolidationTest {
 
     assertThat(Ethernet.destination(frame)).isEqualTo(wan.host("c1").mac());
     assertThat(Ethernet.source(frame)).isEqualTo(Addressing.ofNode(1, 1));
-    Value value = ((Message.Reply) LoneSwitch.message(frame)).result();
+    Value value = ((Message.Reply) FormerSwitch.message(frame)).result();
     assertThat(SessionId.ipv4(value.session())).isEqualTo(wan.host("c1").ipv4());
     assertThat(SessionId.low(value.session())).isEqualTo(40_000);
     assertThat(Ipv4.source(value.bytes(), 0)).isEqualTo(wan.service().ipv4());
@@ -75,7 +77,7 @@ class ConsolidationTest {
 
   @Test
   void theClientGetsAnOrdinaryPacketFromTheServiceAddress() throws Exception {
-    Ran out = wan.run(Programs.CONSOLIDATE, h4Says("c1.0 1 ok v"));
+    Ran out = wan.consolidate(h4Says("c1.0 1 ok v"));
 
     assertThat(out.goesOn()).isTrue();
     byte[] frame = out.frame();
@@ -85,7 +87,7 @@ class ConsolidationTest {
     assertThat(Ipv4.destination(frame, IP)).isEqualTo(wan.host("c1").ipv4());
     assertThat(Udp.sourcePort(frame, Udp.at(frame))).isEqualTo(7000);
     assertThat(Udp.destinationPort(frame, Udp.at(frame))).isEqualTo(40_000);
-    assertThat(LoneSwitch.payload(frame)).isEqualTo("c1.0 1 ok v");
+    assertThat(FormerSwitch.payload(frame)).isEqualTo("c1.0 1 ok v");
     IpV4Packet ip = EthernetPacket.newPacket(frame, 0, frame.length).get(IpV4Packet.class);
     assertThat(ip.getHeader().hasValidChecksum(false)).isTrue();
     assertThat(
@@ -122,7 +124,7 @@ class ConsolidationTest {
   /** As a switch of e45452b7 does, and one of a fabric in which two hosts must agree. */
   @Test
   void aSwitchThatSendsTheAnswersOfAllItsHostsCanBeBesideOneThatMerges() {
-    LoneSwitch sendsAll = LoneSwitch.former(TestFabrics.agreeing(2), "S2").booted();
+    FormerSwitch sendsAll = new FormerSwitch(FormerSwitch.agreeing(2), "S2");
 
     assertThat(passesOn(wan, reply(sendsAll, "h4", "c1", "ok"))).isTrue();
     assertThat(passesOn(wan, reply(sendsAll, "h5", "c1", "ok"))).isFalse();
@@ -133,11 +135,11 @@ class ConsolidationTest {
 
   @Test
   void aSwitchThatStartsAgainSendsNoAnswerThatItMayHaveSent() {
-    Fabric fabric = TestFabrics.agreeing(1);
-    Registers kept = AskedBefore.times(2, new Directory(fabric));
-    assertThat(leaves(LoneSwitch.former(fabric, "S1", kept), "h1", "ok")).isTrue();
+    Fabric fabric = FormerSwitch.agreeing(1);
+    Registers kept = FormerSwitch.asked(2, fabric);
+    assertThat(leaves(new FormerSwitch(fabric, "S1", kept), "h1", "ok")).isTrue();
 
-    LoneSwitch again = LoneSwitch.former(fabric, "S1", kept);
+    FormerSwitch again = new FormerSwitch(fabric, "S1", kept);
 
     assertThat(leaves(again, "h2", "ok")).isFalse();
     assertThat(leaves(again, "h2", "news")).isTrue();
@@ -150,7 +152,7 @@ class ConsolidationTest {
     unchecked[checksum] = 0;
     unchecked[checksum + 1] = 0;
 
-    assertThat(passesOn(wan, s1.run(Programs.ON_REPLY, unchecked).frame())).isTrue();
+    assertThat(passesOn(wan, s1.onReply(unchecked).frame())).isTrue();
     assertThat(passesOn(wan, h4Says("ok"))).isFalse();
   }
 
@@ -179,7 +181,7 @@ class ConsolidationTest {
 
   @Test
   void whereTwoMustAgreeTheSecondEqualAnswerIsPassedOn() {
-    LoneSwitch edge = edgeWhereSoManyAgree(2);
+    FormerSwitch edge = edgeWhereSoManyAgree(2);
 
     assertThat(passesOn(edge, h1Says("ok"))).isFalse();
     assertThat(passesOn(edge, h1Says("ok"))).as("one host is one witness").isFalse();
@@ -190,7 +192,7 @@ class ConsolidationTest {
 
   @Test
   void whereThreeMustAgreeTheThirdEqualAnswerIsPassedOn() {
-    LoneSwitch edge = edgeWhereSoManyAgree(3);
+    FormerSwitch edge = edgeWhereSoManyAgree(3);
 
     assertThat(passesOn(edge, h1Says("ok"))).isFalse();
     assertThat(passesOn(edge, h4Says("ok"))).isFalse();
@@ -217,25 +219,25 @@ class ConsolidationTest {
   /** Else its numbers would run ahead, and all others would seem to be far behind. */
   @Test
   void aHostThatSaysMoreThanItWasAskedIsNotHeard() {
-    Fabric fabric = TestFabrics.agreeing(1);
-    Registers askedTwice = AskedBefore.times(2, new Directory(fabric));
-    LoneSwitch chatty = LoneSwitch.former(fabric, "S1", askedTwice).booted();
+    Fabric fabric = FormerSwitch.agreeing(1);
+    Registers askedTwice = FormerSwitch.asked(2, fabric);
+    FormerSwitch chatty = new FormerSwitch(fabric, "S1", askedTwice);
 
     assertThat(passesOn(wan, reply(chatty, "h1", "c1", "one"))).isTrue();
     assertThat(passesOn(wan, reply(chatty, "h1", "c1", "two"))).isTrue();
     byte[] noise = chatty.answer("h1", "c1", "noise");
-    assertThat(chatty.run(Programs.ON_REPLY, noise).goesOn()).isFalse();
+    assertThat(chatty.onReply(noise).goesOn()).isFalse();
     assertThat(chatty.count(Reason.BAD_REPLY)).isEqualTo(1);
   }
 
   /** What runs an edge's programs was stopped, and its memory of answers with it. */
   @Test
   void anEdgeThatStartsAgainPassesNothingOnThatItMayHavePassedOn() {
-    Fabric fabric = TestFabrics.agreeing(1);
-    Registers kept = Registers.inMemory(Registers.Places.count(new Directory(fabric)));
-    assertThat(passesOn(LoneSwitch.former(fabric, "WAN0", kept), h1Says("ok"))).isTrue();
+    Fabric fabric = FormerSwitch.agreeing(1);
+    Registers kept = FormerSwitch.asked(0, fabric);
+    assertThat(passesOn(new FormerSwitch(fabric, "WAN0", kept), h1Says("ok"))).isTrue();
 
-    LoneSwitch again = LoneSwitch.former(fabric, "WAN0", kept);
+    FormerSwitch again = new FormerSwitch(fabric, "WAN0", kept);
 
     assertThat(passesOn(again, h4Says("ok"))).isFalse();
     assertThat(passesOn(again, h4Says("news"))).isTrue();
@@ -244,7 +246,7 @@ class ConsolidationTest {
   /** One wrong bit in the Ethernet destination takes a reply to another client's switch. */
   @Test
   void anAnswerForAClientOfAnotherEdgeIsNotPassedOn() {
-    LoneSwitch elsewhere = LoneSwitch.former("S3").booted();
+    FormerSwitch elsewhere = new FormerSwitch("S3");
 
     assertThat(passesOn(elsewhere, h1Says("ok"))).isFalse();
     assertThat(elsewhere.count(Reason.BAD_REPLY)).isEqualTo(1);
@@ -253,7 +255,7 @@ class ConsolidationTest {
   // ---------------------------------------------------------------- what is no answer
 
   private void assertRefused(byte[] frame) {
-    assertThat(s1.run(Programs.ON_REPLY, frame).goesOn()).isFalse();
+    assertThat(s1.onReply(frame).goesOn()).isFalse();
     assertThat(s1.count(Reason.BAD_REPLY)).isEqualTo(1);
   }
 
@@ -280,7 +282,7 @@ class ConsolidationTest {
 
   @Test
   void aLongAnswerIsNotWrapped() {
-    assertRefused(s1.answer("h1", "c1", "x".repeat(LoneSwitch.VALUE_BYTES_MAX - 27)));
+    assertRefused(s1.answer("h1", "c1", "x".repeat(FormerSwitch.VALUE_BYTES_MAX - 27)));
   }
 
   @Test
@@ -304,7 +306,8 @@ class ConsolidationTest {
           Value.of(c1, unknownHost, inside),
           Value.of(unknownClient, 3, inside)
         }) {
-      assertThat(passesOn(wan, wan.from(1, new Message.Reply(bad)))).isFalse();
+      Envelope envelope = new Envelope(1, 1, 1, new Message.Reply(bad));
+      assertThat(passesOn(wan, PaxosFrame.of(wan.host("c1").mac(), 0, envelope))).isFalse();
     }
     assertThat(wan.count(Reason.BAD_REPLY)).isEqualTo(4);
   }

@@ -1,8 +1,8 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.switchprogram.ReplyLedger.Ruling;
+import io.quorate.ovs.replay.ReplyLedger.Ruling;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,10 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.ProgramRevision;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalReplies {
 
-  private final Directory directory;
+  private final AnswerNumbers numbers;
 
   /** The indexes of the local service hosts. */
   private final List<Integer> hosts;
@@ -32,7 +34,7 @@ final class LocalReplies {
   LocalReplies(Directory directory, String switchName, AnswerNumbers numbers) {
     List<Host> all = directory.serviceHosts();
     int edges = directory.fabric().switches().size();
-    this.directory = directory;
+    this.numbers = numbers;
     this.hosts =
         IntStream.range(0, all.size())
             .filter(host -> all.get(host).attachedTo().equals(switchName))
@@ -45,7 +47,7 @@ final class LocalReplies {
 
   /** True if the switches of this fabric merge their hosts' replies. */
   static boolean areMerged(Directory directory, ProgramRevision revision) {
-    return revision == ProgramRevision.LEAN && directory.fabric().service().agree() == 1;
+    return revision.isLean() && directory.fabric().service().agree() == 1;
   }
 
   /**
@@ -56,7 +58,7 @@ final class LocalReplies {
    * @param packet a valid UDP packet, from its IPv4 header on
    */
   boolean isFirst(int host, Host client, long number, long session, byte[] packet) {
-    int edge = directory.switchNumber(client);
+    int edge = numbers.edge(client);
     ReplyLedger ledger = ledgers[edge];
     if (ledger == null) {
       ledger = new ReplyLedger(hosts.size(), 1, before[edge]);
@@ -72,7 +74,7 @@ final class LocalReplies {
    * low, so its number may have been used.
    */
   long sequence(Host client, long number) {
-    int edge = directory.switchNumber(client);
+    int edge = numbers.edge(client);
     sent[edge] = Math.max(sent[edge] + 1, number);
     return OnReply.sequence(hosts.getFirst(), sent[edge]);
   }

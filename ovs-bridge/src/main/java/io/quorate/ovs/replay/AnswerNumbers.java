@@ -1,6 +1,10 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.Registers;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -17,13 +21,13 @@ final class AnswerNumbers {
   private final int hosts;
 
   private final int edges;
-  private final Directory directory;
+  private final List<String> switches;
 
   AnswerNumbers(Directory directory, Registers registers) {
     this.registers = registers;
     this.hosts = directory.serviceHosts().size();
     this.edges = directory.fabric().switches().size();
-    this.directory = directory;
+    this.switches = directory.fabric().switches().stream().map(Switch::name).toList();
   }
 
   /** Counts a request from the client's edge switch that was delivered to the host. */
@@ -48,11 +52,16 @@ final class AnswerNumbers {
 
   /** The highest number of any host's reply to the edge switch with this index. */
   long highest(int edge) {
-    int first = Registers.Places.ANSWERS + edge * hosts;
+    int first = FormerRegisters.ANSWERS + edge * hosts;
     return IntStream.range(first, first + hosts).mapToLong(registers::get).max().orElse(0);
   }
 
+  /** The index of the client's edge switch in the fabric. */
+  int edge(Host client) {
+    return switches.indexOf(client.attachedTo());
+  }
+
   private int index(int host, Host client) {
-    return Registers.Places.ANSWERS + directory.switchNumber(client) * hosts + host;
+    return FormerRegisters.ANSWERS + edge(client) * hosts + host;
   }
 }

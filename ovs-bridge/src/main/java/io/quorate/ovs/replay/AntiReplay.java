@@ -1,4 +1,4 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 /**
  * A sliding anti-replay window, as in IPsec (RFC 4303, section 3.4.3). A number below the window

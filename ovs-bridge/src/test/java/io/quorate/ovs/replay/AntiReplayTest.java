@@ -1,4 +1,4 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,17 +1,25 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.HostSide;
+import io.quorate.fabric.switchprogram.ProgramCounters;
+import io.quorate.fabric.switchprogram.ProgramHost;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.machine.Execution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host side of the revisions {@link ProgramRevision#FULL} and {@link ProgramRevision#LEAN}. It
- * is part of their recordings, and is kept only to replay them.
+ * The host side of the revisions {@link Revisions#FULL} and {@link Revisions#LEAN}. It is part of
+ * their recordings, and is kept only to replay them.
  */
-final class FormerHostSide extends HostSide {
+final class FormerHostSide implements HostSide {
 
+  private final Directory directory;
+  private final int valueBytesMax;
   private final Consolidation consolidation;
   private final PacketDelivery delivery;
 
@@ -20,8 +28,8 @@ final class FormerHostSide extends HostSide {
 
   FormerHostSide(
       SwitchPrograms.Setup setup, ProgramHost host, ProgramCounters counters, Registers registers) {
-    super(setup.directory());
-    Directory directory = setup.directory();
+    this.directory = setup.directory();
+    this.valueBytesMax = setup.valueBytesMax();
     String name = setup.at().name();
     int node = directory.fabric().group().node(name);
     AnswerNumbers numbers = new AnswerNumbers(directory, registers);
@@ -34,54 +42,63 @@ final class FormerHostSide extends HostSide {
     this.onReply =
         node == 0
             ? null
-            : new OnReply(
-                directory, counters, numbers, local, delivery, node, setup.valueBytesMax());
-    if (registers.get(Registers.Places.HANDING_OVER) != 0) {
+            : new OnReply(directory, counters, numbers, local, delivery, node, valueBytesMax);
+    if (registers.get(FormerRegisters.HANDING_OVER) != 0) {
       delivery.skip();
     }
   }
 
   @Override
-  void delivered(Effect.Deliver deliver, boolean isNew) {
+  public Directory directory() {
+    return directory;
+  }
+
+  @Override
+  public int packetBytesMax() {
+    return valueBytesMax;
+  }
+
+  @Override
+  public void delivered(Effect.Deliver deliver, boolean isNew) {
     if (isNew && deliver.outcome() == Execution.Outcome.EXECUTED) {
       delivery.deliver(deliver.value());
     }
   }
 
   @Override
-  void reached(long slot, boolean hasSkipped) {
+  public void reached(long slot, boolean hasSkipped) {
     if (hasSkipped) {
       delivery.skip();
     }
   }
 
   @Override
-  void serve(boolean on) {
+  public void serve(boolean on) {
     delivery.serve(on);
   }
 
   @Override
-  Verdict onReply(Frame frame) {
+  public Verdict onReply(Frame frame) {
     return onReply == null ? Verdict.STOP : onReply.run(frame);
   }
 
   @Override
-  Verdict consolidate(Frame frame) {
+  public Verdict consolidate(Frame frame) {
     return consolidation.run(frame);
   }
 
   @Override
-  void pump() {
+  public void pump() {
     delivery.pump();
   }
 
   @Override
-  boolean isWaiting() {
+  public boolean isWaiting() {
     return delivery.isWaiting();
   }
 
   @Override
-  void doubt() {
+  public void doubt() {
     delivery.skip();
   }
 }

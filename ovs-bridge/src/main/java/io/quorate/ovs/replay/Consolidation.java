@@ -1,4 +1,4 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.flow.Verdict;
@@ -6,7 +6,12 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
@@ -15,7 +20,7 @@ import io.quorate.paxos.wire.Decoded;
  * Runs at the client's edge switch. Of the service hosts' replies, it unwraps one and forwards it
  * to the client as an ordinary packet from the service address.
  */
-public final class Consolidation {
+final class Consolidation {
 
   private final Directory directory;
   private final String switchName;
@@ -26,7 +31,7 @@ public final class Consolidation {
   /**
    * @param registers hold the highest reply number seen before a restart
    */
-  public Consolidation(
+  Consolidation(
       Directory directory, String switchName, ProgramCounters counters, Registers registers) {
     this.directory = directory;
     this.switchName = switchName;
@@ -36,7 +41,7 @@ public final class Consolidation {
         new ReplyLedger(
             directory.serviceHosts().size(),
             directory.fabric().service().agree(),
-            registers.get(Registers.Places.ANSWERED));
+            registers.get(FormerRegisters.ANSWERED));
   }
 
   Verdict run(Frame frame) {
@@ -69,7 +74,7 @@ public final class Consolidation {
     }
     long count = reply.sequence() & ((1L << OnReply.NUMBER_BITS) - 1);
     registers.set(
-        Registers.Places.ANSWERED, Math.max(count, registers.get(Registers.Places.ANSWERED)));
+        FormerRegisters.ANSWERED, Math.max(count, registers.get(FormerRegisters.ANSWERED)));
     // Compare only payloads: equal replies may differ in the optional UDP checksum (RFC 768).
     int payload = udp + Udp.BYTES;
     return switch (ledger.add(number, count, reply.session(), packet, payload, packet.length)) {

@@ -1,4 +1,4 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

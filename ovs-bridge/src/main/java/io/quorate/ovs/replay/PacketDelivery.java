@@ -1,9 +1,13 @@
-package io.quorate.fabric.switchprogram;
+package io.quorate.ovs.replay;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.fabric.switchprogram.ProgramHost;
+import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.paxos.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +22,7 @@ import java.util.List;
  * or the switch is not a learner. If the queue overflows or the switch skips slots, the host is
  * given up: it gets no more packets and its replies are dropped.
  */
-public final class PacketDelivery {
+final class PacketDelivery {
 
   /** Packets that may wait for one host. */
   static final int WAITING_MAX = 1 << 16;
@@ -53,7 +57,7 @@ public final class PacketDelivery {
    * @param registers record which hosts were given up and whether packets are in flight
    * @param numbers counts the requests delivered to each host
    */
-  public PacketDelivery(
+  PacketDelivery(
       Directory directory,
       String switchName,
       ProgramHost host,
@@ -66,7 +70,7 @@ public final class PacketDelivery {
     for (Host each : directory.serviceHosts()) {
       if (each.attachedTo().equals(switchName)) {
         Recipient recipient = new Recipient(each, recipients.size());
-        recipient.givenUp = (registers.get(Registers.Places.GIVEN_UP) & bit(recipient)) != 0;
+        recipient.givenUp = (registers.get(FormerRegisters.GIVEN_UP) & bit(recipient)) != 0;
         anyGivenUp |= recipient.givenUp;
         recipients.add(recipient);
       }
@@ -133,12 +137,12 @@ public final class PacketDelivery {
     anyGivenUp = true;
     to.waiting.clear();
     to.givenUp = true;
-    registers.set(Registers.Places.GIVEN_UP, registers.get(Registers.Places.GIVEN_UP) | bit(to));
+    registers.set(FormerRegisters.GIVEN_UP, registers.get(FormerRegisters.GIVEN_UP) | bit(to));
     counters.count(Reason.HOST_GIVEN_UP);
   }
 
   /** Sends as many queued packets as possible, in order. Must not be called from a program. */
-  public void pump() {
+  void pump() {
     if (!isWaiting()) {
       return;
     }
