@@ -81,6 +81,7 @@
                            libraries whose classes that checker touches: OpenSearch's common classes
                            (Tuple), Lucene (FixedBitSet) and the Log4j interface.
       Error Prone, NullAway, google-java-format   build time only.
+      JaCoCo               what campaigns never reach, by build/coverage only.
       PIT                  mutation testing of paxos-core, by -Pmutation only (docs/internals/testing.md); its plugin for
                            the JUnit platform runs Jupiter and jqwik alike.
   -->
@@ -136,6 +137,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>1.37.0</google-java-format.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
 
@@ -481,6 +483,15 @@
                   <dependency>
                     <groupId>com.google.googlejavaformat</groupId>
                     <artifactId>google-java-format</artifactId>
+                  </dependency>
+                </dependencies>
+              </property>
+              <property>
+                <name>jacoco.version</name>
+                <dependencies>
+                  <dependency>
+                    <groupId>org.jacoco</groupId>
+                    <artifactId>org.jacoco.core</artifactId>
                   </dependency>
                 </dependencies>
               </property>
