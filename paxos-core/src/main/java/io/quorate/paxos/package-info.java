@@ -12,7 +12,8 @@
  * replica} (routing, clients), {@code restart}, {@code catchup} and {@code membership}, {@code
  * consensus} (the paper; start there), and {@code state}.
  *
- * <p>Offered to programs as {@code docs/guarantees/releases.md} says, except for {@code Routine}.
+ * <p>Offered to programs as {@code docs/guarantees/releases.md} says, except for {@code Routine}
+ * and {@code FormerRules}.
  */
 @NullMarked
 package io.quorate.paxos;

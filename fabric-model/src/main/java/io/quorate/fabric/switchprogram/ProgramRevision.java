@@ -1,5 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.paxos.FormerRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,11 +8,13 @@ import org.jspecify.annotations.Nullable;
  * {@code ovs.replay} has the earlier ones.
  *
  * @param isLean with lean votes and {@link Journal#deliverEarly}
+ * @param heedsLateQuestions as in {@link FormerRules#heedLateQuestions}
  * @param formerHosts makes the host side of a revision that fed hosts without a log; otherwise null
  */
-public record ProgramRevision(boolean isLean, HostSide.@Nullable Factory formerHosts) {
+public record ProgramRevision(
+    boolean isLean, boolean heedsLateQuestions, HostSide.@Nullable Factory formerHosts) {
 
-  public static final ProgramRevision PRESENT = new ProgramRevision(true, null);
+  public static final ProgramRevision PRESENT = new ProgramRevision(true, false, null);
 
   /** True if the frames of the host side are part of a recording's digest. */
   public boolean recordsHostSide() {

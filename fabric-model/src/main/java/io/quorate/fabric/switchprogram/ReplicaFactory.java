@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.paxos.FormerRules;
 import io.quorate.paxos.Limits;
 import io.quorate.paxos.ReadRules;
 import io.quorate.paxos.Replica;
@@ -94,12 +95,17 @@ public final class ReplicaFactory {
     int repeats =
         recovered.records().isEmpty() ? 1 : starts.merge(switchName + start, 1, Integer::sum);
     String again = repeats == 1 ? "" : "/again " + repeats;
-    return new Replica(
-        config(switchName),
-        incarnation,
-        inSwitch ? machines.get() : null,
-        random.split("switch/" + switchName + "/replica" + service + start + again),
-        recovered);
+    Replica replica =
+        new Replica(
+            config(switchName),
+            incarnation,
+            inSwitch ? machines.get() : null,
+            random.split("switch/" + switchName + "/replica" + service + start + again),
+            recovered);
+    if (revision.heedsLateQuestions()) {
+      FormerRules.heedLateQuestions(replica);
+    }
+    return replica;
   }
 
   /** Longest value that a message of the group can carry. */

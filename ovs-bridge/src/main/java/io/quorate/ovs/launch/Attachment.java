@@ -61,9 +61,9 @@ public final class Attachment implements AutoCloseable {
     }
     processes.startServers();
     processes.startNewSwitches();
-    Wait.until("no leader has been elected", this::tryAwaitLeaders);
+    Wait.until("no leader has been elected", this::isLed);
     transferLeadershipTo(attached.fabric().group().leader());
-    Wait.until("no leader has been elected after the hand-over", this::tryAwaitLeaders);
+    Wait.until("no leader has been elected after the hand-over", this::isLed);
     options.write(attached.runDirectory());
   }
 
@@ -104,8 +104,8 @@ public final class Attachment implements AutoCloseable {
     }
   }
 
-  private boolean tryAwaitLeaders() {
-    return isRunning() && processes.tryAwaitLeaders();
+  private boolean isLed() {
+    return isRunning() && processes.isLed();
   }
 
   private boolean isRunning() {

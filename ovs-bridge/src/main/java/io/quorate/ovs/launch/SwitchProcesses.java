@@ -88,7 +88,7 @@ public interface SwitchProcesses {
 
   /** Waits until {@link #isLed}, or throws with the state of each switch. */
   default void awaitLeaders() {
-    if (!Wait.atMost(Duration.ofSeconds(30), this::tryAwaitLeaders)) {
+    if (!Wait.atMost(Duration.ofSeconds(30), this::isLed)) {
       Map<String, ProcessStatus> statuses = answering();
       List<String> states = new ArrayList<>(describeSwitches(statuses));
       statuses.forEach(
@@ -101,25 +101,6 @@ public interface SwitchProcesses {
           "no leader has been elected (%s); see the logs in the run directory"
               .formatted(String.join("; ", states)));
     }
-  }
-
-  /**
-   * Waits a second for {@link #isLed}. Otherwise it asks each group's first leader for a heartbeat,
-   * and returns false. A member stops trusting a leader whose JOIN arrives after its first
-   * heartbeat, and in some fabrics the next heartbeat is minutes away.
-   */
-  default boolean tryAwaitLeaders() {
-    if (Wait.atMost(Duration.ofSeconds(1), this::isLed)) {
-      return true;
-    }
-    for (var service : fabric().services()) {
-      try {
-        tell(service.group().leader(), new SwitchRequest.Heartbeat());
-      } catch (TopologyException startingOrOlder) {
-        // The caller goes on waiting, and reports if that is in vain.
-      }
-    }
-    return false;
   }
 
   /** True if every group has a leader that all members trust and all switches' flows point to. */

@@ -31,7 +31,7 @@ final class InputEncoder {
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
 
   /** Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}. */
-  static final int FORMAT = 5;
+  static final int FORMAT = 6;
 
   /** Has no {@code SYNC_STARTED}: each step started the sync that it needed. */
   static final int OLDEST_FORMAT = 2;

@@ -6,15 +6,23 @@ import io.quorate.fabric.switchprogram.ProgramRevision;
 final class Revisions {
 
   /** All votes and replies are sent, and every effect waits for the log. */
-  static final ProgramRevision FULL = new ProgramRevision(false, FormerHostSide::new);
+  static final ProgramRevision FULL = new ProgramRevision(false, true, FormerHostSide::new);
 
   /** With lean votes, early deliveries and {@link LocalReplies}. */
-  static final ProgramRevision LEAN = new ProgramRevision(true, FormerHostSide::new);
+  static final ProgramRevision LEAN = new ProgramRevision(true, true, FormerHostSide::new);
+
+  /** Hosts are fed from a log, and vote. A late JOIN still ends the trust in the leader. */
+  static final ProgramRevision LOGGED = new ProgramRevision(true, true, null);
 
   private Revisions() {}
 
   /** The revision that wrote recordings of this format, which the reader has accepted. */
   static ProgramRevision of(long format) {
-    return format <= 3 ? FULL : format == 4 ? LEAN : ProgramRevision.PRESENT;
+    return switch (Math.toIntExact(format)) {
+      case 2, 3 -> FULL;
+      case 4 -> LEAN;
+      case 5 -> LOGGED;
+      default -> ProgramRevision.PRESENT;
+    };
   }
 }

@@ -125,7 +125,7 @@ public final class MachineRun implements AutoCloseable {
     Wait.until(
         LEADER_TIMEOUT,
         "no leader has been elected, or a link stays down",
-        () -> joined.tryAwaitLeaders() && joined.survey().linksDown().isEmpty());
+        () -> joined.isLed() && joined.survey().linksDown().isEmpty());
     try {
       LiveResult result = run(scenario, directory.draft(), budget, cancelled);
       return directory.finish(LiveRunDirectory.Heading.of(scenario), result);

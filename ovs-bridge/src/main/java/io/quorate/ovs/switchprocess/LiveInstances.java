@@ -10,7 +10,6 @@ import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,22 +133,6 @@ final class LiveInstances {
 
   void linkChanged(String peer, boolean up) {
     instances.forEach(instance -> instance.logic().linkChanged(peer, up));
-  }
-
-  /**
-   * Tells each leader that its links have come up, which it answers with heartbeats. Recordings
-   * hold these events like those of real links.
-   */
-  void sendHeartbeats() {
-    for (LiveInstance instance : instances) {
-      Replica leader = leader(instance);
-      if (leader != null) {
-        Configuration members = leader.configuration();
-        Stream.concat(members.acceptors().stream(), members.learners().stream())
-            .filter(node -> node != instance.machine().node())
-            .forEach(node -> instance.logic().step(new Event.Link(node, true)));
-      }
-    }
   }
 
   /** Transfers leadership to the member on the given switch. */

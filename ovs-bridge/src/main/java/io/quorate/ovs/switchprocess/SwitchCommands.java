@@ -21,7 +21,6 @@ record SwitchCommands(
       }
       case SwitchRequest.Resync(String host) -> instances.resync(host);
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);
-      case SwitchRequest.Heartbeat() -> instances.sendHeartbeats();
       case SwitchRequest.Notice() -> notice.run();
       case SwitchRequest.SaveCounts() -> cache.saveCounts();
       case SwitchRequest.ClockJump(int ticks) -> instances.jump(ticks);

@@ -19,9 +19,6 @@ public sealed interface SwitchRequest {
   /** Each leader in this process hands over to the member at that switch. */
   record HandOver(String to) implements SwitchRequest {}
 
-  /** Each leader in this process sends a heartbeat to its members now. */
-  record Heartbeat() implements SwitchRequest {}
-
   /** Rereads the files of faults and participants. */
   record Notice() implements SwitchRequest {}
 

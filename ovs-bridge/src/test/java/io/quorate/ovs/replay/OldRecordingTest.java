@@ -44,6 +44,25 @@ final class OldRecordingTest {
         .contains("\"slot\":4,\"text\":\"delivered: executed\"", "\"peer\":\"S1\",\"slot\":4,");
   }
 
+  /** The start of that recording of format 5, and then the leader's JOIN once more. */
+  @Tag("slow")
+  @Test
+  void aLateJoinStillEndsTheTrustInARecordingOfFormat5() throws URISyntaxException {
+    Path folder =
+        Path.of(Objects.requireNonNull(getClass().getResource("/recording-format-5")).toURI());
+
+    ReplayedRun run =
+        ReplayedRun.of(
+            folder.resolve("fabric.yaml"),
+            folder.resolve("late-join"),
+            SlotLog.NONE,
+            new TimelineWriter(new StringWriter()));
+    ReplayReport report = run.instances().getFirst();
+
+    assertThat(report.difference()).isNull();
+    assertThat(report.digests()).isPositive();
+  }
+
   @Test
   void clocksOfFormat1GiveEachRecordingItsOffset() throws URISyntaxException {
     Path inputs =

@@ -32,6 +32,13 @@ public final class Leadership {
   private @Nullable Leader leader;
   private @Nullable Candidate candidate;
   private int trusted;
+
+  /** The incarnation of the trusted node in its last heartbeat; 0 until one has arrived. */
+  private int trustedIncarnation;
+
+  /** True only in the replay of a recording from before {@link #isHeardLeading}. */
+  private boolean heedsLateQuestions;
+
   private int highestRound;
   private long askedFrom;
 
@@ -145,6 +152,7 @@ public final class Leadership {
   public void forgets(EffectSink out) {
     leaseGrant.startedAgain();
     trusted = 0;
+    trustedIncarnation = 0;
     out.add(new Effect.LeaderChanged(0, acceptor.promised()));
   }
 
@@ -152,6 +160,7 @@ public final class Leadership {
   public void overhear(Ballot ballot, EffectSink out) {
     if (trusted != ballot.node()) {
       trusted = ballot.node();
+      trustedIncarnation = 0;
       out.add(new Effect.LeaderChanged(trusted, ballot));
     }
   }
@@ -194,6 +203,25 @@ public final class Leadership {
       detector.rearm();
       trust(ballot.node(), out);
     }
+  }
+
+  /** Notes the incarnation in a heartbeat of the leader that this node follows. */
+  public void heardHeartbeat(int incarnation) {
+    trustedIncarnation = incarnation;
+  }
+
+  /**
+   * True if this node follows the sender, and has had a heartbeat from this start of it. A member
+   * asks for the others' state before it leads, so such a JOIN or RECOVER was overtaken or is a
+   * repetition, and does not show that the leader is gone.
+   */
+  public boolean isHeardLeading(int sender, int incarnation) {
+    return trusted == sender && trustedIncarnation == incarnation && !heedsLateQuestions;
+  }
+
+  /** Lets an overtaken JOIN or RECOVER end the trust in its sender, as it did up to 0.4. */
+  public void heedLateQuestions() {
+    heedsLateQuestions = true;
   }
 
   /**
@@ -316,6 +344,7 @@ public final class Leadership {
     paging &= node == 0;
     if (trusted != node) {
       trusted = node;
+      trustedIncarnation = 0;
       out.add(new Effect.LeaderChanged(node, acceptor.promised()));
     }
   }

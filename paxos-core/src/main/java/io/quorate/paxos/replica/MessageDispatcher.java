@@ -56,6 +56,7 @@ final class MessageDispatcher {
       case Accept _, Learn _ -> throw new AssertionError("of phase 2");
       case Trust trust -> {
         if (election.onTrust(sender, trust, out)) {
+          leadership.heardHeartbeat(envelope.incarnation());
           catchUp.onHeartbeat(trust.chosenBelow(), index);
         }
       }
@@ -64,7 +65,8 @@ final class MessageDispatcher {
       case Nack nack -> leadership.yieldTo(nack.promised(), out);
       case Repair repair -> catchUp.server().onRepair(sender, repair, out);
       case Chosen chosen -> catchUp.onChosen(sender, chosen, out);
-      case Join join -> parts.recoveryServer.onJoin(sender, index, join, out);
+      case Join join ->
+          parts.recoveryServer.onJoin(sender, index, envelope.incarnation(), join, out);
       case Ack ack -> {
         storeCheck.history(index).promised(ack.ballot());
         storeCheck.history(index).delivered(ack.deliveredBelow());

@@ -45,9 +45,11 @@ public final class RecoveryServer {
     lostBelow[size - 1] = Long.MAX_VALUE;
   }
 
-  /** Answers a RECOVER. In a volatile group its sender cannot be the leader any more. */
+  /** Answers a RECOVER. In a volatile group it shows that its sender has stopped leading. */
   public void onRecover(int sender, int incarnation, Recover recover, EffectSink out) {
-    if (!member.records().areKept() && leadership.trusted() == sender) {
+    if (!member.records().areKept()
+        && leadership.trusted() == sender
+        && !leadership.isHeardLeading(sender, incarnation)) {
       leadership.suspect(out);
     }
     int index = members.indexOf(sender);
@@ -62,17 +64,19 @@ public final class RecoveryServer {
   }
 
   /** Answers a JOIN. If it describes a store that passes the check, the first page follows. */
-  public void onJoin(int sender, int index, Join join, EffectSink out) {
+  public void onJoin(int sender, int index, int incarnation, Join join, EffectSink out) {
+    boolean isLate = leadership.isHeardLeading(sender, incarnation);
     Ballot promised = join.promised();
-    if (promised == null || !member.records().areKept()) {
-      leadership.onJoin(sender, out);
-    } else if (storeCheck.answer(index, join, out)) {
-      sendPage(index, join.nonce(), 0, Incarnations.FIRST, out);
-      boolean isElectedSince =
-          leadership.trusted() == sender && member.acceptor().refuses(promised);
-      if (!isElectedSince) {
-        leadership.onJoin(sender, out);
+    if (promised != null && member.records().areKept()) {
+      if (!storeCheck.answer(index, join, out)) {
+        return;
       }
+      sendPage(index, join.nonce(), 0, Incarnations.FIRST, out);
+      // The sender has won an election since, whether or not a heartbeat of it has arrived.
+      isLate |= leadership.trusted() == sender && member.acceptor().refuses(promised);
+    }
+    if (!isLate) {
+      leadership.onJoin(sender, out);
     }
   }
 
