@@ -115,6 +115,19 @@ public sealed interface Fault {
   /** An empty server replaces the running one at once. */
   record HostReboot(String host) implements OfHost, AtOnce {}
 
+  /** The servers of all service hosts have this habit, from the start of the run to its end. */
+  record Servers(ServerHabit habit) implements AtOnce {
+    @Override
+    public String settings() {
+      return habit.word();
+    }
+
+    @Override
+    public String target() {
+      return habit.word();
+    }
+  }
+
   /** The link loses carrier; both ends see the port go down. */
   record LinkDown(String link) implements OfLink {
     static Fault read(FaultNames names, Entry entry) {

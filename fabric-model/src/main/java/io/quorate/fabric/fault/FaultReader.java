@@ -90,6 +90,9 @@ final class FaultReader {
    *   <dt>{@code disk-foreign}
    *   <dd>{@code disk-foreign: S1} restarts a member from the disk of an earlier group, until the
    *       fault ends. Simulated switches only.
+   *   <dt>{@code servers}
+   *   <dd>{@code {at: 0s, servers: own}} gives all servers a habit for the whole run. Simulated
+   *       hosts only.
    *   <dt>{@code hand-over}
    *   <dd>{@code {to: S2}} asks the leader to hand over to that member.
    *   <dt>{@code reconfigure}
@@ -160,6 +163,9 @@ final class FaultReader {
       throw at.bad("a reload cannot wait for a moment", "write a time, like 2s");
     }
     Fault fault = FaultKinds.read(kind, names, fields.need(kind, EXAMPLE));
+    if (fault instanceof Fault.Servers && (after != null || atNs != 0)) {
+      throw at.bad("servers have their habits for the whole run", "write at: 0s");
+    }
     Entry duration = fields.get("for");
     Entry end = fields.get("until");
     if (fault.isInstant()) {
@@ -181,7 +187,9 @@ final class FaultReader {
     Entry key = fields.key(word);
     if (key != null) {
       throw key.bad(
-          "a " + kind.replace('-', ' ') + " is instantaneous and has no duration",
+          kind.equals("servers")
+              ? "servers have their habits for the whole run"
+              : "a " + kind.replace('-', ' ') + " is instantaneous and has no duration",
           "remove \"" + word + "\"");
     }
   }

@@ -52,6 +52,7 @@ class FaultFileTest {
     assertThat(only("crash: h1")).isEqualTo(new Fault.HostCrash("h1"));
     assertThat(only("pause: h4")).isEqualTo(new Fault.HostPause("h4"));
     assertThat(only("reboot: h9")).isEqualTo(new Fault.HostReboot("h9"));
+    assertThat(only("servers: slow-looks")).isEqualTo(new Fault.Servers(ServerHabit.SLOW_LOOKS));
     assertThat(only("flow-wipe: S2")).isEqualTo(new Fault.FlowWipe("S2"));
     assertThat(only("hand-over: {to: S2}")).isEqualTo(new Fault.HandOver("S2"));
     assertThat(only("clock-rate: {on: S1, rate: 1.3}")).isEqualTo(new Fault.ClockRate("S1", 1.3));
@@ -229,12 +230,18 @@ class FaultFileTest {
     return Stream.of(
         Arguments.of(
             "{at: 1s}",
-            "x.yaml:2:5: a fault lacks one of crash, pause, link-down, partition, isolate, loss, duplication, reordering, delay, corruption, flow-wipe, hand-over, reconfigure, reload, disk-full, slow-disk, log-torn, log-lost, disk-lost, disk-set-back, data-plane-down, controller-cut, controller-delay, clock-rate, clock-jump, reboot, frames, messages, disk-foreign; add, for example, \"crash: S1\""),
+            "x.yaml:2:5: a fault lacks one of crash, pause, link-down, partition, isolate, loss, duplication, reordering, delay, corruption, flow-wipe, hand-over, reconfigure, reload, disk-full, slow-disk, log-torn, log-lost, disk-lost, disk-set-back, data-plane-down, controller-cut, controller-delay, clock-rate, clock-jump, reboot, frames, messages, disk-foreign, servers; add, for example, \"crash: S1\""),
         Arguments.of(
             "{crash: S1}", "x.yaml:2:5: a fault lacks \"at\"; add, for example, \"at: 1s\""),
         Arguments.of(
             "{at: 1s, crash: S1, pause: S2}",
             "x.yaml:2:25: a fault has both \"crash\" and \"pause\"; keep one of them"),
+        Arguments.of(
+            "{at: 1s, servers: own}",
+            "x.yaml:2:10: servers have their habits for the whole run; write at: 0s"),
+        Arguments.of(
+            "{at: 0s, servers: unsafed}",
+            "x.yaml:2:23: unknown habit \"unsafed\"; did you mean \"unsaved\"?"),
         Arguments.of(
             "{at: 1s, crush: S1}",
             "x.yaml:2:14: unknown key \"crush\" in a fault; did you mean \"crash\"?"),

@@ -8,9 +8,11 @@ import io.quorate.fabric.Tenant;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.plan.GroupCapacity;
+import java.util.Set;
 
 /**
  * The time after healing within which every request must be answered, and again within which every
@@ -37,6 +39,15 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
 
   private static final long HOST_WAITS_MAX = 10;
 
+  /** The simulated user needs three waits to notice a server, and may have to restart it twice. */
+  private static final long USER_WAITS = 6;
+
+  /**
+   * For 30 waits after its start, a switch may need a look for each request that it feeds. Slow
+   * looks then all but stop the feed, and they delay each step of a host's way back.
+   */
+  private static final long SLOW_LOOK_WAITS = 50;
+
   public long ns() {
     return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
             * fabric.group().tickNs()
@@ -51,9 +62,16 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   private long hostsNs() {
     return fabric.services().stream()
         .filter(each -> each.service().delivery() == Service.Delivery.PACKETS)
-        .mapToLong(each -> HOST_WAITS_MAX * ServiceHosts.patienceNs(each.group()))
+        .mapToLong(each -> hostWaits() * ServiceHosts.patienceNs(each.group()))
         .max()
         .orElse(0);
+  }
+
+  private long hostWaits() {
+    Set<ServerHabit> habits = ServerHabit.in(faults);
+    return HOST_WAITS_MAX
+        + (habits.contains(ServerHabit.OWN) ? USER_WAITS : 0)
+        + (habits.contains(ServerHabit.SLOW_LOOKS) ? SLOW_LOOK_WAITS : 0);
   }
 
   private long changes() {

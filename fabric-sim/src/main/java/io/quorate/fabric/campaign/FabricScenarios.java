@@ -81,7 +81,8 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   @Override
   public Scenario apply(long seed) {
     if (hasSickMinority(seed)) {
-      return SickMinority.of(Knobs.tight(fabric, workload, seed, durationNs, application));
+      return Knobs.withServers(
+          SickMinority.of(Knobs.tight(fabric, workload, seed, durationNs, application)));
     }
     if (!isAimed(seed)) {
       return Knobs.drawn(fabric, workload, seed, durationNs, application);

@@ -14,6 +14,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Lease;
@@ -52,6 +53,7 @@ public final class Knobs {
   private static final int VALUE_SCALES = 3;
   private static final int LONGEST_VALUE_BYTES = 4_000;
   private static final int RETRYING_ONE_IN = 8;
+  private static final int OTHER_PROTOCOL_ONE_IN = 8;
   private static final int FRAGMENTING_ONE_IN = 8;
   private static final int LEASE_HEARTBEATS = 4;
   private static final int LEASE_LENGTHS = 3;
@@ -138,8 +140,16 @@ public final class Knobs {
     Workload paced = knobs.pace(fabric, workload);
     long lengthNs = knobs.lengthNs(durationNs);
     FaultSchedule faults = Swarm.drawFor(application, turned, faultRandom(seed), lengthNs);
-    return knobs.withDatagrams(
-        new Scenario(turned, paced, faults, seed, lengthNs, application), workload);
+    return withServers(
+        knobs.withDatagrams(
+            new Scenario(turned, paced, faults, seed, lengthNs, application), workload));
+  }
+
+  /** The scenario with the kind of servers that its seed draws. */
+  static Scenario withServers(Scenario drawn) {
+    return drawn.with(
+        DrawnServers.add(
+            drawn.faults(), drawn.fabric(), drawn.application(), drawn.seed(), drawn.durationNs()));
   }
 
   static SeededRandom faultRandom(long seed) {
@@ -148,7 +158,8 @@ public final class Knobs {
 
   /**
    * Where hosts get the packets, some runs have clients whose retries the fabric must recognise,
-   * and some have requests and replies that need fragments or several datagrams.
+   * some speak another protocol, and some have requests and replies that need fragments or several
+   * datagrams.
    */
   private Scenario withDatagrams(Scenario drawn, Workload written) {
     boolean hasHosts =
@@ -167,6 +178,11 @@ public final class Knobs {
       return drawn
           .with(random.nextBoolean() ? retrying.withLongValues(bytes) : retrying)
           .with(Protocol.MEMCACHED_RETRY);
+    }
+    SeededRandom other = this.random.split("protocol");
+    if (other.nextInt(OTHER_PROTOCOL_ONE_IN) == 0) {
+      Protocol protocol = other.nextBoolean() ? Protocol.MEMCACHED : Protocol.DNS;
+      return drawn.with(drawn.workload().withProtocol(protocol)).with(protocol);
     }
     // A compare-and-set has two values, which then exceed a small frame.
     boolean isLong = mtuBytes <= SMALL_MTU_BYTES && random.nextInt(FRAGMENTING_ONE_IN) == 0;

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.HostFaults;
 import io.quorate.spi.Feature;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class Nemesis {
     return stage.result();
   }
 
-  /** Hosts fail at random times while the tactics are played. */
+  /** Hosts get their habits, and fail at random times while the tactics are played. */
   private static Scenario withHostFaults(Scenario scenario) {
     if (scenario.application().protocol() != null || tacticsEndNs(scenario) == 0) {
       return scenario;
@@ -64,7 +65,13 @@ public final class Nemesis {
     List<TimedFault> faults = new ArrayList<>(scenario.faults().faults());
     faults.addAll(
         new HostFaults(scenario.fabric(), random, 0, tacticsEndNs(scenario)).beside(faults));
-    return scenario.with(FaultSchedule.inOrder(faults));
+    return scenario.with(
+        DrawnServers.add(
+            FaultSchedule.inOrder(faults),
+            scenario.fabric(),
+            scenario.application(),
+            scenario.seed(),
+            tacticsEndNs(scenario)));
   }
 
   private static long tacticsEndNs(Scenario scenario) {

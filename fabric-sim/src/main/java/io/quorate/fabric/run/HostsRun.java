@@ -7,13 +7,16 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.invariant.RightAnswers;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.sim.SwitchNode;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -30,7 +34,11 @@ final class HostsRun {
   /** Further findings are only counted. */
   private static final int FINDINGS_MAX = 10;
 
+  /** A slow server takes one to three times this long for a datagram. */
+  private static final long DATAGRAM_NS = 100_000;
+
   private final RunContext context;
+  private final Set<ServerHabit> habits;
   private final Fabric serviceFabric;
   private final int serviceIndex;
   private final ViolationSink report;
@@ -49,6 +57,7 @@ final class HostsRun {
       Predicate<String> isLearner,
       ViolationSink report) {
     this.context = context;
+    this.habits = ServerHabit.in(context.scenario.faults());
     this.serviceFabric = serviceFabric;
     this.serviceIndex = serviceIndex;
     this.isLearner = isLearner;
@@ -58,7 +67,8 @@ final class HostsRun {
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
     HostAgreement.Listener listener = HostAgreement.Listener.NONE;
     if (hasHosts && context.scenario.application() instanceof Protocol shipped) {
-      RightAnswers answers = new RightAnswers(shipped.service(), service.ipv4(), report);
+      RightAnswers answers =
+          new RightAnswers(withHabits(shipped.service()), service.ipv4(), report);
       observers.add(answers);
       listener = answers;
     }
@@ -75,13 +85,37 @@ final class HostsRun {
 
   /** Starts the service on one of its hosts. */
   void serve(HostNode host) {
-    ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> copy(host.name()));
+    ServedPort server =
+        host.serve(serviceFabric.service().udpPort(), () -> withHabits(copy(host.name())));
     if (isSpared(host.name())) {
       server.watch(
           (port, _, _, payload) ->
               agreement.handed(host.name(), port.receivedCount() - 1, payload));
     }
+    if (habits.contains(ServerHabit.SLOW)) {
+      SeededRandom random = new SeededRandom(context.scenario.seed()).split(host.name() + "/pace");
+      server.slowDown(context.simulator, DATAGRAM_NS + random.nextLong(2 * DATAGRAM_NS));
+    }
+    if (habits.contains(ServerHabit.OWN)) {
+      attend(server);
+    }
     servers.add(server);
+  }
+
+  private UdpService withHabits(UdpService service) {
+    return habits.isEmpty() ? service : new ServiceWithHabits(service, habits);
+  }
+
+  /** Plays the user, who now and then reads the status, and restarts a server if it says so. */
+  private void attend(ServedPort server) {
+    context.simulator.after(
+        3 * ServiceHosts.patienceNs(serviceFabric.group()),
+        () -> {
+          if (status(server).state() == HostStatus.State.OUT_OF_STEP) {
+            server.restart();
+          }
+          attend(server);
+        });
   }
 
   /** A user's service may be nondeterministic, so the answers of its copies are compared. */
@@ -138,14 +172,23 @@ final class HostsRun {
     return status(server).state() == HostStatus.State.GIVEN_UP;
   }
 
-  /** True if no host can answer any more: none has the state, or its switch is not a learner. */
-  boolean areLost() {
-    return !servers.isEmpty() && served().allMatch(this::isGivenUp);
+  /**
+   * The hosts that must come back. One that cannot be saved need not, once the log has moved on.
+   */
+  private Stream<ServedPort> awaited() {
+    return served().filter(each -> !(habits.contains(ServerHabit.UNSAVED) && isGivenUp(each)));
   }
 
-  /** True if every served host has handled all requests, and counts. */
+  /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */
+  boolean areLost() {
+    boolean areTooFew =
+        habits.contains(ServerHabit.UNSAVED) && awaited().count() < serviceFabric.service().agree();
+    return !servers.isEmpty() && (areTooFew || served().allMatch(this::isGivenUp));
+  }
+
+  /** True if every awaited host has handled all requests, and counts. */
   boolean haveAll() {
-    return areLost() || served().allMatch(this::hasAll);
+    return areLost() || awaited().allMatch(this::hasAll);
   }
 
   private boolean hasAll(ServedPort server) {

@@ -10,6 +10,7 @@ import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
@@ -40,6 +41,7 @@ import io.quorate.spi.Traceable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,6 +57,7 @@ final class RunContext {
 
   private static final int ROUNDS_MIN = 8;
   private static final int LOG_BYTES_PER_SLOT = 1 << 12;
+  private static final int SHORT_LOG_SLOTS = 4;
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   final Scenario scenario;
@@ -145,9 +148,15 @@ final class RunContext {
   private SimulatedKeeper.Settings hostSettings() {
     boolean areShort =
         scenario.application() == Protocol.KEY_VALUE && scenario.workload().valueBytes() == 0;
-    long scaledBytes = (long) LOG_BYTES_PER_SLOT * scenario.fabric().group().windowSlots();
+    Set<ServerHabit> habits = ServerHabit.in(scenario.faults());
+    long slots =
+        habits.contains(ServerHabit.SHORT_LOG)
+            ? SHORT_LOG_SLOTS
+            : scenario.fabric().group().windowSlots();
     return new SimulatedKeeper.Settings(
-        areShort ? scaledBytes : HostSetup.LOG_BYTES_DEFAULT, RequestId.of(scenario.application()));
+        areShort ? LOG_BYTES_PER_SLOT * slots : HostSetup.LOG_BYTES_DEFAULT,
+        RequestId.of(scenario.application()),
+        habits);
   }
 
   private Network network(

@@ -442,6 +442,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
           Fault.Messages _,
           Fault.Partition _,
           Fault.DataPlaneDown _,
+          Fault.Servers _,
           Fault.Reload _ ->
           note("", TraceEvent.Kind.FAULT, before + fault.describe());
     }

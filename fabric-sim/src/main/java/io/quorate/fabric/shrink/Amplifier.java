@@ -121,7 +121,7 @@ final class Amplifier {
   private List<TimedFault> begins(TimedFault timed) {
     Long atNs = timeNs(new Moment.Begins(timed.fault().describe(), 1));
     List<TimedFault> others = new ArrayList<>();
-    if (atNs == null || !timed.isTimed()) {
+    if (atNs == null || !timed.isTimed() || timed.fault() instanceof Fault.Servers) {
       return others;
     }
     for (TimedMoment each : before(atNs, timed.fault())) {

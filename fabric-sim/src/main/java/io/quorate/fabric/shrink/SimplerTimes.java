@@ -1,6 +1,7 @@
 package io.quorate.fabric.shrink;
 
 import io.quorate.fabric.app.ListedRequest;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.RunResult;
@@ -67,10 +68,12 @@ final class SimplerTimes {
 
   /** Cuts the time before the first fault, which every later run would have to simulate. */
   void startEarlier() {
-    if (faults().isEmpty() || !faults().stream().allMatch(TimedFault::isTimed)) {
+    List<TimedFault> events =
+        faults().stream().filter(each -> !(each.fault() instanceof Fault.Servers)).toList();
+    if (events.isEmpty() || !events.stream().allMatch(TimedFault::isTimed)) {
       return;
     }
-    long firstNs = Math.min(faults().getFirst().atNs(), search.best().durationNs());
+    long firstNs = Math.min(events.getFirst().atNs(), search.best().durationNs());
     for (long startNs = EARLIEST_NS; startNs < firstNs / 2; startNs *= 4) {
       Scenario earlier = earlierBy(firstNs - startNs);
       if (search.acceptIfAnySeedFails(earlier)) {
@@ -80,7 +83,8 @@ final class SimplerTimes {
   }
 
   private Scenario earlierBy(long cutNs) {
-    List<TimedFault> moved = faults().stream().map(each -> each.at(each.atNs() - cutNs)).toList();
+    List<TimedFault> moved =
+        faults().stream().map(each -> each.at(Math.max(0, each.atNs() - cutNs))).toList();
     return lasting(search.best().durationNs() - cutNs).with(new FaultSchedule(moved));
   }
 

@@ -291,6 +291,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.HostCrash(String host) -> server(host).crash(on);
       case Fault.HostPause(String host) -> server(host).pause(on);
       case Fault.HostReboot(String host) -> server(host).restart();
+      case Fault.Servers _ -> {} // The run has built its servers so.
       case Fault.LinkDown(String link) -> carrier(cable(link), !on);
       case Fault.Partition partition -> partition(partition, on);
       case Fault.Loss(String link, double p) -> impair(link, new Impairment.Loss(p), on);
@@ -372,6 +373,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.OfLink each -> cable(each.link());
       case Fault.HandOver(String to) -> condition(to);
       case Fault.Messages messages -> members(messages).forEach(this::condition);
+      case Fault.Servers _ -> {}
       // The operator of the group knows its members.
       case Fault.Partition _, Fault.Reconfigure _, Fault.DataPlaneDown _, Fault.Reload _ -> {}
     }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,12 @@ public final class ServedPort implements DatagramHandler {
   private int crashes;
   private int pauses;
 
+  /** Runs an action once the server has spent the time of one datagram; null if that takes none. */
+  private @Nullable Consumer<Runnable> pace;
+
+  /** What a server with a pace has yet to send, before it reads the next request. */
+  private final ArrayDeque<Datagram> unsent = new ArrayDeque<>();
+
   ServedPort(HostNode host, int port, Supplier<? extends UdpService> services) {
     this.host = host;
     this.port = port;
@@ -70,19 +77,48 @@ public final class ServedPort implements DatagramHandler {
   }
 
   private void serve() {
-    while (pauses == 0 && !queue.isEmpty()) {
+    while (pauses == 0 && unsent.isEmpty() && !queue.isEmpty()) {
       Datagram next = queue.remove();
       read++;
       byte[] answer = handle(next);
       if (answer != null) {
         for (byte[] datagram : service.datagrams(answer)) {
-          host.send(port, next.sourceIp(), next.sourcePort(), datagram);
+          unsent.add(new Datagram(next.sourceIp(), next.sourcePort(), datagram));
         }
+        send();
       }
       if (watcher != null) {
         watcher.received(this, next.sourceIp(), next.sourcePort(), next.payload());
       }
     }
+  }
+
+  private void send() {
+    if (pace == null) {
+      while (!unsent.isEmpty()) {
+        sendNext();
+      }
+    } else if (!unsent.isEmpty()) {
+      long sender = socket;
+      pace.accept(
+          () -> {
+            if (sender == socket) {
+              sendNext();
+              send();
+              serve();
+            }
+          });
+    }
+  }
+
+  private void sendNext() {
+    Datagram next = unsent.remove();
+    host.send(port, next.sourceIp(), next.sourcePort(), next.payload());
+  }
+
+  /** From now on the server takes this long for each datagram of a reply. */
+  public void slowDown(Simulator simulator, long datagramNs) {
+    pace = action -> simulator.after(datagramNs, action);
   }
 
   private byte @Nullable [] handle(Datagram next) {
@@ -107,6 +143,7 @@ public final class ServedPort implements DatagramHandler {
   public boolean restart() {
     socket++;
     queue.clear();
+    unsent.clear();
     handled.clear();
     received = new TraceDigest();
     service = services.get();

@@ -222,6 +222,7 @@ public final class SimulatedFabric {
     return SimulatedKeeper.setup(
         simulator,
         hostSettings,
+        random.split("switch/" + switchName + "/keeper"),
         host -> Objects.requireNonNull(hosts.get(host.name())).server(),
         () -> Objects.requireNonNull(switches.get(switchName)).wake());
   }

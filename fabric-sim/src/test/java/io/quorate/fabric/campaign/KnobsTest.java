@@ -7,6 +7,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fixture.Rounds;
@@ -102,6 +103,17 @@ final class KnobsTest {
         .anyMatch(each -> each.workload().valueBytes() > each.fabric().mtuBytes());
     assertThat(drawn(TestFabrics.shipped("wan-three-kv")))
         .allMatch(each -> each.application() == Protocol.KEY_VALUE);
+  }
+
+  @Tag("slow")
+  @Test
+  void whereHostsGetPacketsEveryProtocolAndEveryHabitOfServersIsDrawn() {
+    List<Scenario> drawn = drawn(TestFabrics.shipped("wan-three"));
+
+    assertThat(drawn).map(Scenario::application).containsOnly(Protocol.values());
+    assertThat(drawn)
+        .flatMap(each -> ServerHabit.in(each.faults()))
+        .containsOnly(ServerHabit.values());
   }
 
   @Test

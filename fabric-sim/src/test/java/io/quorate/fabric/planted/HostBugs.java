@@ -68,7 +68,14 @@ final class HostBugs {
               .in(
                   "fabric/hosts/RecentRequests",
                   "remember(offset, entry); return true;",
-                  "return true;"));
+                  "return true;"),
+          named(
+                  "slow-look-always-stale",
+                  "A look is too old after a fixed time, however long looks take.")
+              .in(
+                  "fabric/hosts/HostSupervisor",
+                  "2 * (LOOK_NS + Math.min(tookNs, lookTookNs))",
+                  "2 * LOOK_NS"));
 
   private HostBugs() {}
 }

@@ -143,8 +143,8 @@ class SwarmProperties {
 
     assertThat(all)
         .as("all but changes, for nobody stands by, and the uncommon ones")
-        .hasSize((int) types - 3 - UNCOMMON.size())
-        .doesNotContain("reconfigure", "disk-foreign", "reload")
+        .hasSize((int) types - 4 - UNCOMMON.size())
+        .doesNotContain("reconfigure", "disk-foreign", "reload", "servers")
         .doesNotContainAnyElementsOf(UNCOMMON);
     assertThat(all.remove("disk-set-back")).as("a member given an older copy, alone").isTrue();
     for (String kind : all) {
@@ -341,7 +341,7 @@ class SwarmProperties {
       case Fault.FlowWipe(String node) -> List.of(node);
       case Fault.Reboot(String node) -> List.of(node);
       case Fault.HandOver(String to) -> List.of(to);
-      case Fault.Reconfigure _, Fault.Reload _ -> List.of();
+      case Fault.Reconfigure _, Fault.Reload _, Fault.Servers _ -> List.of();
       case Fault.ClockRate(String node, double _) -> List.of(node);
       case Fault.DiskFull(String node) -> List.of(node);
       case Fault.LogTorn(String node) -> List.of(node);

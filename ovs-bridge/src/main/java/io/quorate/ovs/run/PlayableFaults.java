@@ -83,7 +83,9 @@ public final class PlayableFaults {
       return refused(
           "is not supported in a live run",
           "use `live up` and `live reload`, or run the file in the simulator");
-    } else if (fault instanceof Fault.Messages || fault instanceof Fault.DiskForeign) {
+    } else if (fault instanceof Fault.Messages
+        || fault instanceof Fault.DiskForeign
+        || fault instanceof Fault.Servers) {
       return refused(
           "is not supported on live fabrics", "remove it, or run the file in the simulator");
     } else if (fault instanceof Fault.OfHost && ownServers) {

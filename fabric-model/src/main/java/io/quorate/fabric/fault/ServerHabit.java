@@ -1,0 +1,72 @@
+package io.quorate.fabric.fault;
+
+import io.quorate.fabric.Service;
+import io.quorate.fabric.file.Entry;
+import io.quorate.fabric.file.Nearest;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * A way in which users' servers differ from the simulator's, which answer at once with one datagram
+ * and can always be restarted and saved. Later versions may add habits.
+ */
+public enum ServerHabit {
+
+  /** The user starts the servers, and restarts one when its status asks for that. */
+  OWN,
+
+  /** There are no commands that save and load a server. */
+  UNSAVED,
+
+  /** The packet logs hold only about 200 requests, unless these may be long. */
+  SHORT_LOG,
+
+  /** A switch may take longer to look at a host than the time between two looks. */
+  SLOW_LOOKS,
+
+  /** Each datagram of a reply takes time, more on some hosts than on others. */
+  SLOW,
+
+  /** A few requests are executed without a reply. Their retries get one. */
+  QUIET,
+
+  /** Each reply begins with a datagram that has nothing of its request. */
+  GREETING,
+
+  /** Each reply ends with a datagram that has its first two words, which hold the request's id. */
+  TRAILER;
+
+  /** The habit's name in a fault file. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** The habits that the servers have in a run with these faults. */
+  public static Set<ServerHabit> in(FaultSchedule schedule) {
+    Set<ServerHabit> habits = EnumSet.noneOf(ServerHabit.class);
+    for (TimedFault timed : schedule.faults()) {
+      if (timed.fault() instanceof Fault.Servers(ServerHabit habit)) {
+        habits.add(habit);
+      }
+    }
+    return Collections.unmodifiableSet(habits);
+  }
+
+  static Fault read(FaultNames names, Entry entry) {
+    if (names.fabric().services().stream()
+        .noneMatch(each -> each.service().delivery() == Service.Delivery.PACKETS)) {
+      throw entry.bad(
+          names.fabric().name() + " has no service hosts", "use a fabric with delivery: packets");
+    }
+    String word = entry.word("a habit").replace(' ', '-');
+    List<String> words = Arrays.stream(values()).map(ServerHabit::word).toList();
+    if (!words.contains(word)) {
+      throw entry.bad("unknown habit " + Entry.quoted(word), Nearest.advice(word, words, "habits"));
+    }
+    return new Fault.Servers(values()[words.indexOf(word)]);
+  }
+}

@@ -1,0 +1,97 @@
+package io.quorate.fabric.swarm;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.random.SeededRandom;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Gives the servers of half of the runs some {@link ServerHabit}s, and keeps the hosts' faults
+ * within what a fabric promises for such servers. Each habit has random numbers of its own, so a
+ * new one changes no run in which it is off.
+ */
+public final class DrawnServers {
+
+  /** A switch with the slowest looks notices a crash of this length before it feeds the host. */
+  static final long SLOWLY_SEEN_NS = 400_000_000;
+
+  private DrawnServers() {}
+
+  /**
+   * Returns the faults with the habits of this seed. A user's service gets none.
+   *
+   * @param endNs virtual time by which a crash of a host must be over
+   */
+  public static FaultSchedule add(
+      FaultSchedule faults, Fabric fabric, Application application, long seed, long endNs) {
+    SeededRandom random = new SeededRandom(seed).split("servers");
+    boolean hasHosts =
+        fabric.services().stream()
+            .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
+    if (!hasHosts || !(application instanceof Protocol protocol) || random.nextBoolean()) {
+      return faults;
+    }
+    Set<ServerHabit> habits = EnumSet.noneOf(ServerHabit.class);
+    for (ServerHabit habit : ServerHabit.values()) {
+      if (random.split(habit.word()).nextInt(oneIn(habit)) == 0 && suits(habit, protocol, habits)) {
+        habits.add(habit);
+      }
+    }
+    List<TimedFault> all = new ArrayList<>();
+    habits.forEach(habit -> all.add(new TimedFault(0, 0, new Fault.Servers(habit))));
+    all.addAll(habits.isEmpty() ? faults.faults() : bearable(faults.faults(), habits, endNs));
+    return FaultSchedule.inOrder(all);
+  }
+
+  private static int oneIn(ServerHabit habit) {
+    return switch (habit) {
+      case OWN, UNSAVED, SHORT_LOG -> 2;
+      case SLOW_LOOKS, SLOW, QUIET, GREETING, TRAILER -> 4;
+    };
+  }
+
+  /** True if the protocol's clients can cope with the habit, beside those drawn before it. */
+  private static boolean suits(ServerHabit habit, Protocol protocol, Set<ServerHabit> others) {
+    return switch (habit) {
+      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW -> true;
+      // Each request without a reply costs a look.
+      case QUIET -> protocol == Protocol.KEY_VALUE && !others.contains(ServerHabit.SLOW_LOOKS);
+      case GREETING, TRAILER -> protocol == Protocol.KEY_VALUE;
+    };
+  }
+
+  /**
+   * A server with habits may be late to come back, or never, so only one host reboots. A crash is
+   * made so long that slow looks see it, or left out.
+   */
+  private static List<TimedFault> bearable(
+      List<TimedFault> faults, Set<ServerHabit> habits, long endNs) {
+    List<TimedFault> kept = new ArrayList<>();
+    Fault rebooted = null;
+    for (TimedFault each : faults) {
+      if (each.fault() instanceof Fault.HostReboot) {
+        rebooted = rebooted == null ? each.fault() : rebooted;
+        if (each.fault().equals(rebooted)) {
+          kept.add(each);
+        }
+      } else if (each.fault() instanceof Fault.HostCrash
+          && habits.contains(ServerHabit.SLOW_LOOKS)) {
+        if (each.atNs() + SLOWLY_SEEN_NS <= endNs) {
+          kept.add(each.lasting(Math.max(each.durationNs(), SLOWLY_SEEN_NS)));
+        }
+      } else {
+        kept.add(each);
+      }
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,91 @@
+package io.quorate.fabric.run;
+
+import static io.quorate.fabric.run.Story.scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.client.ClientCounts;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each habit of servers shows in a run, and the fabric copes with it. */
+@Tag("slow")
+final class ServerHabitsTest {
+
+  private static final Fabric SMALL =
+      TestFabrics.parse(
+          "fabric: small",
+          "paxos: {members: [S1, S2, S3]}",
+          "switches: [S1, S2, S3]",
+          "hosts:",
+          "  - {client: c1, on: S1}",
+          "  - {service-host: h1, on: S1}",
+          "  - {service-host: h2, on: S2}",
+          "  - {service-host: h3, on: S3}",
+          "links: [{between: [S1, S2]}, {between: [S2, S3]}, {between: [S1, S3]}]");
+
+  private static Story with(String habit) {
+    return scenario(SMALL).lasting("0.3s").at("0s", "servers: " + habit);
+  }
+
+  @Test
+  void theUserRestartsAnOwnServerThatHasAnsweredFromAnEmptyState() {
+    RunResult run = with("own").at("10ms", "reboot: h2").lasting("0.1s").isFine();
+
+    assertThat(run.count(Figure.HOSTS_BACK)).isOne();
+  }
+
+  @Test
+  void aHostThatCannotBeSavedIsGivenUpOnceTheLogHasMovedOn() {
+    RunResult run =
+        with("unsaved").at("0s", "servers: short-log").at("280ms", "reboot: h2").isFine();
+
+    assertThat(run.count(Figure.HOSTS_SAVED)).isZero();
+    assertThat(run.count(Figure.HOSTS_GIVEN_UP)).isOne();
+  }
+
+  @Test
+  void aHostComesBackFromASavedStateOnceAShortLogHasMovedOn() {
+    RunResult run = with("short-log").at("280ms", "reboot: h2").isFine();
+
+    assertThat(run.count(Figure.HOSTS_SAVED)).isPositive();
+    assertThat(run.count(Figure.HOSTS_BACK)).isOne();
+  }
+
+  @Test
+  void slowLooksDelayTheFirstRequest() {
+    assertThat(with("slow-looks").isFine().latency().maxNs()).isGreaterThan(1_800_000);
+  }
+
+  @Test
+  void slowServersDelayTheReplies() {
+    RunResult plain = scenario(SMALL).lasting("0.05s").isFine();
+
+    assertThat(with("slow").lasting("0.05s").isFine().latency().p50Ns())
+        .isGreaterThan(plain.latency().p50Ns());
+  }
+
+  @Test
+  void aQuietServerAnswersTheRetry() {
+    RunResult run = with("quiet").isFine();
+
+    assertThat(run.count(Figure.RETRIES)).isPositive();
+    assertThat(run.count(Figure.HOSTS_MISSED) + run.count(Figure.HOSTS_OUTVOTED)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"greeting", "trailer"})
+  void theClientGetsTheFurtherDatagramOfEachReply(String habit) {
+    RunContext run = new RunContext(with(habit).scenario(), Outputs.NONE);
+    run.start();
+    run.simulator.runUntil(100_000_000);
+    ClientCounts counts = run.counts();
+
+    assertThat(run.violations).isEmpty();
+    assertThat(counts.answered()).isGreaterThan(10);
+    assertThat(counts.strangers()).isBetween(counts.answered() - 2, counts.answered() + 2);
+  }
+}
