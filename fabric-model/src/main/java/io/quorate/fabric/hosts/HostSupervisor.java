@@ -309,13 +309,16 @@ final class HostSupervisor {
   }
 
   private void loaded(SavedStates.State origin, String failure) {
-    isLoading = false;
+    // Until the next look the status must not ask the user for a restart, which that look might
+    // miss.
+    isLoading = failure.isEmpty();
     after(
         "loaded", failure, () -> keeper.look(host, answer(look -> beginIfUnchanged(origin, look))));
   }
 
   /** A server that has restarted since the load began would be empty. */
   private void beginIfUnchanged(SavedStates.State origin, Look look) {
+    isLoading = false;
     if (look.socket() == registers.get(SOCKET)) {
       begin(origin, look);
     } else if (look.socket() != 0) {
