@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -147,14 +149,34 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
+  /** Seals are part of the fabric, in the package in which they were released. */
   @Test
   void theFabricKnowsNeitherTheBridgeNorTheCommandLine() {
     noClasses()
         .that()
         .resideInAPackage(FABRIC)
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(OVS, CLI, "picocli..")
+        .dependOnClassesThat(
+            resideInAnyPackage(OVS, CLI, "picocli..")
+                .and(not(resideInAPackage("io.quorate.ovs.auth"))))
+        .check(OURS);
+  }
+
+  /** What a driver wired by hand, the other driver would not run. */
+  @Test
+  void noDriverCallsIntoTheFastPathOrTheSwitchPrograms() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "io.quorate.fabric.switchcontrol",
+            "io.quorate.fabric.switchprogram",
+            "io.quorate.fabric.fastpath")
+        .should()
+        .accessTargetWhere(
+            targetOwner(
+                named(
+                    "io.quorate.fabric.fastpath.FastPath",
+                    "io.quorate.fabric.switchprogram.SwitchPrograms")))
         .check(OURS);
   }
 

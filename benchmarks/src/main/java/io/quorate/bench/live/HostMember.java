@@ -47,7 +47,7 @@ final class HostMember {
   }
 
   void step(byte[] frame) {
-    var _ = machine.arrived(program(frame), new Frame(frame));
+    var _ = machine.instance().run(program(frame), new Frame(frame));
   }
 
   /** Delivers the ticks that are due, sends, and returns the time of the next turn. */

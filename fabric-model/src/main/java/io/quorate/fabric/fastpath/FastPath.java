@@ -6,6 +6,7 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.SessionId;
+import io.quorate.fabric.time.SpinPolicy;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Routine;
@@ -33,8 +34,17 @@ public final class FastPath {
   /** A follower whose process has stopped casts at most so many votes. */
   static final int AHEAD_SLOTS_MAX = 64;
 
+  /** A follower on the same machine votes sooner. For any other, the process sends the copies. */
+  private static final long HOLD_NS = 25_000;
+
+  /** How long the gate stays shut after requests have overlapped, so that they share frames. */
+  private static final long REST_NS = 2_000_000;
+
   /** Carries out what the fast path decides. */
   public interface Driver {
+
+    /** The time of the latest input. */
+    long nowNs();
 
     /** Runs a switch program on a frame of the journal, as if that arrived now. */
     void repeat(int program, byte[] frame);
@@ -43,11 +53,18 @@ public final class FastPath {
     void send(byte[] frame);
   }
 
+  private final Replica replica;
   private final Routine routine;
   private final LoadedProgram program;
   private final SharedMemory memory;
   private final Driver driver;
   private final boolean feedsHosts;
+
+  /** Ticks that were slept through follow the journal, and must not make up an election timeout. */
+  private final long sleepNsMax;
+
+  /** Backs off from waiting for the first vote, whose follower may be distant or dead. */
+  private final SpinPolicy holds = new SpinPolicy();
 
   /** A proposal's copies for the other followers, which the program sends as votes come back. */
   private final List<byte[]> held = new ArrayList<>();
@@ -59,12 +76,18 @@ public final class FastPath {
   private boolean isOpen;
   private boolean areTermsStale = true;
   private boolean isUrgent;
+  private boolean awaitsVote;
+  private long holdEndNs;
+  private long restEndNs;
   private long evictions;
   private long frames;
   private long framesAhead;
 
   /** {@code fabric} has the replica's service only. The gate is shut at first. */
   public FastPath(Fabric fabric, Replica replica, LoadedProgram program, Driver driver) {
+    this.replica = replica;
+    this.sleepNsMax = fabric.group().electionTicksMin() * fabric.group().tickNs() / 2;
+    this.restEndNs = driver.nowNs();
     this.routine = new Routine(replica);
     this.program = program;
     this.memory = new SharedMemory(program.memory(), replica.config().limits().valueBytesMax());
@@ -141,6 +164,10 @@ public final class FastPath {
       }
       areTermsStale = true;
       framesAhead++;
+      if (entry.program() == Programs.ON_CLIENT) {
+        awaitsVote = holds.shouldSpin();
+      }
+      holdEndNs = driver.nowNs() + (awaitsVote ? HOLD_NS : 0);
     }
   }
 
@@ -182,9 +209,29 @@ public final class FastPath {
 
   // ---------------------------------------------------------------- after the steps
 
-  /** True while copies wait for the program. Give it a moment before the next {@link #renew}. */
-  public boolean isHolding() {
-    return !held.isEmpty();
+  /**
+   * Follows the other events of a turn. It lets copies wait a moment for the program, and opens the
+   * gate unless requests have overlapped lately. Returns the nanoseconds until it needs a turn.
+   */
+  public long tend(boolean isEnding) {
+    catchUp();
+    long nowNs = driver.nowNs();
+    if (!held.isEmpty() && nowNs - holdEndNs < 0) {
+      return holdEndNs - nowNs;
+    }
+    if (awaitsVote) {
+      awaitsVote = false;
+      holds.spun(held.isEmpty());
+    }
+    if (replica.isLeader() && replica.votedBelow() - replica.nextSlot() > 1) {
+      restEndNs = nowNs + REST_NS;
+    }
+    if (isEnding || nowNs - restEndNs < 0) {
+      shut();
+    } else {
+      renew();
+    }
+    return sleepNsMax;
   }
 
   /** Gives the program the replica's present terms, or leaves the gate shut if there are none. */
@@ -201,6 +248,11 @@ public final class FastPath {
       memory.putTerms(terms, endSlot, isUrgent);
       isOpen = program.moveGate(LoadedProgram.SHUT, LoadedProgram.OPEN);
     }
+  }
+
+  /** True while the replica repeats a proposal or a vote that the program has sent. */
+  public boolean isRepeating() {
+    return repeating != null && repeating.program() != Programs.ON_LEARN;
   }
 
   /** False if nobody waits for the replica to repeat an entry, so that several may gather. */

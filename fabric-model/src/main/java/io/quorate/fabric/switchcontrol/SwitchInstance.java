@@ -1,13 +1,20 @@
 package io.quorate.fabric.switchcontrol;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.fastpath.FastPath;
+import io.quorate.fabric.fastpath.LoadedProgram;
+import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.PaxosProcess;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.switchprogram.ProgramHost;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.Registers;
@@ -17,13 +24,16 @@ import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.store.Recovered;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One service on one switch: its programs and, if the switch belongs to the group, the member with
- * its log and clock. A member's life is {@link #recover}, {@link #boot}, events, and {@link #stop};
- * then it may recover again. On other switches these calls do nothing. Not thread-safe.
+ * its log, clock and fast path. A member's life is {@link #recover}, {@link #boot}, events, and
+ * {@link #stop}; then it may recover again. On other switches these calls do nothing. A {@link
+ * SwitchTurn} puts the events in order. Not thread-safe.
  */
 public final class SwitchInstance {
 
@@ -47,14 +57,39 @@ public final class SwitchInstance {
       @Nullable LogDisk disk,
       @Nullable HostSetup hosts) {}
 
-  /** Carries out an instance's effects, and sees each event that is not a frame. */
+  /**
+   * Sees each input of an instance, and carries out its effects. Frames are only shown to it: those
+   * that must be sent go to the {@link Outlet}.
+   */
   public interface Driver extends ProgramHost {
 
     void beforeStep(Event event);
 
-    /** May run programs. */
     default void afterStep() {}
+
+    /** Also called for the frames of the fast path's journal. */
+    default void beforeProgram(int program, Frame frame) {}
+
+    default void afterProgram(int program, Frame frame, Verdict verdict) {}
+
+    default void beforeSync() {}
   }
+
+  /** Sends the frames of an instance. */
+  public interface Outlet {
+
+    void emit(byte[] frame);
+
+    /** Takes a frame of the host side. */
+    void relay(byte[] frame);
+  }
+
+  /**
+   * A member's ACCEPTs and LEARNs since it got its fast path, one for each receiver.
+   *
+   * @param ahead those that the program has sent
+   */
+  public record FastPathCounts(long frames, long ahead) {}
 
   /** The result of {@link #checkDisk}. */
   public enum DiskChange {
@@ -69,6 +104,8 @@ public final class SwitchInstance {
   private final PaxosGroup group;
   private final int node;
   private final Driver driver;
+  private final Outlet outlet;
+  private final InstanceEffects effects;
   private final SwitchPrograms programs;
   private final TickClock clock;
   private final @Nullable PaxosProcess paxos;
@@ -76,9 +113,11 @@ public final class SwitchInstance {
   private boolean reportedFull;
 
   /** {@code registers} may hold what an earlier process left. */
-  public SwitchInstance(Setup setup, Registers registers, Driver driver) {
+  public SwitchInstance(Setup setup, Registers registers, Driver driver, Outlet outlet) {
     this.setup = setup;
     this.driver = driver;
+    this.outlet = outlet;
+    this.effects = new InstanceEffects(driver, outlet);
     this.group = setup.directory().fabric().group();
     this.node = group.node(setup.at().name());
     this.clock = new TickClock(group);
@@ -95,7 +134,7 @@ public final class SwitchInstance {
                 setup.valueBytesMax(),
                 setup.hosts()),
             member,
-            driver,
+            effects,
             registers);
     this.paxos = programs.paxos();
     this.protocol = programs.member() instanceof ProtocolProcess own ? own : null;
@@ -109,8 +148,18 @@ public final class SwitchInstance {
     return node;
   }
 
-  public SwitchPrograms programs() {
-    return programs;
+  /** Null unless the member runs a user's protocol. */
+  public @Nullable ProtocolProcess protocol() {
+    return protocol;
+  }
+
+  public ProgramCounters counters() {
+    return programs.counters();
+  }
+
+  /** Client packets stamped here so far. */
+  public long stamped() {
+    return programs.stamped();
   }
 
   public TickClock clock() {
@@ -172,14 +221,20 @@ public final class SwitchInstance {
     step(new Event.Booted());
   }
 
-  /** Stops the member and drops the effects that wait for the disk. */
+  /** Stops the member and drops its fast path and the effects that wait for the disk. */
   public void stop() {
+    effects.fastPath = null;
     Journal journal = journal();
     if (journal != null) {
       journal.crash();
     } else if (protocol != null) {
       protocol.stop();
     }
+  }
+
+  /** Loses what a process loses when it ends, in an instance that outlives its process. */
+  public void forget() {
+    programs.forget();
   }
 
   /** True if the member has its state, its log and its ticks. */
@@ -199,8 +254,7 @@ public final class SwitchInstance {
     return journal != null ? journal.isFull() : protocol != null && protocol.isOut();
   }
 
-  /** Call this periodically. */
-  public DiskChange checkDisk() {
+  DiskChange checkDisk() {
     LogDisk disk = setup.disk();
     if (disk == null || !isFull()) {
       return DiskChange.NONE;
@@ -212,10 +266,139 @@ public final class SwitchInstance {
     return disk.hasRoom(ROOM_BYTES) ? DiskChange.HAS_ROOM : DiskChange.NONE;
   }
 
+  /** From now on only {@link #sync} starts a sync, so that one can cover many steps. */
+  public void syncOnRequest() {
+    Journal journal = journal();
+    if (journal != null) {
+      journal.syncOnRequest();
+    }
+  }
+
+  /** Starts one sync for all records so far, if anything waits for them. */
+  void sync() {
+    Journal journal = journal();
+    if (journal != null && journal.needsSync()) {
+      driver.beforeSync();
+      journal.startSync();
+    }
+  }
+
+  // ---------------------------------------------------------------- frames
+
+  /** Takes a frame from the port. The frames of the fast path's journal came before it. */
+  Verdict receive(int program, int tag, Frame frame) {
+    if (effects.fastPath != null) {
+      effects.fastPath.beforeFrame(program, tag, frame.bytes());
+    }
+    return run(program, frame);
+  }
+
+  /** Runs a program on a frame. Only for a driver that has neither turns nor a fast path. */
+  public Verdict run(int program, Frame frame) {
+    driver.beforeProgram(program, frame);
+    Verdict verdict = programs.run(program, frame);
+    driver.afterProgram(program, frame, verdict);
+    return verdict;
+  }
+
+  // ---------------------------------------------------------------- the fast path
+
+  /** Why the group of a fabric with one service has no fast path; empty if it may have one. */
+  public static String fastPathObstacle(Fabric fabric) {
+    return FastPath.obstacle(fabric);
+  }
+
+  /** Lets a program run ahead of the replica until the member stops. */
+  public void runBehind(LoadedProgram program) {
+    FastPath.Driver behind =
+        new FastPath.Driver() {
+          @Override
+          public long nowNs() {
+            return driver.nowNs();
+          }
+
+          @Override
+          public void repeat(int switchProgram, byte[] frame) {
+            var _ = run(switchProgram, new Frame(frame));
+          }
+
+          @Override
+          public void send(byte[] frame) {
+            outlet.emit(frame);
+          }
+        };
+    Replica replica = Objects.requireNonNull(replica());
+    effects.fastPath = new FastPath(setup.directory().fabric(), replica, program, behind);
+  }
+
+  void catchUp() {
+    if (effects.fastPath != null) {
+      effects.fastPath.catchUp();
+    }
+  }
+
+  /** Returns the nanoseconds until the fast path needs a turn. */
+  long tendFastPath(boolean isEnding) {
+    return effects.fastPath == null ? Long.MAX_VALUE : effects.fastPath.tend(isEnding);
+  }
+
+  /** True if an entry in the fast path's journal needs a turn at once. */
+  public boolean isJournalUrgent() {
+    return effects.fastPath != null && effects.fastPath.isUrgent();
+  }
+
+  /** True while the replica repeats a proposal or a vote that the program has sent. */
+  public boolean isRepeating() {
+    return effects.fastPath != null && effects.fastPath.isRepeating();
+  }
+
+  public FastPathCounts fastPathCounts() {
+    FastPath fast = effects.fastPath;
+    return fast == null
+        ? new FastPathCounts(0, 0)
+        : new FastPathCounts(fast.frames(), fast.framesAhead());
+  }
+
+  // ---------------------------------------------------------------- service hosts
+
+  /** Feeds the hosts and passes on replies. */
+  public void pump() {
+    programs.pump();
+  }
+
+  /** Packets that were sent to hosts may not have left the switch. */
+  public void doubt() {
+    programs.doubt();
+  }
+
+  /** True if a port has refused a packet for a host. */
+  public boolean isWaiting() {
+    return programs.isWaiting();
+  }
+
+  public List<HostStatus> hosts() {
+    return programs.hosts();
+  }
+
+  /** Feeds a host anew from an empty server; false if it is not a service host of this switch. */
+  public boolean resync(String host) {
+    return programs.resync(host);
+  }
+
   // ---------------------------------------------------------------- ticks
 
+  /** Returns the nanoseconds until the next tick or time-out that may have an effect. */
+  long sleep(long nowNs) {
+    long hostsNs = Math.max(nowNs, programs.dueNs()) - nowNs;
+    if (node == 0) {
+      return hostsNs;
+    }
+    clock.expectQuiet(paxos == null || isFull() ? 0 : paxos.replica().quietTicks());
+    return Math.min(hostsNs, clock.dueInNs(nowNs));
+  }
+
   /** Delivers the ticks that must precede other events. Call it first after a sleep or a pause. */
-  public void wake(long nowNs) {
+  void wake(long nowNs) {
     if (node > 0) {
       giveTicks(clock.slept(nowNs));
     }
@@ -263,6 +446,9 @@ public final class SwitchInstance {
   public void step(Event event) {
     if (node == 0) {
       return;
+    }
+    if (effects.fastPath != null) {
+      effects.fastPath.shut();
     }
     driver.beforeStep(event);
     if (paxos != null) {

@@ -60,6 +60,7 @@ public final class TickClock {
 
   /** Drops the ticks that have passed, because no member ran during them. */
   public void discard(long nowNs) {
+    quiet = 0;
     var _ = advance(passed(nowNs));
   }
 

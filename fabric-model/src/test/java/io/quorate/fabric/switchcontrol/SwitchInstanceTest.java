@@ -43,7 +43,8 @@ final class SwitchInstanceTest implements SwitchInstance.Driver {
             itsDisk,
             null),
         Registers.inMemory(Registers.Places.count(directory)),
-        this);
+        this,
+        new PaxosPort(of, false, null, (_, _) -> {}));
   }
 
   private SwitchInstance booted() {

@@ -123,7 +123,7 @@ final class HostsRun {
   private HostStatus status(ServedPort server) {
     String at = server.host().host().attachedTo();
     SwitchNode node = Objects.requireNonNull(context.fabric.switches().get(at));
-    return node.instances().get(serviceIndex).programs().hosts().stream()
+    return node.instances().get(serviceIndex).hosts().stream()
         .filter(each -> each.name().equals(server.host().name()))
         .findFirst()
         .orElseGet(

@@ -9,6 +9,7 @@ import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.sim.Tap;
+import io.quorate.fabric.switchcontrol.Coalescer;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.trace.PaxosLabels;
@@ -128,9 +129,17 @@ final class LaneWatch implements Tap {
     }
   }
 
-  /** Only Paxos frames go to the timeline; requests and answers are logged separately. */
+  /** Each message of a shared frame is an event of its own. */
   private void log(TraceEvent.Kind kind, Lane lane, byte[] frame, long sentNs, String comment) {
-    if (!context.timeline.isOn() || !(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
+    if (context.timeline.isOn()) {
+      Coalescer.split(frame, message -> logMessage(kind, lane, message, sentNs, comment));
+    }
+  }
+
+  /** Only Paxos frames go to the timeline; requests and answers are logged separately. */
+  private void logMessage(
+      TraceEvent.Kind kind, Lane lane, byte[] frame, long sentNs, String comment) {
+    if (!(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
       return;
     }
     Message message = read.envelope().message();

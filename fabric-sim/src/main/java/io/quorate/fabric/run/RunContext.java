@@ -25,6 +25,7 @@ import io.quorate.fabric.sim.FaultInjection;
 import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.Lane;
+import io.quorate.fabric.sim.ProcessOptions;
 import io.quorate.fabric.sim.SimulatedController;
 import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.SimulatedKeeper;
@@ -113,7 +114,8 @@ final class RunContext {
                 scenario.application()::machine,
                 protocols,
                 hostSettings(),
-                apps);
+                apps,
+                processOptions());
     this.network = scenario.fabric().hasNetwork() ? network(random, build) : null;
     this.fabric = network == null ? build.apply(null) : network.fabric();
     this.tallies = new FlowTallies(fabric);
@@ -136,6 +138,13 @@ final class RunContext {
     long roundNs = Math.min(NetworkChecks.ROUND_NS, scenario.durationNs() / ROUNDS_MIN);
     this.networkChecks = network == null ? null : new NetworkChecks(network, faults, roundNs);
     populate(random);
+  }
+
+  /** A run without faults is plain, and so is a user's protocol, which never runs live. */
+  private ProcessOptions processOptions() {
+    return scenario.faults().faults().isEmpty() || protocol != null
+        ? ProcessOptions.PLAIN
+        : ProcessOptions.of(scenario.seed());
   }
 
   /**

@@ -217,10 +217,13 @@ final class RunEvaluator {
     for (SwitchNode each : context.fabric.switches().values()) {
       for (SimulatedInstance instance : each.instances()) {
         instance
-            .programs()
             .counters()
             .nonZero()
             .forEach((reason, count) -> drops.merge(reason.meaning(), count, Long::sum));
+      }
+      if (each.framesRefused() > 0) {
+        drops.merge(
+            "frames without the right authentication code", each.framesRefused(), Long::sum);
       }
       if (each.framesLostWhileDown() > 0) {
         drops.merge(

@@ -154,7 +154,7 @@ final class ServedClients {
 
   private List<Host> hostsInStep() {
     return service.members().stream()
-        .flatMap(each -> each.programs().hosts().stream())
+        .flatMap(each -> each.hosts().stream())
         .filter(each -> each.state() == HostStatus.State.IN_STEP)
         .map(each -> fabric.host(each.name()))
         .toList();
@@ -180,7 +180,7 @@ final class ServedClients {
     answers = service.counts().answered();
     refusals =
         service.members().stream()
-            .map(each -> each.programs().counters())
+            .map(each -> each.counters())
             .mapToLong(each -> each.get(Reason.REFUSED_BUSY) + each.get(Reason.REFUSED_EXPIRED))
             .sum();
     return refusals != refusalsBefore && answers != answersBefore;

@@ -13,7 +13,6 @@ import io.quorate.fabric.link.LinkPorts;
 import io.quorate.fabric.link.TopologyChange;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
-import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.ProtocolGroup;
@@ -79,6 +78,7 @@ public final class SimulatedFabric {
    * @param machines makes the state machines of replicas that have one
    * @param protocols makes what members run in place of replicas; null for Paxos
    * @param apps the controller of the pipeline; null for one that throws when an app fails
+   * @param options of all switches' processes
    * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
    */
   public SimulatedFabric(
@@ -89,7 +89,8 @@ public final class SimulatedFabric {
       Supplier<StateMachine> machines,
       @Nullable Supplier<? extends OrderingProtocol> protocols,
       SimulatedKeeper.Settings hostSettings,
-      @Nullable SimulatedController apps) {
+      @Nullable SimulatedController apps,
+      ProcessOptions options) {
     this.hostSettings = hostSettings;
     this.machines = machines;
     this.protocols = protocols;
@@ -111,7 +112,6 @@ public final class SimulatedFabric {
         fabric.pipeline() == null
             ? plane
             : new CombinedControl(plane, apps == null ? appController() : apps);
-    Classifier classifier = new Classifier(fabric);
     List<Fabric> serviceFabrics = fabric.perService();
     List<Directory> directories = serviceFabrics.stream().map(Directory::new).toList();
     for (Switch each : fabric.switches()) {
@@ -123,9 +123,15 @@ public final class SimulatedFabric {
                 serviceIndex,
                 serviceFabrics.get(serviceIndex),
                 directories.get(serviceIndex),
-                watchers.get(serviceIndex)));
+                watchers.get(serviceIndex),
+                options));
       }
-      SwitchNode node = new SwitchNode(simulator, each, classifier, assignments, plane, control);
+      SwitchNode node =
+          new SwitchNode(
+              simulator,
+              each,
+              control,
+              at -> new SimulatedProcess(simulator, at, fabric, options, plane, assignments));
       switches.put(each.name(), node);
     }
     wire();
@@ -158,7 +164,8 @@ public final class SimulatedFabric {
     fabric
         .switches()
         .forEach(
-            each -> switches.put(each.name(), new SwitchNode(simulator, each, controller, null)));
+            each ->
+                switches.put(each.name(), new SwitchNode(simulator, each, controller, _ -> null)));
     wire();
   }
 
@@ -191,7 +198,8 @@ public final class SimulatedFabric {
       int serviceIndex,
       Fabric serviceFabric,
       Directory directory,
-      SwitchWatcher watcher) {
+      SwitchWatcher watcher,
+      ProcessOptions options) {
     String name = at.name();
     int node = serviceFabric.group().node(name);
     ReplicaFactory replicas = new ReplicaFactory(serviceFabric, serviceIndex, random, machines);
@@ -213,6 +221,7 @@ public final class SimulatedFabric {
         new SwitchInstance.Setup(
             directory, at, replicas, protocol, valueBytesMax, disk, hostSetup(name)),
         watcher,
+        options.mayLoadProgram(random.split("switch/" + name + "/kernel")),
         new SimulatedFastPath.Disturbance(
             () -> isDisturbed.getAsBoolean(),
             random.split("switch/" + name + "/fast/" + serviceIndex)));
@@ -353,7 +362,7 @@ public final class SimulatedFabric {
 
   private void add(TopologyChange.Parts parts, SimulatedController controller) {
     for (Switch each : parts.switches()) {
-      SwitchNode node = new SwitchNode(simulator, each, controller, null);
+      SwitchNode node = new SwitchNode(simulator, each, controller, _ -> null);
       switches.put(each.name(), node);
       controller.manage(node);
       controller.connectSoon(node);

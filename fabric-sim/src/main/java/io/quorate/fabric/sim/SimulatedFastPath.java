@@ -1,8 +1,6 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.bpf.InterpretedProgram;
-import io.quorate.fabric.fastpath.FastPath;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Addressing;
@@ -10,7 +8,6 @@ import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.VlanTag;
 import io.quorate.paxos.message.Envelope;
-import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -19,14 +16,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the {@link FastPath} of one start of a member. The program and the process take no time
- * until they are disturbed. Then some runs are suspended after a random instruction, some frames
- * have no room to grow, and the process is at times late for its journal.
+ * The kernel's side of the fast path, for one start of a member. The program and the process take
+ * no time until they are disturbed. Then some runs are suspended after a random instruction, some
+ * frames have no room to grow, and the process is at times late for its journal.
  *
  * <p>Observers hear of a step when the program takes it, since the member may crash before its
  * replica has repeated it.
  */
-final class SimulatedFastPath implements FastPath.Driver {
+final class SimulatedFastPath {
 
   private static final int DISTURBED_ONE_IN = 4;
 
@@ -46,10 +43,8 @@ final class SimulatedFastPath implements FastPath.Driver {
   /** A frame for a switch program, whose number serves as its tag. */
   private record Arrival(int program, Frame frame, InterpretedProgram.Run run) {}
 
-  final FastPath logic;
-
   private final SimulatedInstance instance;
-  private final SwitchNode at;
+  private final SimulatedProcess process;
   private final SwitchWatcher watcher;
   private final Disturbance disturbance;
   private final InterpretedProgram program = new InterpretedProgram(this::resume);
@@ -60,19 +55,17 @@ final class SimulatedFastPath implements FastPath.Driver {
   private @Nullable Arrival suspended;
   private long resumeNs;
   private long processNs;
-  private boolean isRepeating;
 
   SimulatedFastPath(
-      Fabric fabric,
       SimulatedInstance instance,
-      SwitchNode at,
+      SimulatedProcess process,
       SwitchWatcher watcher,
       Disturbance disturbance) {
     this.instance = instance;
-    this.at = at;
+    this.process = process;
     this.watcher = watcher;
     this.disturbance = disturbance;
-    this.logic = new FastPath(fabric, Objects.requireNonNull(instance.replica()), program, this);
+    instance.logic().runBehind(program);
   }
 
   /** Takes a frame for the member. */
@@ -104,12 +97,15 @@ final class SimulatedFastPath implements FastPath.Driver {
     InterpretedProgram.Run run = arrival.run();
     boolean hadJournaled = run.hasJournaled();
     boolean hasEnded = run.proceed(instructions);
-    if (run.hasJournaled() && !hadJournaled && arrival.program() != Programs.ON_LEARN) {
-      report(arrival);
-      processNs = disturbance.strikes() ? later() : processNs;
+    if (run.hasJournaled() && !hadJournaled) {
+      if (arrival.program() != Programs.ON_LEARN) {
+        report(arrival);
+        processNs = disturbance.strikes() ? later() : processNs;
+      }
+      process.wakeAt(processNs);
     }
     if (hasEnded && run.sends()) {
-      send(run.frame());
+      process.inject(run.frame());
     } else if (hasEnded) {
       passed.add(arrival);
     }
@@ -132,49 +128,22 @@ final class SimulatedFastPath implements FastPath.Driver {
     };
   }
 
-  /** True if observers have heard of this message of the replica's present step already. */
-  boolean hasReported(Message message) {
-    return isRepeating
-        && (message instanceof Message.Client
-            || message instanceof Message.Accept
-            || message instanceof Message.Learn);
-  }
-
   private void readPassed() {
     for (Arrival next = passed.poll(); next != null; next = passed.poll()) {
-      logic.beforeFrame(next.program(), next.program(), next.frame().bytes());
-      var _ = instance.programs().run(next.program(), next.frame());
+      var _ = process.read(next.program(), next.frame());
     }
   }
 
-  /** Does what is due, and returns the time of what is left; {@code Long.MAX_VALUE} for nothing. */
-  long pump() {
-    long nowNs = instance.nowNs();
-    if (suspended != null && nowNs >= resumeNs) {
+  /** Lets a suspended run go on if that is due, and the process read what the program passed. */
+  void advance() {
+    if (suspended != null && instance.nowNs() >= resumeNs) {
       resume();
     }
     readPassed();
-    if (nowNs >= processNs) {
-      logic.catchUp();
-      if (logic.isHolding() && disturbance.strikes()) {
-        processNs = later();
-      } else {
-        logic.renew();
-      }
-    }
-    long runNs = suspended == null ? Long.MAX_VALUE : resumeNs;
-    return !passed.isEmpty() ? nowNs : nowNs < processNs ? Math.min(runNs, processNs) : runNs;
   }
 
-  @Override
-  public void repeat(int switchProgram, byte[] frame) {
-    isRepeating = switchProgram != Programs.ON_LEARN;
-    var _ = instance.programs().run(switchProgram, new Frame(frame));
-    isRepeating = false;
-  }
-
-  @Override
-  public void send(byte[] frame) {
-    at.emit(frame);
+  /** When {@link #advance} has work; {@code Long.MAX_VALUE} for never. */
+  long dueNs() {
+    return !passed.isEmpty() ? instance.nowNs() : suspended == null ? Long.MAX_VALUE : resumeNs;
   }
 }

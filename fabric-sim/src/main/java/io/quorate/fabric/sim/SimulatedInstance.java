@@ -2,17 +2,13 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.fastpath.FastPath;
-import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostEvent;
-import io.quorate.fabric.packet.Frame;
-import io.quorate.fabric.plan.Programs;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.Registers;
-import io.quorate.fabric.switchprogram.SwitchPrograms;
-import io.quorate.fabric.time.EventTarget;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Counters;
@@ -34,11 +30,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedInstance implements SwitchInstance.Driver {
 
-  /** What a switch does for one service. The setup's disk, if any, is a {@link SimulatedDisk}. */
+  /**
+   * What a switch does for one service. The setup's disk, if any, is a {@link SimulatedDisk}.
+   *
+   * @param mayLoadProgram false for a member on a machine that has no fast path
+   */
   record Assignment(
       int serviceIndex,
       SwitchInstance.Setup setup,
       SwitchWatcher watcher,
+      boolean mayLoadProgram,
       SimulatedFastPath.Disturbance disturbance) {}
 
   public final Inbox inbox;
@@ -48,18 +49,14 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   private final Simulator simulator;
   private final SwitchNode at;
+  private final SimulatedProcess process;
   private final ControlPlane control;
   private final Assignment assignment;
   private final SwitchWatcher watcher;
   private final SwitchInstance logic;
   private final @Nullable SimulatedMember member;
 
-  private final EventTarget onTimer = this::timerFired;
-
-  /** When the programs are woken next. */
-  private long timerNs = Long.MAX_VALUE;
-
-  /** Null unless a volatile replica runs here. */
+  /** Null unless a program runs ahead of the replica. */
   private @Nullable SimulatedFastPath fastPath;
 
   private int leader;
@@ -75,7 +72,12 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   private @Nullable Consumer<Configuration> changes;
 
   SimulatedInstance(
-      Simulator simulator, SwitchNode at, ControlPlane control, Assignment assignment) {
+      Simulator simulator,
+      SwitchNode at,
+      SimulatedProcess process,
+      ControlPlane control,
+      Assignment assignment) {
+    this.process = process;
     this.simulator = simulator;
     this.at = at;
     this.control = control;
@@ -84,7 +86,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     SwitchInstance.Setup setup = assignment.setup();
     this.inbox = new Inbox(simulator, at, setup.directory().fabric().group().members());
     Registers registers = Registers.inMemory(Registers.Places.count(setup.directory()));
-    this.logic = new SwitchInstance(setup, registers, this);
+    this.logic = new SwitchInstance(setup, registers, this, process.port);
     this.member =
         logic.node() == 0
             ? null
@@ -105,8 +107,13 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return assignment.serviceIndex();
   }
 
-  public SwitchPrograms programs() {
-    return logic.programs();
+  public ProgramCounters counters() {
+    return logic.counters();
+  }
+
+  /** The service hosts of this switch. */
+  public List<HostStatus> hosts() {
+    return logic.hosts();
   }
 
   public @Nullable Replica replica() {
@@ -115,7 +122,8 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** The current instance of a user's protocol; null for Paxos. */
   public @Nullable Traceable protocol() {
-    return logic.programs().member() instanceof ProtocolProcess own ? own.protocol() : null;
+    ProtocolProcess own = logic.protocol();
+    return own == null ? null : own.protocol();
   }
 
   /** Null unless the member is a durable replica. */
@@ -156,23 +164,19 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return assignment.setup().directory().fabric().group().tickNs();
   }
 
-  /** Sends the frames that programs have emitted. */
-  void drainEmitted() {
-    at.drainEmitted();
+  /** Gives the switch's process an event other than a frame. */
+  void act(Runnable event) {
+    process.act(event);
   }
 
-  /** Runs a program on a frame; those for the member meet the fast path first. */
-  Verdict run(int program, Frame frame) {
-    if (fastPath == null || program > Programs.ON_CONTROL) {
-      return programs().run(program, frame);
-    }
-    fastPath.receive(program, frame);
-    return Verdict.STOP;
+  /** Null unless a program runs ahead of the replica. */
+  @Nullable SimulatedFastPath fastPath() {
+    return fastPath;
   }
 
-  /** Of the member's present start; null if it has none. */
-  public @Nullable FastPath fastPath() {
-    return fastPath == null ? null : fastPath.logic;
+  /** Of the member's present start. */
+  public SwitchInstance.FastPathCounts fastPathCounts() {
+    return logic.fastPathCounts();
   }
 
   /** The program ends with its process. */
@@ -180,29 +184,12 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     fastPath = null;
   }
 
-  private void loadFastPath() {
+  void loadFastPath() {
     Fabric fabric = assignment.setup().directory().fabric();
-    if (replica() != null && FastPath.obstacle(fabric).isEmpty()) {
-      fastPath = new SimulatedFastPath(fabric, this, at, watcher, assignment.disturbance());
-    }
-  }
-
-  /** Lets the programs feed the hosts and pass on replies, which may emit frames. */
-  void pump() {
-    long fastNs = fastPath == null ? Long.MAX_VALUE : fastPath.pump();
-    repoint();
-    logic.programs().pump();
-    long dueNs = Math.min(fastNs, logic.programs().dueNs());
-    if (dueNs < timerNs) {
-      timerNs = Math.max(dueNs, simulator.nowNs() + 1);
-      simulator.at(timerNs, onTimer, timerNs, null);
-    }
-  }
-
-  private void timerFired(long dueNs, @Nullable Object payload) {
-    if (dueNs == timerNs) {
-      timerNs = Long.MAX_VALUE;
-      at.wake();
+    if (assignment.mayLoadProgram()
+        && replica() != null
+        && SwitchInstance.fastPathObstacle(fabric).isEmpty()) {
+      fastPath = new SimulatedFastPath(this, process, watcher, assignment.disturbance());
     }
   }
 
@@ -215,8 +202,11 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** Proposes an operator's reconfiguration. */
   void propose(Value change) {
-    watcher.changeAsked(this, change);
-    logic.step(new Event.Proposed(change));
+    act(
+        () -> {
+          watcher.changeAsked(this, change);
+          logic.step(new Event.Proposed(change));
+        });
   }
 
   /** Sets the receiver of the replica's answers to {@link #propose}. */
@@ -226,9 +216,11 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** Gives a user's protocol a read. */
   void read(long read) {
-    watcher.readAsked(this, read);
-    process().read(read);
-    at.drainEmitted();
+    act(
+        () -> {
+          watcher.readAsked(this, read);
+          Objects.requireNonNull(logic.protocol()).read(read);
+        });
   }
 
   void reportReadsTo(ProtocolReaders receiver) {
@@ -237,9 +229,11 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** Tells a user's protocol which voters are wanted. */
   void change(List<Integer> voters) {
-    watcher.votersAsked(this);
-    process().change(voters);
-    at.drainEmitted();
+    act(
+        () -> {
+          watcher.votersAsked(this);
+          Objects.requireNonNull(logic.protocol()).change(voters);
+        });
   }
 
   /** The receiver gets the changes instead of the control plane, so the flows stay as they are. */
@@ -254,10 +248,6 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   void removed() {
     isRemoved = true;
     forgetLeader();
-  }
-
-  private ProtocolProcess process() {
-    return (ProtocolProcess) Objects.requireNonNull(logic.programs().member());
   }
 
   /** A member that restarts knows no leader. */
@@ -282,11 +272,6 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void beforeStep(Event event) {
-    if (event instanceof Event.Booted) {
-      loadFastPath();
-    } else if (fastPath != null) {
-      fastPath.logic.shut();
-    }
     if (event instanceof Event.Ticked) {
       watcher.ticked(this);
     } else if (event instanceof Event.Booted && !isForeign) {
@@ -296,15 +281,12 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void afterStep() {
-    at.drainEmitted();
+    drained();
   }
 
+  /** Observers hear of messages by {@link #sent}, and of frames on the links. */
   @Override
-  public void emit(byte[] frame) {
-    if (fastPath == null || !fastPath.logic.takes(frame)) {
-      at.emit(frame);
-    }
-  }
+  public void emit(byte[] frame) {}
 
   @Override
   public boolean handOver(Host to, byte[] frame) {
@@ -341,9 +323,6 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void delivered(Effect.Deliver delivery) {
-    if (fastPath != null) {
-      fastPath.logic.delivered(delivery.value());
-    }
     if (!isForeign) {
       watcher.delivered(this, delivery);
     }
@@ -351,9 +330,6 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   @Override
   public void installed(Effect.Installed installed) {
-    if (fastPath != null) {
-      fastPath.logic.forgetSessions();
-    }
     if (!isForeign) {
       watcher.installed(this, installed);
     }
@@ -410,7 +386,12 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     }
   }
 
+  /** Observers heard of a step of the fast path when the program took it. */
   private boolean isNews(Message message) {
-    return !isForeign && (fastPath == null || !fastPath.hasReported(message));
+    boolean isRoutine =
+        message instanceof Message.Client
+            || message instanceof Message.Accept
+            || message instanceof Message.Learn;
+    return !isForeign && !(isRoutine && logic.isRepeating());
   }
 }

@@ -2,7 +2,6 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
-import io.quorate.fabric.time.EventTarget;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Counters;
 import io.quorate.paxos.Replica;
@@ -27,16 +26,12 @@ final class SimulatedMember implements DiskOwner {
   private final SwitchInstance logic;
   private final @Nullable SimulatedDisk disk;
   private final SwitchWatcher watcher;
-  private final EventTarget onTimer = this::timerFired;
 
   /** The factors of the active clock faults, oldest first. */
   private final List<Double> drifts = new ArrayList<>();
 
   /** The counters of replicas that have stopped. */
   private final List<Counters> earlier = new ArrayList<>();
-
-  /** The number of timers that were set; only the last one counts. */
-  private long timers;
 
   private int incarnation = 1;
   private boolean stopped;
@@ -45,7 +40,8 @@ final class SimulatedMember implements DiskOwner {
   /** True if the disk was replaced since the last start. */
   private boolean exchanged;
 
-  private int ticksWithWrongDisk;
+  /** True while the operator is on the way to a wrong disk. */
+  private boolean isEraseDue;
 
   /** A sync that completed while the switch was paused. */
   private @Nullable Runnable heldSync;
@@ -90,23 +86,25 @@ final class SimulatedMember implements DiskOwner {
   /** Starts for the first time. */
   void boot(long firstTickNs) {
     logic.clock().start(firstTickNs - instance.tickNs());
-    setTimer();
+    start();
+  }
+
+  private void start() {
+    instance.loadFastPath();
     logic.boot();
   }
 
   /** Restarts with what the disk holds or, in a volatile group, with nothing. */
   void restart() {
     stopped = false;
-    logic.programs().forget();
+    logic.forget();
     instance.forgetLeader();
     logic.clock().discard(simulator.nowNs() - 1);
-    setTimer();
     Replica before = logic.replica();
     incarnation = Math.max(incarnation, before == null ? 0 : before.incarnation()) + 1;
     Recovered found = logic.recover(this::countStart);
     if (found == null) {
       instance.conditionChanged("cannot start: " + logic.damage());
-      instance.drainEmitted();
       return;
     }
     if (before != null) {
@@ -119,7 +117,7 @@ final class SimulatedMember implements DiskOwner {
       exchanged = false;
       watcher.diskExchanged(instance, found);
     }
-    logic.boot();
+    start();
   }
 
   /** The count of starts goes with the disk, which is the harder case for the protocol. */
@@ -173,13 +171,12 @@ final class SimulatedMember implements DiskOwner {
     }
   }
 
-  /** The switch resumes. The frames that waited come next, and then {@link #tick}. */
+  boolean isStopped() {
+    return stopped;
+  }
+
+  /** The switch resumes. The frames that waited come next. */
   void resume() {
-    if (stopped) {
-      restart();
-      return;
-    }
-    logic.wake(simulator.nowNs());
     Runnable done = heldSync;
     heldSync = null;
     if (done != null) {
@@ -190,6 +187,9 @@ final class SimulatedMember implements DiskOwner {
   /** Everything that followed from the last event has happened. */
   void drained() {
     watcher.stepped(instance);
+    if (hasWrongDisk() && !isEraseDue) {
+      eraseLater();
+    }
     Replica replica = recovering ? logic.replica() : null;
     if (replica != null && !replica.isRecovering()) {
       recovering = false;
@@ -198,22 +198,6 @@ final class SimulatedMember implements DiskOwner {
   }
 
   // ---------------------------------------------------------------- the clock
-
-  private void setTimer() {
-    simulator.after(logic.clock().dueInNs(simulator.nowNs()), onTimer, ++timers, null);
-  }
-
-  private void timerFired(long timer, @Nullable Object payload) {
-    if (timer == timers && instance.isRunning()) {
-      checkDisk();
-      tick();
-    }
-  }
-
-  void tick() {
-    logic.tick(simulator.nowNs());
-    setTimer();
-  }
 
   /** Begins or ends a fault that multiplies the clock's rate. */
   void drift(double factor, boolean on) {
@@ -224,8 +208,8 @@ final class SimulatedMember implements DiskOwner {
 
   // ---------------------------------------------------------------- the disk
 
-  private void checkDisk() {
-    switch (logic.checkDisk()) {
+  void diskChanged(SwitchInstance.DiskChange change) {
+    switch (change) {
       case NONE -> {}
       case FULL -> instance.conditionChanged("disk full");
       case HAS_ROOM -> {
@@ -234,16 +218,31 @@ final class SimulatedMember implements DiskOwner {
         restart();
       }
     }
+  }
+
+  private boolean hasWrongDisk() {
     Replica replica = logic.replica();
-    ticksWithWrongDisk =
-        replica != null && replica.isDisowned() && !instance.isForeign ? ticksWithWrongDisk + 1 : 0;
-    if (disk != null && ticksWithWrongDisk == TICKS_TO_ERASE) {
-      instance.conditionChanged("has the wrong disk, which is erased");
-      stop();
-      disk.clear();
-      diskExchanged();
-      restart();
-    }
+    return disk != null && replica != null && replica.isDisowned() && !instance.isForeign;
+  }
+
+  private void eraseLater() {
+    isEraseDue = true;
+    simulator.after(
+        TICKS_TO_ERASE * instance.tickNs(),
+        () -> {
+          isEraseDue = false;
+          if (hasWrongDisk() && instance.isRunning()) {
+            instance.act(this::erase);
+          }
+        });
+  }
+
+  private void erase() {
+    instance.conditionChanged("has the wrong disk, which is erased");
+    stop();
+    Objects.requireNonNull(disk).clear();
+    diskExchanged();
+    restart();
   }
 
   @Override
@@ -254,9 +253,11 @@ final class SimulatedMember implements DiskOwner {
   @Override
   public void synced(Runnable done) {
     if (instance.isRunning()) {
-      watcher.synced(instance, Objects.requireNonNull(disk).durable());
-      done.run();
-      instance.drainEmitted();
+      instance.act(
+          () -> {
+            watcher.synced(instance, Objects.requireNonNull(disk).durable());
+            done.run();
+          });
     } else {
       heldSync = done;
     }

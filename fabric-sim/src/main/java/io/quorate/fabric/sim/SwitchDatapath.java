@@ -5,11 +5,8 @@ import io.quorate.fabric.flow.PacketIn;
 import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.packet.Frame;
-import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.switchprogram.Classifier;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +16,9 @@ final class SwitchDatapath implements Datapath {
 
   private final SwitchNode node;
   private final SwitchControl control;
-  private final List<SimulatedInstance> instances;
 
   /** Null in a plain network, whose switches run no programs. */
-  private final @Nullable Classifier classifier;
+  private final @Nullable SimulatedProcess process;
 
   /** By port number; null where there is no port. */
   private @Nullable Lane[] lanes = new Lane[0];
@@ -32,15 +28,10 @@ final class SwitchDatapath implements Datapath {
   private final Map<Integer, TunnelPort> tunnels = new LinkedHashMap<>();
   final BfdPorts bfd = new BfdPorts();
 
-  SwitchDatapath(
-      SwitchNode node,
-      SwitchControl control,
-      @Nullable Classifier classifier,
-      List<SimulatedInstance> instances) {
+  SwitchDatapath(SwitchNode node, SwitchControl control, @Nullable SimulatedProcess process) {
     this.node = node;
     this.control = control;
-    this.classifier = classifier;
-    this.instances = instances;
+    this.process = process;
   }
 
   void plug(int port, Lane lane, @Nullable TunnelPort tunnel) {
@@ -91,26 +82,7 @@ final class SwitchDatapath implements Datapath {
 
   @Override
   public Verdict run(int program, Frame frame, int inPort) {
-    if (classifier == null) {
-      return Verdict.STOP;
-    }
-    if (program == Programs.PROXY_ARP) {
-      return answerArp(frame);
-    }
-    SimulatedInstance instance = instances.get(classifier.serviceIndexOf(frame.bytes()));
-    return instance.inbox.admits(inPort, frame.bytes())
-        ? instance.run(program, frame)
-        : Verdict.STOP;
-  }
-
-  /** Asks each service until one knows the address. */
-  private Verdict answerArp(Frame frame) {
-    for (SimulatedInstance instance : instances) {
-      if (instance.programs().run(Programs.PROXY_ARP, frame) == Verdict.GO_ON) {
-        return Verdict.GO_ON;
-      }
-    }
-    return Verdict.STOP;
+    return process == null ? Verdict.STOP : process.receive(program, frame, inPort);
   }
 
   /** A tunnel port has no carrier to lose. */

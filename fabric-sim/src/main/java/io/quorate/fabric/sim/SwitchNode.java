@@ -8,7 +8,6 @@ import io.quorate.fabric.flow.TunnelKey;
 import io.quorate.fabric.flow.VxlanPort;
 import io.quorate.fabric.packet.Vxlan;
 import io.quorate.fabric.plan.FlowPlan;
-import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.paxos.Replica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,10 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private final SwitchDatapath datapath;
   private final Pipeline pipeline;
 
-  private final List<SimulatedInstance> instances = new ArrayList<>();
+  /** Null in a plain network. */
+  private final @Nullable SimulatedProcess process;
+
+  private final List<SimulatedInstance> instances;
 
   /** Of the services whose groups the switch belongs to. */
   private final List<SimulatedMember> members = new ArrayList<>();
@@ -49,7 +52,6 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private final List<Cable> cables = new ArrayList<>();
 
-  private final ArrayDeque<byte[]> emitted = new ArrayDeque<>();
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private boolean down;
   private boolean paused;
@@ -59,35 +61,23 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private long framesLostWhileDown;
 
-  /** A switch with one assignment for each service; the classifier finds a frame's service. */
-  SwitchNode(
-      Simulator simulator,
-      Switch description,
-      Classifier classifier,
-      List<SimulatedInstance.Assignment> assignments,
-      ControlPlane plane,
-      SwitchControl control) {
-    this(simulator, description, control, classifier);
-    for (SimulatedInstance.Assignment each : assignments) {
-      instances.add(new SimulatedInstance(simulator, this, plane, each));
-    }
-    instances.stream()
-        .map(SimulatedInstance::member)
-        .filter(Objects::nonNull)
-        .forEach(members::add);
-  }
-
-  /** A switch without services; the classifier is null in a plain network. */
+  /** {@code processes} makes the switch's process, or returns null in a plain network. */
   SwitchNode(
       Simulator simulator,
       Switch description,
       SwitchControl control,
-      @Nullable Classifier classifier) {
+      Function<SwitchNode, @Nullable SimulatedProcess> processes) {
     this.simulator = simulator;
     this.description = description;
     this.control = control;
-    this.datapath = new SwitchDatapath(this, control, classifier, instances);
+    this.process = processes.apply(this);
+    this.instances = process == null ? List.of() : process.instances;
+    this.datapath = new SwitchDatapath(this, control, process);
     this.pipeline = new Pipeline(datapath);
+    instances.stream()
+        .map(SimulatedInstance::member)
+        .filter(Objects::nonNull)
+        .forEach(members::add);
   }
 
   void plug(int port, Cable cable) {
@@ -150,6 +140,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
         member.boot(firstNs);
       }
     }
+    wake();
   }
 
   @Override
@@ -201,8 +192,10 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     if (planeDown) {
       framesLostWhileDown++;
     } else if (isRunning()) {
-      process(port, frame);
-      drainEmitted();
+      forward(port, frame);
+      if (process != null) {
+        process.settle();
+      }
     } else if (paused && waiting.size() < WAITING_MAX) {
       waiting.add(new Waiting(port, frame));
     } else {
@@ -210,7 +203,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     }
   }
 
-  private void process(int port, byte[] frame) {
+  private void forward(int port, byte[] frame) {
     TunnelPort tunnel = tunnel(port);
     TunnelKey key = tunnel == null ? TunnelKey.NONE : tunnel.receive(frame);
     if (key != null && !datapath.bfd.takes(port, frame)) {
@@ -219,43 +212,36 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     }
   }
 
-  /** Frames of programs enter by the Paxos port, one after the other, as any frame would. */
-  void drainEmitted() {
-    repoint();
-    do {
-      for (byte[] frame = emitted.poll(); frame != null; frame = emitted.poll()) {
-        if (planeDown) {
-          framesLostWhileDown++;
-        } else {
-          pipeline.process(frame, FlowPlan.PAXOS_PORT, simulator.nowNs());
-        }
-        repoint();
-      }
-      for (int i = 0; isRunning() && waiting.isEmpty() && i < instances.size(); i++) {
-        instances.get(i).pump();
-      }
-    } while (!emitted.isEmpty());
-    for (int i = 0; i < instances.size(); i++) {
-      instances.get(i).drained();
+  /** A frame of the process enters by the Paxos port, as any frame would. */
+  void enter(byte[] frame) {
+    if (planeDown) {
+      framesLostWhileDown++;
+    } else {
+      pipeline.process(frame, FlowPlan.PAXOS_PORT, simulator.nowNs());
     }
   }
 
-  /** The programs have work that no frame has brought. */
+  /** The process has work that no frame has brought. */
   void wake() {
-    if (isRunning()) {
-      drainEmitted();
+    act(() -> {});
+  }
+
+  private void act(Runnable event) {
+    if (process == null) {
+      event.run();
+    } else {
+      process.act(event);
     }
   }
 
-  private void repoint() {
-    for (int i = 0; i < instances.size(); i++) {
-      instances.get(i).repoint();
-    }
+  /** Messages that have left in another's frame. */
+  public long framesSaved() {
+    return process == null ? 0 : process.port.framesSaved();
   }
 
-  /** Queues a program's frame until the current one has left the pipeline. */
-  void emit(byte[] frame) {
-    emitted.add(frame);
+  /** Messages that lacked the right authentication code. */
+  public long framesRefused() {
+    return process == null ? 0 : Objects.requireNonNullElse(process.port.refused(), 0L);
   }
 
   /** Tries to send an ordered packet to a host of this switch, by the ordinary flows. */
@@ -280,7 +266,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private void hint(int port, boolean up) {
     Lane lane = lane(port);
     if (isRunning() && lane != null && lane.to() instanceof SwitchNode peer) {
-      instances.forEach(instance -> instance.logic().linkChanged(peer.name(), up));
+      act(() -> instances.forEach(instance -> instance.logic().linkChanged(peer.name(), up)));
     }
   }
 
@@ -312,20 +298,25 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     down = false;
     instances.forEach(instance -> instance.conditionChanged("restarted"));
     control.restarted(this);
-    instances.stream().filter(each -> each.member() == null).forEach(e -> e.programs().forget());
+    instances.stream().filter(each -> each.member() == null).forEach(e -> e.logic().forget());
+    restartMembers();
+  }
+
+  private void restartMembers() {
     members.forEach(SimulatedMember::restart);
+    wake();
   }
 
   @Override
   public void reboot() {
     members.forEach(SimulatedMember::crash);
-    members.forEach(SimulatedMember::restart);
+    restartMembers();
   }
 
   @Override
   public void tearLog() {
     members.forEach(SimulatedMember::tearLog);
-    members.forEach(SimulatedMember::restart);
+    restartMembers();
   }
 
   @Override
@@ -366,7 +357,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     }
     change.run();
     if (isRunning()) {
-      members.forEach(SimulatedMember::restart);
+      restartMembers();
     }
   }
 
@@ -391,7 +382,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     planeDown = on;
     if (on) {
       pipeline.clear();
-      instances.forEach(instance -> instance.programs().doubt());
+      act(() -> instances.forEach(instance -> instance.logic().doubt()));
       control.cut(this, true);
       control.wiped(this);
       cables.forEach(Cable::takeDown);
@@ -412,17 +403,19 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     paused = false;
     instances.forEach(instance -> instance.conditionChanged("resumed"));
     control.resumed(this);
-    members.forEach(SimulatedMember::resume);
-    for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
-      receive(next.port(), next.frame());
-    }
-    members.forEach(SimulatedMember::tick);
-    wake();
+    members.stream().filter(SimulatedMember::isStopped).forEach(SimulatedMember::restart);
+    act(
+        () -> {
+          members.forEach(SimulatedMember::resume);
+          for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
+            receive(next.port(), next.frame());
+          }
+        });
   }
 
   @Override
   public void handOver(String to) {
-    instances.forEach(instance -> instance.logic().handOver(to));
+    act(() -> instances.forEach(instance -> instance.logic().handOver(to)));
   }
 
   @Override
@@ -441,12 +434,12 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   @Override
   public void drift(double factor, boolean on) {
-    members.forEach(member -> member.drift(factor, on));
+    act(() -> members.forEach(member -> member.drift(factor, on)));
   }
 
   @Override
   public void jump(int ticks) {
-    instances.forEach(instance -> instance.logic().jump(ticks));
+    act(() -> instances.forEach(instance -> instance.logic().jump(ticks)));
   }
 
   @Override

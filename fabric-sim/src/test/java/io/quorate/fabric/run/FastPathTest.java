@@ -3,8 +3,7 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.fastpath.FastPath;
-import java.util.Objects;
+import io.quorate.fabric.switchcontrol.SwitchInstance.FastPathCounts;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,22 +37,19 @@ final class FastPathTest {
     RunContext run = new RunContext(scenario, Outputs.NONE);
     run.start();
     run.simulator.runUntil(SECOND_NS);
-    long frames = -sum(run, FastPath::frames);
-    long ahead = -sum(run, FastPath::framesAhead);
+    long frames = -sum(run, FastPathCounts::frames);
+    long ahead = -sum(run, FastPathCounts::ahead);
 
     run.simulator.runUntil(2 * SECOND_NS);
 
-    frames += sum(run, FastPath::frames);
-    ahead += sum(run, FastPath::framesAhead);
+    frames += sum(run, FastPathCounts::frames);
+    ahead += sum(run, FastPathCounts::ahead);
     assertThat(run.violations).isEmpty();
     assertThat(frames).isGreaterThan(500);
     assertThat(ahead).isBetween(frames / 2, frames);
   }
 
-  private static long sum(RunContext run, ToLongFunction<FastPath> count) {
-    return run.fabric.members(0).stream()
-        .map(each -> Objects.requireNonNull(each.fastPath()))
-        .mapToLong(count)
-        .sum();
+  private static long sum(RunContext run, ToLongFunction<FastPathCounts> count) {
+    return run.fabric.members(0).stream().map(each -> each.fastPathCounts()).mapToLong(count).sum();
   }
 }

@@ -60,7 +60,8 @@ final class RunningFabric implements SwitchWatcher {
             KeyValueMachine::new,
             null,
             SimulatedKeeper.Settings.DEFAULT,
-            null);
+            null,
+            ProcessOptions.PLAIN);
     this.faults =
         new FaultInjection(
             simulator,

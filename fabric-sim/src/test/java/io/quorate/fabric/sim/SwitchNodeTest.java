@@ -167,8 +167,10 @@ class SwitchNodeTest {
 
   private static int ticksIn10Ms(RunningFabric fabric, String at) {
     fabric.runMs(1);
+    fabric.at(at).wake(); // Quiet ticks wait for an event.
     fabric.ticks.clear();
     fabric.runMs(10);
+    fabric.at(at).wake();
     return fabric.ticks.getOrDefault(at, 0);
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.ovs.port;
 
+import io.quorate.fabric.time.SpinPolicy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
@@ -19,6 +20,9 @@ public final class PortLoop implements AutoCloseable {
 
   /** A busy loop still asks the kernel this often, which alone knows of ports that went down. */
   private static final long POLL_NS = 1_000_000;
+
+  /** About the time in which a host on the same machine answers. */
+  private static final long SPIN_NS = 50_000;
 
   /** All of its methods run on the loop's thread, where the other tasks wait for them. */
   public interface Task extends FrameHandler {
@@ -162,7 +166,7 @@ public final class PortLoop implements AutoCloseable {
     if (!spinPolicy.shouldSpin()) {
       return false;
     }
-    for (long nowNs = idleNs; nowNs - idleNs < SpinPolicy.SPIN_NS; nowNs = System.nanoTime()) {
+    for (long nowNs = idleNs; nowNs - idleNs < SPIN_NS; nowNs = System.nanoTime()) {
       for (Entry entry : entries) {
         if (entry.isReady(nowNs)) {
           spinPolicy.spun(true);

@@ -136,9 +136,9 @@ final class InstanceReplay implements AutoCloseable {
       case Input.Stepped stepped -> running().instance().step(stepped.event());
       case Input.SyncStarted _ -> running().startSync();
       case Input.Synced synced -> disk.synced();
-      case Input.Pumped pumped -> running().programs().pump();
+      case Input.Pumped pumped -> running().instance().pump();
       case Input.Stopped stopped -> running().instance().stop();
-      case Input.Doubted doubted -> running().programs().doubt();
+      case Input.Doubted doubted -> running().instance().doubt();
     }
     boolean counts = !(input instanceof Input.Digest || input instanceof Input.Ended);
     inputs += counts ? 1 : 0;
@@ -147,7 +147,7 @@ final class InstanceReplay implements AutoCloseable {
   private void arrive(Input.Arrived arrived) {
     trace.arrived(arrived.frame());
     Frame frame = new Frame(arrived.frame());
-    Verdict verdict = running().arrived(arrived.program(), frame);
+    Verdict verdict = running().instance().run(arrived.program(), frame);
     // The ingress wraps a client's packet in place instead of emitting a frame.
     if (arrived.program() == Programs.INGRESS && verdict != Verdict.STOP) {
       trace.emitted(frame.bytes());
@@ -180,7 +180,7 @@ final class InstanceReplay implements AutoCloseable {
             new ReplayOutput(),
             InstanceMachine.Recorder.NONE);
     if (reader.recordsSyncStarts()) {
-      machine.syncOnRequest();
+      machine.instance().syncOnRequest();
     }
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.fastpath.FastPath;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.xdp.KernelProgram;
@@ -22,7 +22,7 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
     String obstacle = "";
     for (int index = 0; index < services.size(); index++) {
       if (services.get(index).group().node(switchName) > 0) {
-        obstacle = FastPath.obstacle(services.get(index));
+        obstacle = SwitchInstance.fastPathObstacle(services.get(index));
         if (obstacle.isEmpty()) {
           return attach(site, switchName, options, index);
         }
@@ -55,8 +55,8 @@ record FastPathAccess(@Nullable KernelProgram program, int serviceIndex, String 
   }
 
   /** Puts the program ahead of its member; null if there is none. */
-  @Nullable LiveFastPath drive(LiveInstances instances, PaxosPort port) {
-    return program == null ? null : new LiveFastPath(program, instances.at(serviceIndex), port);
+  @Nullable LiveFastPath drive(LiveInstances instances) {
+    return program == null ? null : new LiveFastPath(program, instances.at(serviceIndex).logic());
   }
 
   void close() {

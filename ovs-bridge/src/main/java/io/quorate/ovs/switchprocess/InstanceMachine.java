@@ -3,7 +3,6 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.fastpath.FastPath;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostSetup;
@@ -17,7 +16,6 @@ import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
-import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.fabric.trace.TraceDigest;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.paxos.Ballot;
@@ -84,6 +82,11 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     /** Called before the step. */
     default void stepped(Event event) {}
 
+    /** Called before the program runs. */
+    default void arrived(int program, Frame frame) {}
+
+    default void syncStarted() {}
+
     /** The host side has sent a frame. */
     default void relayed(byte[] frame) {}
 
@@ -96,7 +99,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   private final Recorder recorder;
   private final TraceDigest digest = new TraceDigest();
   private final ProgramRevision revision;
-  private @Nullable FastPath fastPath;
   private long nowNs;
   private int trusted;
   private boolean memoryLost;
@@ -138,7 +140,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
             replicas.valueBytesMax(),
             disk,
             hosts);
-    this.instance = new SwitchInstance(setup, registers, this);
+    this.instance = new SwitchInstance(setup, registers, this, output);
     instance.recover(_ -> incarnation);
   }
 
@@ -149,10 +151,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   /** Paxos node id; 0 if the switch is not a member. */
   int node() {
     return node;
-  }
-
-  public SwitchPrograms programs() {
-    return instance.programs();
   }
 
   public @Nullable Replica replica() {
@@ -182,41 +180,12 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     return refusal;
   }
 
-  /** Lets a fast path send frames ahead. That changes neither the recording nor the digest. */
-  void runBehind(FastPath ahead) {
-    fastPath = ahead;
-  }
-
-  /** Call it before a frame from the port is recorded: the fast path's frames came earlier. */
-  void beforeFrame(int program, int tag, byte[] frame) {
-    if (fastPath != null) {
-      fastPath.beforeFrame(program, tag, frame);
-    }
-  }
-
   /** Sets the time of the next input. */
   public void advanceTo(long timeNs) {
     nowNs = timeNs;
   }
 
-  /** Runs a program on a frame that came to the switch's Paxos port. */
-  public Verdict arrived(int program, Frame frame) {
-    Verdict verdict = programs().run(program, frame);
-    boolean isOfHostSide = program == Programs.ON_REPLY || program == Programs.CONSOLIDATE;
-    if (!isOfHostSide || revision != ProgramRevision.LOGGED) {
-      digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
-    }
-    return verdict;
-  }
-
-  /** Leaves it to {@link #startSync} to start the journal's syncs. */
-  public void syncOnRequest() {
-    Journal journal = instance.journal();
-    if (journal != null) {
-      journal.syncOnRequest();
-    }
-  }
-
+  /** Repeats a recorded start of a sync. */
   public void startSync() {
     Journal journal = instance.journal();
     if (journal != null) {
@@ -228,18 +197,31 @@ public final class InstanceMachine implements SwitchInstance.Driver {
 
   @Override
   public void beforeStep(Event event) {
-    if (fastPath != null) {
-      fastPath.shut();
-    }
     recorder.stepped(event);
   }
 
   @Override
+  public void beforeProgram(int program, Frame frame) {
+    recorder.arrived(program, frame);
+  }
+
+  @Override
+  public void afterProgram(int program, Frame frame, Verdict verdict) {
+    boolean isOfHostSide = program == Programs.ON_REPLY || program == Programs.CONSOLIDATE;
+    if (!isOfHostSide || revision != ProgramRevision.LOGGED) {
+      digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
+    }
+  }
+
+  @Override
+  public void beforeSync() {
+    recorder.syncStarted();
+  }
+
+  /** The digest is the same whether the process or the fast path sends the frame. */
+  @Override
   public void emit(byte[] frame) {
     digest.add(EMITTED, node, 0, 0, frame);
-    if (fastPath == null || !fastPath.takes(frame)) {
-      output.emit(frame);
-    }
   }
 
   @Override
@@ -259,7 +241,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   @Override
   public void relay(byte[] frame) {
     recorder.relayed(frame);
-    output.relay(frame);
   }
 
   @Override
@@ -277,18 +258,12 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   @Override
   public void delivered(Effect.Deliver delivery) {
     digest.add(DELIVERED, node, delivery.stateDigest(), delivery.slot(), delivery.value().bytes());
-    if (fastPath != null) {
-      fastPath.delivered(delivery.value());
-    }
     output.delivered(delivery);
   }
 
   @Override
   public void installed(Effect.Installed installed) {
     digest.add(INSTALLED, node, installed.stateDigest(), installed.slot(), NOTHING);
-    if (fastPath != null) {
-      fastPath.forgetSessions();
-    }
     output.installed(installed);
   }
 

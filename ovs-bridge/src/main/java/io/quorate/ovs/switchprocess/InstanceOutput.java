@@ -1,17 +1,17 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import java.util.List;
 
 /** Receives the effects of an instance; see {@link io.quorate.fabric.switchprogram.ProgramHost}. */
-public interface InstanceOutput {
-
-  void emit(byte[] frame);
+public interface InstanceOutput extends SwitchInstance.Outlet {
 
   boolean handOver(Host to, byte[] frame);
 
+  @Override
   default void relay(byte[] frame) {}
 
   default void leaderChanged(int leader, Ballot ballot) {}

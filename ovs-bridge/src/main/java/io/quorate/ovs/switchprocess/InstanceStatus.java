@@ -3,8 +3,8 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.base.json.JsonKey;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.report.Line;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;
-import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Message.Refusal;
@@ -64,9 +64,9 @@ public record InstanceStatus(
     InstanceMachine machine = instance.machine();
     Replica replica = machine.replica();
     Refusal refusal = machine.refusal();
-    SwitchPrograms programs = machine.programs();
+    SwitchInstance logic = machine.instance();
     Map<String, Long> drops = new LinkedHashMap<>();
-    programs.counters().nonZero().forEach((reason, count) -> drops.put(reason.meaning(), count));
+    logic.counters().nonZero().forEach((reason, count) -> drops.put(reason.meaning(), count));
     return new InstanceStatus(
         instance.position().serviceIndex(),
         machine.node(),
@@ -88,10 +88,10 @@ public record InstanceStatus(
         machine.answered(),
         refusal == null ? null : refusal.reason(),
         refusal == null ? null : refusal.horizon(),
-        programs.isWaiting(),
-        programs.stamped(),
-        givenUp(programs.hosts()),
-        programs.hosts(),
+        logic.isWaiting(),
+        logic.stamped(),
+        givenUp(logic.hosts()),
+        logic.hosts(),
         drops);
   }
 

@@ -1,6 +1,5 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.packet.Ethernet;
@@ -8,7 +7,6 @@ import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
-import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.record.Input;
@@ -109,7 +107,6 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
             config.registers(),
             output,
             this);
-    machine.syncOnRequest();
     this.refusal = refusal();
     if (!refusal.isEmpty()) {
       refuse();
@@ -185,13 +182,13 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   }
 
   /** Reads the clock, and tells the machine. */
-  long now() {
+  private long now() {
     long nowNs = System.nanoTime();
     machine.advanceTo(nowNs);
     return nowNs;
   }
 
-  /** For events and ticks. Frames, syncs and deliveries must go through this class. */
+  /** Its inputs are recorded. */
   SwitchInstance logic() {
     return machine.instance();
   }
@@ -219,18 +216,24 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
     return refusal;
   }
 
-  Verdict arrived(int program, Frame frame) {
+  @Override
+  public void arrived(int program, Frame frame) {
     long nowNs = now();
     if (program != Programs.ON_REPLY) {
       record(new Input.Arrived(nowNs, program, frame.bytes()));
     }
-    return machine.arrived(program, frame);
   }
 
-  void pump() {
-    long nowNs = now();
-    machine.programs().pump();
-    replies.forEach(frame -> record(new Input.Relayed(nowNs, frame)));
+  @Override
+  public void syncStarted() {
+    record(new Input.SyncStarted(now()));
+  }
+
+  /** Records the frames that the host side has sent in this turn. */
+  void recordReplies() {
+    for (byte[] frame : replies) {
+      record(new Input.Relayed(machine.nowNs(), frame));
+    }
     replies.clear();
   }
 
@@ -251,23 +254,9 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   }
 
   private Map<String, Long> counts() {
-    return machine.programs().counters().nonZero().entrySet().stream()
+    return logic().counters().nonZero().entrySet().stream()
         .filter(each -> HostNotes.isKept(each.getKey()))
         .collect(Collectors.toMap(each -> each.getKey().meaning(), Map.Entry::getValue));
-  }
-
-  /** Starts one sync for all records so far, if anything waits for them. */
-  void sync() {
-    Journal journal = logic().journal();
-    if (journal != null && journal.needsSync()) {
-      record(new Input.SyncStarted(System.nanoTime()));
-      machine.startSync();
-    }
-  }
-
-  void doubt() {
-
-    machine.programs().doubt();
   }
 
   /** True if the member has stopped on a full disk. */

@@ -21,11 +21,8 @@ final class LiveInstances {
 
   private final List<LiveInstance> instances = new ArrayList<>();
   private final List<LiveInstance> seen = Collections.unmodifiableList(instances);
-  private boolean haveLeases;
-  private boolean asleep;
 
   void add(LiveInstance instance) {
-    haveLeases |= instance.logic().clock().hasLeases();
     instances.add(instance);
   }
 
@@ -53,54 +50,15 @@ final class LiveInstances {
     at(serviceIndex).logic().boot();
   }
 
-  /**
-   * Lets the instances sleep until {@link #wake}. Returns the nanoseconds until the next tick or
-   * time-out that may have an effect, capped at {@code mostNs}.
-   */
-  long sleep(long nowNs, long mostNs) {
-    asleep = true;
-    long wait = mostNs;
+  void advanceTo(long nowNs) {
     for (LiveInstance instance : instances) {
-      wait = Math.min(wait, Math.max(nowNs, instance.machine().programs().dueNs()) - nowNs);
-      Replica replica = instance.logic().replica();
-      if (replica != null) {
-        TickClock clock = instance.logic().clock();
-        clock.expectQuiet(replica.quietTicks());
-        wait = Math.min(wait, clock.dueInNs(nowNs));
-      }
-    }
-    return wait;
-  }
-
-  /**
-   * Delivers the ticks that passed during a sleep, before any other event. With leases it does so
-   * before every event: a paused leader must not answer a read by a lease that has ended.
-   */
-  void wake() {
-    if (asleep || haveLeases) {
-      asleep = false;
-      long nowNs = System.nanoTime();
-      for (LiveInstance instance : instances) {
-        instance.logic().wake(nowNs);
-      }
+      instance.machine().advanceTo(nowNs);
     }
   }
 
-  void tick(long nowNs) {
+  void recordReplies() {
     for (LiveInstance instance : instances) {
-      instance.logic().tick(nowNs);
-    }
-  }
-
-  void pump() {
-    for (LiveInstance instance : instances) {
-      instance.pump();
-    }
-  }
-
-  void sync() {
-    for (LiveInstance instance : instances) {
-      instance.sync();
+      instance.recordReplies();
     }
   }
 
@@ -121,15 +79,6 @@ final class LiveInstances {
       faults.on(instance.log());
       instance.logic().clock().setRate(faults.clockRate());
     }
-  }
-
-  boolean isBacklog() {
-    for (LiveInstance instance : instances) {
-      if (instance.machine().programs().isWaiting()) {
-        return true;
-      }
-    }
-    return false;
   }
 
   void linkChanged(String peer, boolean up) {
@@ -188,7 +137,7 @@ final class LiveInstances {
 
   void resync(String host) {
     for (LiveInstance instance : instances) {
-      if (instance.machine().programs().resync(host)) {
+      if (instance.logic().resync(host)) {
         return;
       }
     }

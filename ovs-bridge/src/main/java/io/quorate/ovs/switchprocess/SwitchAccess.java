@@ -1,6 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.packet.Ethernet;
+import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
@@ -10,6 +11,7 @@ import io.quorate.ovs.server.PortSockets;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.xdp.XdpCache;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SwitchAccess(
     RawPort port,
-    FrameAuthentication sealing,
+    @Nullable GroupKey key,
     @Nullable XdpCache cache,
     FastPathAccess fastPath,
     Map<String, PortSockets> hosts) {
@@ -39,7 +41,8 @@ record SwitchAccess(
   }
 
   static SwitchAccess open(Deployment site, String switchName, LaunchOptions options) {
-    FrameAuthentication sealing = FrameAuthentication.of(site.fabric(), options.key());
+    Path keyFile = options.key();
+    GroupKey key = keyFile == null ? null : GroupKey.read(keyFile);
     List<String> cached = site.cachedInterfaces(switchName);
     Map<String, PortSockets> hosts =
         ServicePort.of(site.fabric()).stream()
@@ -54,7 +57,7 @@ record SwitchAccess(
                     options.port(),
                     site.processInterface(switchName),
                     portOptions(site.fabric().mtuBytes())),
-                sealing,
+                key,
                 cached.isEmpty() ? null : XdpCache.load(cached),
                 FastPathAccess.open(site, switchName, options),
                 hosts));

@@ -3,6 +3,10 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
+import io.quorate.fabric.switchcontrol.PaxosPort;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.fabric.switchcontrol.SwitchTurn;
+import io.quorate.fabric.switchprogram.VlanTag;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.port.FrameHandler;
@@ -30,16 +34,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the programs and replicas behind the Paxos port of one live switch. Each turn of an event
- * loop handles frames, commands, completed syncs and ticks, and then sends what they have produced.
+ * The process behind the Paxos port of one live switch. It gives a {@link SwitchTurn} the frames,
+ * commands and completed syncs of an event loop, and carries out the effects.
  */
-final class SwitchProcess implements PortLoop.Task, AutoCloseable {
+final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoCloseable {
 
   private static final long FLOWS_WAIT_MS = 20_000;
   private static final long MS = 1_000_000;
-
-  /** Longest sleep of an idle loop. */
-  private static final long LOOK_NS = 100 * MS;
 
   /** Clocks start late, or the slow first messages of a cold JVM would trigger an election. */
   private static final long WARM_UP_NS = 250 * MS;
@@ -54,13 +55,14 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
   private final LiveInstances instances = new LiveInstances();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final RawPort port;
+  private final Detours detours = new Detours();
   private final PaxosPort frames;
+  private final SwitchTurn turn;
   private final FastPathAccess fastAccess;
   private final @Nullable LiveFastPath fastPath;
   private final FlowCache cache;
   private final LiveFlows flows;
   private final HostDelivery line;
-  private final FrameAuthentication sealing;
   private final ControlSocket control;
   private final SwitchCommands commands;
   private final Consumer<String> logger;
@@ -72,6 +74,7 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
   private boolean hasOwnLoop;
   private boolean isEnding;
   private long endNs;
+  private long framesWithoutProgram;
   private volatile boolean serving;
 
   /** Opens the members' files and takes ownership of the port. Nothing runs before {@link #run}. */
@@ -82,12 +85,12 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
       SwitchAccess access,
       Consumer<String> logger) {
     Fabric fabric = live.fabric();
-    Detours detours = new Detours();
     this.logger = logger;
     this.of = live.switchNamed(switchName);
-    this.sealing = access.sealing();
     this.port = access.port();
-    this.frames = new PaxosPort(live, access, detours, instances);
+    // Those who read captures take a frame for a message.
+    this.frames = new PaxosPort(fabric, !live.isCaptured(), access.key(), port::send);
+    this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
     XdpCache loaded = access.cache();
     this.cache = loaded == null ? FlowCache.NONE : new KernelFlowCache(loaded, files, logger);
@@ -115,16 +118,22 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
             this::logFailed,
             logger);
     for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
-      instances.add(factory.open(serviceIndex, new PortOutput(serviceIndex)));
+      instances.add(open(serviceIndex));
     }
     this.fastAccess = access.fastPath();
-    this.fastPath = fastAccess.drive(instances, frames);
+    this.fastPath = fastAccess.drive(instances);
     this.commands = new SwitchCommands(instances, this::status, this::reloadSettings, cache);
     try {
       this.control = ControlSocket.listen(files.control(), SwitchRequest.class, this::command);
     } catch (IOException e) {
       throw new TopologyException("cannot listen on " + files.control() + ": " + e.getMessage(), e);
     }
+  }
+
+  private LiveInstance open(int serviceIndex) {
+    LiveInstance instance = factory.open(serviceIndex, new PortOutput(serviceIndex));
+    turn.put(serviceIndex, instance.logic());
+    return instance;
   }
 
   /** Applies the fault and participant files. */
@@ -172,18 +181,9 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
   @Override
   public long turn() {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-      instances.wake();
-      instances.all().forEach(LiveInstance::now);
-      task.run();
+      turn.run(task);
     }
-    instances.tick(System.nanoTime());
-    for (LiveInstance instance : instances.all()) {
-      checkDisk(instance);
-    }
-    long fastNs = fastPath == null ? Long.MAX_VALUE : fastPath.turn(isEnding);
-    instances.pump();
-    frames.flush();
-    instances.sync();
+    long dueNs = turn.finish(isEnding);
     line.flush();
 
     long nowNs = System.nanoTime();
@@ -191,8 +191,20 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
     if (isEnding && !instances.anyLeads()) {
       endNs = Math.min(endNs, nowNs + LINGER_NS);
     }
-    long waitNs = Math.min(fastNs, isEnding || instances.isBacklog() ? MS / 5 : LOOK_NS);
-    return nowNs + instances.sleep(nowNs, Math.min(waitNs, cache.renew(nowNs)));
+    return nowNs + Math.min(dueNs - nowNs, cache.renew(nowNs));
+  }
+
+  @Override
+  public long readClock() {
+    long nowNs = System.nanoTime();
+    instances.advanceTo(nowNs);
+    return nowNs;
+  }
+
+  @Override
+  public void flushed() {
+    port.flush();
+    instances.recordReplies();
   }
 
   @Override
@@ -210,9 +222,11 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
     return hasEnded() || (mayBlock && !hasOwnLoop);
   }
 
-  private void checkDisk(LiveInstance instance) {
+  @Override
+  public void diskChanged(int serviceIndex, SwitchInstance.DiskChange change) {
+    LiveInstance instance = instances.at(serviceIndex);
     int node = instance.machine().node();
-    switch (instance.logic().checkDisk()) {
+    switch (change) {
       case NONE -> {}
       case FULL -> {
         mayBlock = true;
@@ -232,7 +246,7 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
     int serviceIndex = instance.position().serviceIndex();
     instance.close();
     flows.leaderChanged(serviceIndex, 0, 0);
-    instances.replace(serviceIndex, factory.open(serviceIndex, new PortOutput(serviceIndex)));
+    instances.replace(serviceIndex, open(serviceIndex));
     instances.faults(faults);
     instances.boot(serviceIndex, System.nanoTime(), 0);
   }
@@ -272,14 +286,29 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
 
   private void hostsInDoubt() {
     logger.accept("the switch has not confirmed some packets for service hosts");
-    instances.all().forEach(LiveInstance::doubt);
+    instances.all().forEach(instance -> instance.logic().doubt());
   }
 
   // ---------------------------------------------------------------- frames
 
   @Override
   public void frame(MemorySegment memory, long offset, int length, long timestampNs) {
-    frames.receive(FrameHandler.copy(memory, offset, length));
+    byte[] tagged = FrameHandler.copy(memory, offset, length);
+    int tag = VlanTag.tag(tagged);
+    Detours.Detour detour = tag < 0 ? null : detours.at(tag);
+    if (detour == null) {
+      framesWithoutProgram++;
+      return;
+    }
+    turn.receive(
+        detour.program(),
+        tag,
+        VlanTag.untagged(tagged),
+        goesOn -> {
+          if (!detour.rest().isEmpty()) {
+            frames.giveBack(goesOn, tag);
+          }
+        });
   }
 
   @Override
@@ -370,9 +399,9 @@ final class SwitchProcess implements PortLoop.Task, AutoCloseable {
         counted.sent(),
         frames.framesSaved(),
         counted.kernelDrops(),
-        frames.framesWithoutProgram(),
-        sealing.authenticated(),
-        sealing.refused(),
+        framesWithoutProgram,
+        frames.authenticated(),
+        frames.refused(),
         cache.size(),
         fast);
   }

@@ -105,11 +105,11 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
         loop.take().run();
       }
       // An empty server is looked at first, and then fed.
-      machine.programs().pump();
+      machine.instance().pump();
       while (!looks.isEmpty()) {
         looks.remove().accept(new Look(1, false, 0));
       }
-      machine.programs().pump();
+      machine.instance().pump();
     }
   }
 

@@ -79,6 +79,11 @@ final class TwinGroup {
     }
 
     @Override
+    public long nowNs() {
+      return 0;
+    }
+
+    @Override
     public void repeat(int switchProgram, byte[] frame) {
       if (PaxosFrame.read(frame) instanceof Decoded.Frame read) {
         step(new Event.Received(read.envelope()));

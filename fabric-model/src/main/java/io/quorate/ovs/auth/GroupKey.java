@@ -34,8 +34,15 @@ public final class GroupKey {
     this.k1 = words.getLong();
   }
 
-  /** A key of 16 bytes. */
-  static GroupKey of(byte[] key) {
+  /**
+   * A key that is in no file.
+   *
+   * @throws IllegalArgumentException unless it has 16 bytes
+   */
+  public static GroupKey of(byte[] key) {
+    if (key.length != 2 * Long.BYTES) {
+      throw new IllegalArgumentException("a group key has 16 bytes, not " + key.length);
+    }
     return new GroupKey(key);
   }
 

@@ -1,4 +1,4 @@
-package io.quorate.ovs.switchprocess;
+package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.switchprogram.VlanTag;
@@ -20,7 +20,7 @@ import java.util.function.ObjIntConsumer;
  * ACCEPT 7, LEARN 7, ACCEPT 8 and LEARN 8 make two frames.
  *
  * <p>Answers share frames only after requests have. With one client there is thus a frame for each
- * message, as in the simulator, even from a member that lags. Does no I/O; not thread-safe.
+ * message, even from a member that lags. Does no I/O; not thread-safe.
  */
 public final class Coalescer {
 
@@ -113,21 +113,35 @@ public final class Coalescer {
     count = 0;
   }
 
+  /** As {@link #split}; a shared frame shows that requests overlap. */
+  public void receive(byte[] frame, Consumer<byte[]> handler) {
+    requestsOverlap |= isFollowed(frame, firstEnd(frame));
+    split(frame, handler);
+  }
+
   /**
    * Hands on each message of an untagged frame as a frame of its own. What is too short for a
    * message is padding, and stays with the last. The handler must check each, as it would a frame.
    */
-  public void receive(byte[] frame, Consumer<byte[]> handler) {
+  public static void split(byte[] frame, Consumer<byte[]> handler) {
     int from = Ethernet.HEADER_BYTES;
-    boolean isPaxos = EtherType.of(Ethernet.type(frame)) != null;
-    int to = isPaxos ? AuthField.messageEnd(frame, from, frame.length) : -1;
-    while (to > 0 && frame.length - to >= MessageSizes.HEADER) {
-      requestsOverlap = true;
+    int to = firstEnd(frame);
+    while (isFollowed(frame, to)) {
       handler.accept(part(frame, from, to));
       from = to;
       to = AuthField.messageEnd(frame, from, frame.length);
     }
     handler.accept(from == Ethernet.HEADER_BYTES ? frame : part(frame, from, frame.length));
+  }
+
+  /** Where the frame's first message ends; −1 if it has none. */
+  private static int firstEnd(byte[] frame) {
+    boolean isPaxos = EtherType.of(Ethernet.type(frame)) != null;
+    return isPaxos ? AuthField.messageEnd(frame, Ethernet.HEADER_BYTES, frame.length) : -1;
+  }
+
+  private static boolean isFollowed(byte[] frame, int messageEnd) {
+    return messageEnd > 0 && frame.length - messageEnd >= MessageSizes.HEADER;
   }
 
   /** Messages that have left in another's frame. */

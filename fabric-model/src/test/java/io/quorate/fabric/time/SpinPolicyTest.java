@@ -1,4 +1,4 @@
-package io.quorate.ovs.port;
+package io.quorate.fabric.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

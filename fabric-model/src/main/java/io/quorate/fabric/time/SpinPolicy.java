@@ -1,4 +1,4 @@
-package io.quorate.ovs.port;
+package io.quorate.fabric.time;
 
 /**
  * Decides whether an idle loop looks for work a little longer before it sleeps. That saves a
@@ -6,9 +6,6 @@ package io.quorate.ovs.port;
  * time is lost; so each spin in vain doubles the number of sleeps before the next try.
  */
 public final class SpinPolicy {
-
-  /** About the time in which a host on the same machine answers. */
-  static final long SPIN_NS = 50_000;
 
   private static final int SKIPS_MAX = 127;
 

@@ -1,4 +1,4 @@
-package io.quorate.ovs.switchprocess;
+package io.quorate.fabric.switchcontrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,102 @@
+package io.quorate.fabric.switchcontrol;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.switchprogram.VlanTag;
+import io.quorate.ovs.auth.FrameSeal;
+import io.quorate.ovs.auth.GroupKey;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between the frames on a switch's Paxos port and the messages of its programs. A frame
+ * that arrives is split into its messages, and each is authenticated. Those that leave go the same
+ * way backwards, and wait for the end of the {@link SwitchTurn}. Not thread-safe.
+ */
+public final class PaxosPort implements SwitchInstance.Outlet {
+
+  private final Coalescer coalescer;
+  private final @Nullable FrameSeal seal;
+
+  /**
+   * @param sharesFrames ignored if the fabric has samplers, whose readers take a frame for a
+   *     message
+   * @param key null to authenticate nothing
+   * @param wire takes an array and the length of the frame in it
+   */
+  public PaxosPort(
+      Fabric fabric, boolean sharesFrames, @Nullable GroupKey key, ObjIntConsumer<byte[]> wire) {
+    boolean joins = sharesFrames && fabric.sampling() == null;
+    this.coalescer = new Coalescer(joins ? fabric.mtuBytes() : 0, wire);
+    this.seal = key == null ? null : new FrameSeal(key, clients(fabric));
+  }
+
+  private static FrameSeal.Clients clients(Fabric fabric) {
+    return fabric.services().stream()
+            .anyMatch(each -> each.service().delivery() == Service.Delivery.STATE_MACHINE)
+        ? FrameSeal.Clients.WITHOUT_KEY
+        : FrameSeal.Clients.AT_INGRESS;
+  }
+
+  /** Hands on each authentic message of an untagged frame, as a frame of its own. */
+  void receive(byte[] frame, Consumer<byte[]> handler) {
+    FrameSeal check = seal;
+    coalescer.receive(
+        frame,
+        check == null
+            ? handler
+            : message -> {
+              if (check.open(message)) {
+                handler.accept(message);
+              }
+            });
+  }
+
+  @Override
+  public void emit(byte[] frame) {
+    coalescer.send(sealed(frame));
+  }
+
+  @Override
+  public void relay(byte[] frame) {
+    coalescer.relay(sealed(frame));
+  }
+
+  /** Sends a frame that goes on after its program, with the tag under which it came. */
+  public void giveBack(byte[] frame, int tag) {
+    coalescer.send(VlanTag.tagged(frame, tag));
+  }
+
+  /** A frame that goes on may still be read by its program, so only a copy is changed. */
+  byte[] sealedCopy(byte[] frame) {
+    return seal == null ? frame : sealed(frame.clone());
+  }
+
+  private byte[] sealed(byte[] frame) {
+    if (seal != null) {
+      seal.seal(frame);
+    }
+    return frame;
+  }
+
+  /** Gives the wire all frames that wait. */
+  public void flush() {
+    coalescer.flush();
+  }
+
+  /** Messages that have left in another's frame. */
+  public long framesSaved() {
+    return coalescer.framesSaved();
+  }
+
+  /** Messages that had the right code; null without a key. */
+  public @Nullable Long authenticated() {
+    return seal == null ? null : seal.counts().opened();
+  }
+
+  /** Messages that had not; null without a key. */
+  public @Nullable Long refused() {
+    return seal == null ? null : seal.counts().refused();
+  }
+}

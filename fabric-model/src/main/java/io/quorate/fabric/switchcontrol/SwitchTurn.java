@@ -1,0 +1,155 @@
+package io.quorate.fabric.switchcontrol;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Programs;
+import io.quorate.fabric.switchprogram.Classifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The order in which the process of a switch does things. A turn is any number of frames ({@link
+ * #receive}) and other events ({@link #run}), and then {@link #finish}, which says how long the
+ * process may sleep. The services of a switch share their turns. Not thread-safe.
+ *
+ * <p>A commit takes a dozen turns, so this class uses plain loops.
+ */
+public final class SwitchTurn {
+
+  /** The longest sleep, after which a full disk is checked again. */
+  private static final long SLEEP_NS_MAX = 100_000_000;
+
+  /** The sleep while a port refuses packets for a host, or the process ends. */
+  private static final long RETRY_NS = 200_000;
+
+  /** What a turn needs of its surroundings. */
+  public interface Driver {
+
+    /** Reads the clock, which the instances' drivers must then show too. */
+    long readClock();
+
+    /** The driver may restart the member, or {@link SwitchTurn#put} another in its place. */
+    void diskChanged(int serviceIndex, SwitchInstance.DiskChange change);
+
+    /** The port has given its wire the last frame of this turn. */
+    void flushed();
+  }
+
+  private final Classifier classifier;
+  private final PaxosPort port;
+  private final Driver driver;
+  private final List<SwitchInstance> instances = new ArrayList<>();
+  private boolean haveLeases;
+  private boolean isAsleep;
+
+  /** The instances must send by {@code port}. */
+  public SwitchTurn(Fabric fabric, PaxosPort port, Driver driver) {
+    this.classifier = new Classifier(fabric);
+    this.port = port;
+    this.driver = driver;
+  }
+
+  /** Adds the instance of the next service, or replaces that of an earlier one. */
+  public void put(int serviceIndex, SwitchInstance instance) {
+    if (serviceIndex == instances.size()) {
+      instances.add(instance);
+    } else {
+      instances.set(serviceIndex, instance);
+    }
+    instance.syncOnRequest();
+    haveLeases |= instance.clock().hasLeases();
+  }
+
+  /**
+   * Runs a program on each message of an untagged frame.
+   *
+   * @param tag the VLAN tag by which the frame named its program
+   * @param goesOn takes each frame that the program gives back to the pipeline
+   */
+  public void receive(int program, int tag, byte[] frame, Consumer<byte[]> goesOn) {
+    port.receive(
+        frame,
+        bytes -> {
+          wake();
+          Frame message = new Frame(bytes);
+          if (dispatch(program, tag, message) == Verdict.GO_ON) {
+            goesOn.accept(port.sealedCopy(message.share()));
+          }
+        });
+  }
+
+  /** An ARP request is offered to each service until one knows the address. */
+  private Verdict dispatch(int program, int tag, Frame frame) {
+    if (program != Programs.PROXY_ARP) {
+      return instances.get(classifier.serviceIndexOf(frame.bytes())).receive(program, tag, frame);
+    }
+    for (int i = 0; i < instances.size(); i++) {
+      if (instances.get(i).run(program, frame) == Verdict.GO_ON) {
+        return Verdict.GO_ON;
+      }
+    }
+    return Verdict.STOP;
+  }
+
+  /** Handles an event other than a frame: a command, a completed sync, or a look at a host. */
+  public void run(Runnable event) {
+    wake();
+    for (int i = 0; i < instances.size(); i++) {
+      instances.get(i).catchUp();
+    }
+    var _ = driver.readClock();
+    event.run();
+  }
+
+  /**
+   * Delivers the ticks that passed during a sleep, before any other event. With leases it does so
+   * before every event: a paused leader must not answer a read by a lease that has ended.
+   */
+  private void wake() {
+    if (isAsleep || haveLeases) {
+      isAsleep = false;
+      long nowNs = driver.readClock();
+      for (int i = 0; i < instances.size(); i++) {
+        instances.get(i).wake(nowNs);
+      }
+    }
+  }
+
+  /**
+   * Ends the turn. Ticks follow the frames that waited, so that a pause starts no election. Frames
+   * leave before the sync starts, so that all members' disks work at the same time.
+   *
+   * @param isEnding true while the process hands over before it ends
+   * @return the time of the next turn, unless an event comes first
+   */
+  public long finish(boolean isEnding) {
+    long nowNs = driver.readClock();
+    for (int i = 0; i < instances.size(); i++) {
+      instances.get(i).tick(nowNs);
+      SwitchInstance.DiskChange change = instances.get(i).checkDisk();
+      if (change != SwitchInstance.DiskChange.NONE) {
+        driver.diskChanged(i, change);
+      }
+    }
+    long sleepNs = isEnding ? RETRY_NS : SLEEP_NS_MAX;
+    for (int i = 0; i < instances.size(); i++) {
+      sleepNs = Math.min(sleepNs, instances.get(i).tendFastPath(isEnding));
+    }
+    nowNs = driver.readClock();
+    for (int i = 0; i < instances.size(); i++) {
+      instances.get(i).pump();
+    }
+    port.flush();
+    driver.flushed();
+    for (int i = 0; i < instances.size(); i++) {
+      SwitchInstance instance = instances.get(i);
+      instance.sync();
+      sleepNs = Math.min(sleepNs, instance.sleep(nowNs));
+      sleepNs = instance.isWaiting() ? Math.min(sleepNs, RETRY_NS) : sleepNs;
+    }
+    isAsleep = true;
+    return nowNs + sleepNs;
+  }
+}
