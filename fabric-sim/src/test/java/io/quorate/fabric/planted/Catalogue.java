@@ -41,7 +41,8 @@ final class Catalogue {
               DiskBugs.ALL,
               TellingBugs.ALL,
               ShortcutBugs.ALL,
-              FastPathBugs.ALL)
+              FastPathBugs.ALL,
+              SharedFrameBugs.ALL)
           .flatMap(List::stream)
           .toList();
 

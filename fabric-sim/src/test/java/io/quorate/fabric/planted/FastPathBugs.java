@@ -4,7 +4,7 @@ import static io.quorate.fabric.planted.PlantedBug.named;
 
 import java.util.List;
 
-/** Bugs in what the process tells the fast path's program, and in the gate between the two. */
+/** Bugs in the fast path's program, in what the process tells it, and in the gate between them. */
 final class FastPathBugs {
 
   private static final String FAST_PATH = "fabric/fastpath/FastPath";
@@ -31,7 +31,21 @@ final class FastPathBugs {
                   "program.awaitRun();",
                   "program.moveGate(LoadedProgram.BUSY, LoadedProgram.OPEN);"),
           named("fast-path-keeps-evicted-sessions", "The program knows sessions that are evicted.")
-              .in(FAST_PATH, "evictions != routine.evictions()", "false"));
+              .in(FAST_PATH, "evictions != routine.evictions()", "false"),
+          named(
+                  "fast-path-open-after-the-hold",
+                  "When no vote has come in time, the process sends the copies but leaves the gate open.")
+              .in(
+                  FAST_PATH,
+                  "holds.spun(held.isEmpty());",
+                  "holds.spun(held.isEmpty()); held.forEach(driver::send); held.clear(); return sleepNsMax;"),
+          named(
+                  "fast-path-votes-for-any-slot",
+                  "`phase2.c` takes an ACCEPT for another slot for the next one.")
+              .in(
+                  Mutant.PROGRAM,
+                  "be64(in->slot) == (s->leads ? 0 : s->slot)",
+                  "(!s->leads || in->slot == 0)"));
 
   private FastPathBugs() {}
 }

@@ -1,6 +1,8 @@
 package io.quorate.fabric.planted;
 
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.fastpath.CompiledProgram;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * patched classes among them. All else, the checkers above all, is shared with who made it.
  */
 public final class Mutant extends ClassLoader {
+
+  /** The name of the fast path's source in a patch, and of its bytecode among the classes. */
+  static final String PROGRAM = "phase2.c";
 
   private final Map<String, byte[]> patched;
 
@@ -81,6 +86,9 @@ public final class Mutant extends ClassLoader {
   }
 
   private static String source(String file) {
+    if (file.equals(PROGRAM)) {
+      return CompiledProgram.source();
+    }
     Path source =
         Stream.of(
                 "libraries/base",
@@ -114,6 +122,13 @@ public final class Mutant extends ClassLoader {
   /** The classes with the bug in them, by name. */
   static Map<String, byte[]> compile(PlantedBug bug) {
     Map<String, String> sources = sources(bug);
+    String program = sources.get(PROGRAM);
+    if (program != null) {
+      if (sources.size() > 1) {
+        throw new IllegalStateException(bug + " patches both C and Java");
+      }
+      return new TreeMap<>(Map.of(PROGRAM, CompiledProgram.of(program)));
+    }
     DiagnosticCollector<JavaFileObject> complaints = new DiagnosticCollector<>();
     Map<String, ByteArrayOutputStream> classes = new TreeMap<>();
     List<Source> units =
@@ -187,6 +202,12 @@ public final class Mutant extends ClassLoader {
       }
       return loaded;
     }
+  }
+
+  @Override
+  public @Nullable InputStream getResourceAsStream(String name) {
+    byte[] program = name.endsWith("/phase2.bpf") ? patched.get(PROGRAM) : null;
+    return program == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(program);
   }
 
   byte[] bytes(String name) throws ClassNotFoundException {

@@ -46,6 +46,9 @@ public final class PatchedWorld {
   static synchronized <T> T with(
       PlantedBug bug, Function<BiFunction<String, Long, List<String>>, T> use) {
     Map<String, byte[]> patched = Mutant.compile(bug);
+    if (patched.containsKey(Mutant.PROGRAM)) {
+      return use.apply(Mutant.of(bug).trial()); // A world reads the bytecode only once.
+    }
     patched.entrySet().removeIf(each -> isUnchanged(each.getKey(), each.getValue()));
     if (patched.values().stream().anyMatch(PatchedWorld::isRecord)
         || !redefine(patched.keySet(), name -> Objects.requireNonNull(patched.get(name)))) {

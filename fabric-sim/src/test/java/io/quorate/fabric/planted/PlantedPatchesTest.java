@@ -28,8 +28,8 @@ final class PlantedPatchesTest {
     PlantedBug gone = PlantedBug.named("gone", "Gone.").in("paxos/Ballot", "no such text", "");
     PlantedBug twice = PlantedBug.named("twice", "Twice.").in("paxos/Ballot", "round", "");
 
-    assertThatThrownBy(() -> Mutant.of(gone)).hasMessageContaining("has no piece like this");
-    assertThatThrownBy(() -> Mutant.of(twice)).hasMessageContaining("has more than one piece");
+    assertThatThrownBy(() -> Mutant.sources(gone)).hasMessageContaining("has no piece like this");
+    assertThatThrownBy(() -> Mutant.sources(twice)).hasMessageContaining("has more than one piece");
   }
 
   @Tag("slow")
