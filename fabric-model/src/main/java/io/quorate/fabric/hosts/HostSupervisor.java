@@ -148,12 +148,15 @@ final class HostSupervisor {
     return isBusy ? dueNs : Math.min(dueNs, lookNs());
   }
 
-  /** Looks follow each other quickly when a doubt is new, and ever more slowly while it lasts. */
+  /**
+   * Looks follow each other quickly when a doubt is new, and ever more slowly while it lasts. The
+   * regular ones are at the same times for all hosts, so that an idle machine wakes once for them.
+   */
   private long lookNs() {
     long doubtNs = phase == Phase.FED ? feed.doubtNs() : phaseNs;
     long soonNs =
         doubtNs > seenNs ? doubtNs : seenNs + Math.max(LOOK_MIN_NS, (seenNs - doubtNs) / 2);
-    return Math.min(soonNs, seenNs + LOOK_NS);
+    return Math.min(soonNs, seenNs + LOOK_NS - Math.floorMod(seenNs, LOOK_NS));
   }
 
   private <T> Consumer<T> answer(Consumer<T> handler) {

@@ -3,8 +3,10 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.ovs.openflow.Change;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a switch process does for a cache in front of its switch. The defaults are for none. */
@@ -15,8 +17,16 @@ interface FlowCache extends AutoCloseable {
   /** Starts to follow a switch; {@code check} requests a call of {@link #synchronise}. */
   default void follow(OpenFlowSwitch connection, Runnable check) {}
 
-  /** Brings the switch to these tables; the cache is withdrawn before they change. */
-  default List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
+  /**
+   * Brings the switch to these tables; the cache is withdrawn before they change.
+   *
+   * @param held the switch's flows, which the caller may have just read
+   */
+  default List<Change> synchronise(
+      OpenFlowSwitch connection,
+      SwitchTables wanted,
+      Scope scope,
+      Supplier<List<SwitchFlow>> held) {
     return connection.synchronise(wanted, scope);
   }
 

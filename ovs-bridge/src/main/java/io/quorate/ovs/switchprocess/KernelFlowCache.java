@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class KernelFlowCache implements FlowCache, SwitchListener {
 
-  private static final long RENEW_NS = CacheLease.LEASE_NS / 5;
+  /** Any turn after this time renews the lease. */
+  private static final long RENEW_NS = CacheLease.LEASE_NS / 10;
+
+  /** A switch without other turns wakes for the lease after this time. */
+  private static final long RENEW_LATEST_NS = 2 * CacheLease.LEASE_NS / 5;
 
   private static final List<Long> TYPES =
       Stream.of(EtherType.values()).map(type -> (long) type.code()).toList();
@@ -80,12 +85,16 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   }
 
   @Override
-  public List<Change> synchronise(OpenFlowSwitch connection, SwitchTables wanted, Scope scope) {
+  public List<Change> synchronise(
+      OpenFlowSwitch connection,
+      SwitchTables wanted,
+      Scope scope,
+      Supplier<List<SwitchFlow>> held) {
     uncached = null;
     unsaved = true;
     Source before = source;
     if (before != null
-        && !(wanted.equals(before.wanted()) && read(connection, wanted).equals(before))) {
+        && !(wanted.equals(before.wanted()) && read(connection, wanted, held).equals(before))) {
       withdraw();
     }
     List<Change> changes =
@@ -112,8 +121,11 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
     }
   }
 
-  private static Source read(OpenFlowSwitch connection, SwitchTables wanted) {
-    return new Source(wanted, connection.readTables(), connection.ports());
+  private static Source read(
+      OpenFlowSwitch connection, SwitchTables wanted, Supplier<List<SwitchFlow>> flows) {
+    SwitchTables held =
+        new SwitchTables(connection.readGroups(), connection.readMeters(), flows.get());
+    return new Source(wanted, held, connection.ports());
   }
 
   private void install(OpenFlowSwitch connection, SwitchTables wanted) {
@@ -126,7 +138,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
         return;
       }
     }
-    Source read = read(connection, wanted);
+    Source read = read(connection, wanted, connection::readFlows);
     cache.install(read.held(), read.ports(), TYPES);
     synchronized (this) {
       if (withdrawals == withdrawalsBefore) {
@@ -152,7 +164,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
       renewNs = nowNs + RENEW_NS;
       renewLease(nowNs);
     }
-    return renewNs - nowNs;
+    return renewNs - nowNs + RENEW_LATEST_NS - RENEW_NS;
   }
 
   private synchronized void renewLease(long nowNs) {

@@ -32,13 +32,19 @@ final class LinkStates implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** A poll asks so many switches in turn, beside those that have reported a change. */
-  private static final int ASKED_IN_TURN = 6;
+  private static final int ASKED_IN_TURN_MAX = 6;
 
   private final Fabric fabric;
   private final Supplier<Set<String>> blockedLinks;
   private final LinkPorts plugs;
   private final List<Switch> asked;
+
+  /**
+   * A poll asks so many switches in turn, beside those that have reported a change. One is enough
+   * where the switches are ours and no port depends on BFD, since they report each change.
+   */
+  private final int askedInTurn;
+
   private final String own;
   private final BiConsumer<String, Boolean> ownLinkChanged;
   private final Map<String, OpenFlowSwitch> switches = new ConcurrentHashMap<>();
@@ -71,6 +77,8 @@ final class LinkStates implements AutoCloseable {
     this.plugs = new LinkPorts(fabric);
     this.blockedLinks = blockedLinks;
     this.asked = live.switches();
+    boolean hasBfd = fabric.links().stream().anyMatch(link -> link.bfdIntervalNs() > 0);
+    this.askedInTurn = live.isShared() || hasBfd ? ASKED_IN_TURN_MAX : 1;
     this.own = own;
     this.ownLinkChanged = ownLinkChanged;
     for (Switch each : asked) {
@@ -140,13 +148,13 @@ final class LinkStates implements AutoCloseable {
       OpenFlowSwitch connection = connection(each.name());
       boolean due =
           reported.remove(each.name())
-              || Math.floorMod(index - turn, asked.size()) < ASKED_IN_TURN
+              || Math.floorMod(index - turn, asked.size()) < askedInTurn
               || live.getOrDefault(each.name(), Map.of()).isEmpty();
       if (connection.isConnected() ? due : !each.name().equals(own)) {
         live.put(each.name(), ports(each, connection));
       }
     }
-    turn = (turn + ASKED_IN_TURN) % Math.max(1, asked.size());
+    turn = (turn + askedInTurn) % Math.max(1, asked.size());
   }
 
   private void noteOwnLink(String neighbour, boolean up) {

@@ -219,7 +219,12 @@ final class LiveFlows implements AutoCloseable {
   private void check(FlowUpdate.Check check) {
     List<SwitchFlow> held = isMember ? connection().readFlows() : List.of();
     FlowUpdate.Synchronise wanted = check.wanted(index -> own.claims(index).among(held));
-    List<Change> changes = cache.synchronise(connection(), own.all(wanted), own.scope());
+    List<Change> changes =
+        cache.synchronise(
+            connection(),
+            own.all(wanted),
+            own.scope(),
+            isMember ? () -> held : connection()::readFlows);
     pointed = wanted.leaders();
     if (!changes.isEmpty()) {
       repairs.incrementAndGet();
