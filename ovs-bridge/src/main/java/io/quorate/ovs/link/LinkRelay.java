@@ -158,7 +158,9 @@ public final class LinkRelay implements Runnable, AutoCloseable {
       any = true;
     }
     if (any) {
-      poller.flush();
+      for (int i = 0; i < lanes.size(); i++) {
+        lanes.get(i).flush();
+      }
     }
   }
 

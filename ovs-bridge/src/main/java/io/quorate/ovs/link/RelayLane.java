@@ -29,6 +29,7 @@ final class RelayLane implements Medium.Arrivals {
   private final long[] dropped = new long[DropReason.CODES];
 
   private boolean carrier = true;
+  private boolean isUnflushed;
 
   /** Counts carrier losses; a frame that was sent under another count is lost. */
   private int epoch;
@@ -115,6 +116,15 @@ final class RelayLane implements Medium.Arrivals {
       tap.delivered(number, wallTimeNs(), frame, alterations);
     }
     out.send(frame, frame.length);
+    isUnflushed = true;
+  }
+
+  /** Sends the frames that have arrived, if any. */
+  void flush() {
+    if (isUnflushed) {
+      isUnflushed = false;
+      out.flush();
+    }
   }
 
   private static long wallTimeLead() {

@@ -29,6 +29,11 @@ final class Libc {
   private static final MethodHandle MUNMAP = Native.function("munmap", INT, ADDRESS, LONG);
   private static final MethodHandle PPOLL =
       Native.function("ppoll", INT, ADDRESS, LONG, ADDRESS, ADDRESS);
+  private static final MethodHandle EPOLL_CREATE = Native.function("epoll_create1", INT, INT);
+  private static final MethodHandle EPOLL_CTL =
+      Native.function("epoll_ctl", INT, INT, INT, INT, ADDRESS);
+  private static final MethodHandle EPOLL_WAIT =
+      Native.function("epoll_wait", INT, INT, ADDRESS, INT, INT);
   private static final MethodHandle RECVMMSG =
       Native.function("recvmmsg", INT, INT, ADDRESS, INT, INT, ADDRESS);
   private static final MethodHandle SENDMMSG =
@@ -119,6 +124,21 @@ final class Libc {
   static int ppoll(MemorySegment state, MemorySegment set, long count, MemorySegment timeout) {
     return Native.call(
         () -> (int) PPOLL.invokeExact(state, set, count, timeout, MemorySegment.NULL));
+  }
+
+  static int epollCreate(MemorySegment state, int flags) {
+    return Native.call(() -> (int) EPOLL_CREATE.invokeExact(state, flags));
+  }
+
+  static int epollControl(
+      MemorySegment state, int epoll, int operation, int descriptor, MemorySegment event) {
+    return Native.call(
+        () -> (int) EPOLL_CTL.invokeExact(state, epoll, operation, descriptor, event));
+  }
+
+  static int epollWait(
+      MemorySegment state, int epoll, MemorySegment events, int count, int timeoutMs) {
+    return Native.call(() -> (int) EPOLL_WAIT.invokeExact(state, epoll, events, count, timeoutMs));
   }
 
   static int recvmmsg(

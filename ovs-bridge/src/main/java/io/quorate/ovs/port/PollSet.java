@@ -5,6 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits for sockets and for a signal of another thread together, by ppoll(2) and an eventfd(2); on
@@ -21,6 +22,9 @@ final class PollSet implements AutoCloseable {
   private static final int RETURNED_AT = 6;
   private static final long SECOND_NS = 1_000_000_000L;
 
+  /** Up to so many sockets, asking each costs less than the further call of {@link Epoll}. */
+  private static final int FEW_SOCKETS = 8;
+
   private final boolean polls;
   private final Semaphore signals = new Semaphore(0);
   private final AtomicBoolean signalSent = new AtomicBoolean();
@@ -31,6 +35,10 @@ final class PollSet implements AutoCloseable {
   private final MemorySegment signalState;
   private final int eventDescriptor;
   private MemorySegment set = arena.allocate(ENTRY_BYTES, 8);
+
+  /** If not null, it holds the sockets, and the set has only its descriptor. */
+  private @Nullable Epoll many;
+
   private int sockets;
   private boolean signalled;
   private boolean closed;
@@ -55,6 +63,7 @@ final class PollSet implements AutoCloseable {
 
   /** Which sockets to wait for from now on; a negative one is not waited for. */
   void watch(int... descriptors) {
+    closeMany();
     sockets = descriptors.length;
     set = arena.allocate((long) ENTRY_BYTES * (sockets + 1), 8);
     enter(0, eventDescriptor);
@@ -63,9 +72,31 @@ final class PollSet implements AutoCloseable {
     }
   }
 
+  /** As {@link #watch}, for sockets of which most are quiet at any time. */
+  void watchMany(int[] descriptors) {
+    if (!polls || descriptors.length <= FEW_SOCKETS) {
+      watch(descriptors);
+    } else {
+      Epoll all = new Epoll(descriptors);
+      watch(all.descriptor);
+      many = all;
+    }
+  }
+
+  private void closeMany() {
+    if (many != null) {
+      many.close();
+      many = null;
+    }
+  }
+
   /** No longer waits for the socket at that place. */
   void forget(int index) {
-    enter(index + 1, -1);
+    if (many == null) {
+      enter(index + 1, -1);
+    } else {
+      many.forget(index);
+    }
   }
 
   private void enter(int row, int descriptor) {
@@ -95,6 +126,9 @@ final class PollSet implements AutoCloseable {
         set.set(Native.SHORT, (long) row * ENTRY_BYTES + RETURNED_AT, (short) 0);
       }
     }
+    if (many != null) {
+      many.collect(returned(0) != 0);
+    }
     signalled = set.get(Native.SHORT, RETURNED_AT) != 0;
     if (signalled) {
       // In this order, or a signal in between would be lost.
@@ -119,6 +153,10 @@ final class PollSet implements AutoCloseable {
 
   /** {@link #READABLE} and {@link #TROUBLE} of the socket at that place. */
   int events(int index) {
+    return many == null ? returned(index) : many.events(index);
+  }
+
+  private int returned(int index) {
     return set.get(Native.SHORT, (index + 1L) * ENTRY_BYTES + RETURNED_AT);
   }
 
@@ -144,6 +182,7 @@ final class PollSet implements AutoCloseable {
   public synchronized void close() {
     if (!closed) {
       closed = true;
+      closeMany();
       if (polls) {
         Libc.close(signalState, eventDescriptor);
       }

@@ -29,6 +29,16 @@ public final class Poller implements AutoCloseable {
 
   private int changes;
   private int turns;
+
+  /** True if the ports have changed since the last wait. */
+  private boolean isUnwatched;
+
+  /** True if some port must be asked although it has no event. */
+  private boolean anyLooks;
+
+  /** True if the last poll has found frames, so that more may be ready. */
+  private boolean isBusy;
+
   private boolean closed;
 
   /** A poller without ports, which {@link #poll} can use to sleep until it is woken. */
@@ -60,7 +70,7 @@ public final class Poller implements AutoCloseable {
 
   private void watch() {
     changes++;
-    waits.watch(entries.stream().mapToInt(entry -> entry.port().descriptor()).toArray());
+    isUnwatched = true;
   }
 
   /**
@@ -71,25 +81,46 @@ public final class Poller implements AutoCloseable {
    * @return how many frames the handlers were given
    */
   public int poll(long timeoutNs) {
-    int frames = takeReady();
+    int frames = isBusy || anyLooks || isUnwatched ? takeReady() : 0;
     if (frames > 0 && turns++ < TURNS_WITHOUT_CALL) {
       return frames;
     }
     turns = 0;
-    waits.await(frames > 0 ? 0 : anyLooks() ? Math.min(timeoutNs, PolledPort.LOOK_NS) : timeoutNs);
-    return frames + takeAll();
+    if (isUnwatched) {
+      isUnwatched = false;
+      anyLooks = entries.stream().anyMatch(entry -> entry.port().looks());
+      waits.watchMany(entries.stream().mapToInt(entry -> entry.port().descriptor()).toArray());
+    }
+    waits.await(frames > 0 ? 0 : anyLooks ? Math.min(timeoutNs, PolledPort.LOOK_NS) : timeoutNs);
+    frames += takeAll();
+    isBusy = frames > 0;
+    return frames;
   }
 
   /** Serves the ports that are known to have frames without a system call. */
   private int takeReady() {
-    return fromAll((entry, place) -> entry.port().ready() ? entry.port().take(entry.handler()) : 0);
+    return fromAll(
+        (entry, place) -> {
+          if (!entry.port().ready()) {
+            return 0;
+          }
+          int frames = entry.port().take(entry.handler());
+          anyLooks |= entry.port().looks();
+          return frames;
+        });
   }
 
   private int takeAll() {
+    boolean asksAll = anyLooks;
+    anyLooks = false;
     return fromAll(
         (entry, place) -> {
+          if (!asksAll && waits.events(place) == 0) {
+            return 0;
+          }
           int frames = entry.port().afterWait(waits.events(place), entry.handler());
-          if (entry.port().seen() == PortState.GONE && place < entries.size()) {
+          anyLooks |= entry.port().looks();
+          if (entry.port().seen() == PortState.GONE) {
             waits.forget(place);
           }
           return frames;
@@ -105,10 +136,6 @@ public final class Poller implements AutoCloseable {
       frames += served.applyAsInt(before.get(i), i);
     }
     return frames;
-  }
-
-  private boolean anyLooks() {
-    return entries.stream().anyMatch(entry -> entry.port().looks());
   }
 
   /** The ports, in the order in which they were added. */
