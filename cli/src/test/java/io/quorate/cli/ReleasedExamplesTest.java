@@ -118,6 +118,7 @@ final class ReleasedExamplesTest {
     return isLong ? line + " --duration 300ms" : line.replace("0..200", "0..1");
   }
 
+  @Tag("long")
   @Test
   void itsFabricsRunAndItsHistoriesAreRead() throws IOException {
     for (Path fabric : files("fabrics/.*\\.yaml")) {

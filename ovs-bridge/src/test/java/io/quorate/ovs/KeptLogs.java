@@ -101,7 +101,9 @@ public final class KeptLogs
 
   private static void delete(Path copy) {
     try {
-      FileTrees.delete(copy);
+      if (Files.exists(copy)) { // Another call of ./test removes all kept logs.
+        FileTrees.delete(copy);
+      }
       // Fails, as it should, if an earlier invocation of the same method has left its logs.
       copy.toFile().getParentFile().delete();
     } catch (IOException e) {

@@ -42,7 +42,7 @@ final class EveryFrameTest {
     return network;
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void drawnNetworksSurviveRandomFaults() {
     for (int seed = 1; seed <= Rounds.of(12); seed++) {

@@ -31,7 +31,7 @@ final class NetworkRunTest {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.of(Duration.ofMinutes(1)));
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void theCampusRecoversFromRandomFaults() {
     long lost = 0;

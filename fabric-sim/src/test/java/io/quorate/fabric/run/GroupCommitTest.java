@@ -42,6 +42,7 @@ final class GroupCommitTest {
         nothingKept.latency().p50Ns() / NS_PER_MS);
   }
 
+  @Tag("long")
   @Test
   void theBusierAMemberTheMoreRecordsShareASync() {
     double alone = recordsInASync(under("wan-three-kv", 1));

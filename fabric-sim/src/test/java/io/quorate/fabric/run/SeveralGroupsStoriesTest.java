@@ -79,7 +79,7 @@ class SeveralGroupsStoriesTest {
     assertThat(run.services()).allMatch(service -> service.answered() > 100);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void drawnFaultsBreakNeither() {
     for (int seed = 1; seed <= Rounds.of(8); seed++) {

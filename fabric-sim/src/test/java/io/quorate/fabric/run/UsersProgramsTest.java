@@ -44,6 +44,7 @@ final class UsersProgramsTest {
             "seeds 2");
   }
 
+  @Tag("long")
   @Test
   void theProgramOfTheManualRuns() throws Exception {
     String page = Files.readString(ROOT.resolve("docs/test/simulator.md"));

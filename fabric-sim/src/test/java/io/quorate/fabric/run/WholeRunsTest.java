@@ -46,7 +46,7 @@ class WholeRunsTest {
   }
 
   /** Drawn faults, and the leader's switch once surely. */
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("shipped")
   void drawnFaultsAreBorneOnEachShippedFabric(String fabric) {

@@ -81,6 +81,7 @@ class RunCaptureTest {
     assertThat(slots.last()).isEqualTo(run.count(Figure.SLOTS) - 1);
   }
 
+  @Tag("long")
   @Test
   void noFrameThatWeSendIsDamagedAndNoChecksumWrong() throws Exception {
     record("wan-three", "faults: []\n");

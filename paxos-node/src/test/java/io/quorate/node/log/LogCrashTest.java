@@ -71,6 +71,7 @@ class LogCrashTest {
     return records;
   }
 
+  @Tag("long")
   @Test
   void aTailTornAtAnyByteIsCutOffAndNothingBeforeItIs() throws IOException {
     Path folder = root.resolve("log");
