@@ -273,8 +273,7 @@ public final class SimulatedController implements SwitchControl {
     switch (command) {
       case Command.Resubmit(String name, int inPort, TunnelKey tunnel, int table, byte[] frame) -> {
         listener.arrived(name, Message.PACKET_OUT, () -> PacketText.of(frame));
-        node.pipeline().process(frame, inPort, tunnel, table, simulator.nowNs());
-        node.drainEmitted();
+        node.resubmit(frame, inPort, tunnel, table);
       }
       case Command.FlushZone(String _, int zone) -> node.pipeline().flushConnections(zone);
     }

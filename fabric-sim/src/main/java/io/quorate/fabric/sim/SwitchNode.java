@@ -193,13 +193,23 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
       framesLostWhileDown++;
     } else if (isRunning()) {
       forward(port, frame);
-      if (process != null) {
-        process.settle();
-      }
+      settle();
     } else if (paused && waiting.size() < WAITING_MAX) {
       waiting.add(new Waiting(port, frame));
     } else {
       framesLostWhileDown++;
+    }
+  }
+
+  /** A frame of the controller enters the tables at {@code table}. */
+  void resubmit(byte[] frame, int inPort, TunnelKey tunnel, int table) {
+    pipeline.process(frame, inPort, tunnel, table, simulator.nowNs());
+    settle();
+  }
+
+  private void settle() {
+    if (process != null) {
+      process.settle();
     }
   }
 
