@@ -34,6 +34,11 @@ final class HostSupervisor {
   /** The time between looks while nothing is in doubt. */
   static final long LOOK_NS = 50 * Site.MS;
 
+  /** The same for a host that has had nothing to do for a second. A request waits for a look. */
+  private static final long IDLE_LOOK_NS = 8 * LOOK_NS;
+
+  private static final long IDLE_NS = 1_000 * Site.MS;
+
   private static final long LOOK_MIN_NS = Site.MS / 4;
 
   /** A server that has ended gets this long to be restarted by its own service manager. */
@@ -156,7 +161,15 @@ final class HostSupervisor {
     long doubtNs = phase == Phase.FED ? feed.doubtNs() : phaseNs;
     long soonNs =
         doubtNs > seenNs ? doubtNs : seenNs + Math.max(LOOK_MIN_NS, (seenNs - doubtNs) / 2);
-    return Math.min(soonNs, seenNs + LOOK_NS - Math.floorMod(seenNs, LOOK_NS));
+    long everyNs = isIdle() ? IDLE_LOOK_NS : LOOK_NS;
+    return Math.min(soonNs, seenNs + everyNs - Math.floorMod(seenNs, everyNs));
+  }
+
+  private boolean isIdle() {
+    return phase == Phase.FED
+        && feed.isIdle()
+        && feed.sent() == log.end()
+        && seenNs >= feed.quietNs() + IDLE_NS;
   }
 
   private <T> Consumer<T> answer(Consumer<T> handler) {

@@ -45,6 +45,12 @@ public final class FlowReconciler {
    */
   public static final long CLAIM_NS = 4 * CHECK_MAX_NS;
 
+  /** After so long without a change, a leader renews its claims only half as often. */
+  private static final long SETTLED_NS = 20 * CHECK_MAX_NS;
+
+  /** The time between two checks from then on. */
+  private static final long SETTLED_CHECK_NS = 4 * CHECK_MAX_NS;
+
   private record Target(String switchName, int serviceIndex) {}
 
   private final Fabric fabric;
@@ -59,7 +65,9 @@ public final class FlowReconciler {
 
   private boolean changed = true;
   private long intervalNs = CHECK_MIN_NS;
+  private long changedNs;
   private long checkNs;
+  private long claimNs;
 
   /**
    * Starts with no leaders and all links up. The first update installs the tables, and the next
@@ -139,17 +147,27 @@ public final class FlowReconciler {
    */
   public @Nullable FlowUpdate next(long nowNs) {
     if (changed || nowNs >= checkNs) {
+      changedNs = changed ? nowNs : changedNs;
       intervalNs = changed ? CHECK_MIN_NS : Math.min(2 * intervalNs, CHECK_MAX_NS);
-      checkNs = nowNs + intervalNs;
       changed = false;
-      for (int serviceIndex = 0; serviceIndex < trusts.size(); serviceIndex++) {
-        if (leads(serviceIndex)) {
-          enqueue(serviceIndex, participants.get(serviceIndex).members());
-        }
-      }
+      boolean isSettled = nowNs - changedNs >= SETTLED_NS;
+      checkNs = nowNs + (isSettled ? SETTLED_CHECK_NS : intervalNs);
+      claim(isSettled ? nowNs + CLAIM_NS / 2 : checkNs);
       return new FlowUpdate.Check(List.copyOf(trusts), routes, participants);
     }
+    if (nowNs >= claimNs) {
+      claim(checkNs);
+    }
     return unsent.isEmpty() ? null : update(unsent.removeFirst());
+  }
+
+  private void claim(long againNs) {
+    claimNs = againNs;
+    for (int serviceIndex = 0; serviceIndex < trusts.size(); serviceIndex++) {
+      if (leads(serviceIndex)) {
+        enqueue(serviceIndex, participants.get(serviceIndex).members());
+      }
+    }
   }
 
   private FlowUpdate update(Target target) {
@@ -164,8 +182,8 @@ public final class FlowReconciler {
         : new FlowUpdate.Release(target.switchName(), serviceIndex, trust.self());
   }
 
-  /** The time of the next check, once {@link #next} has returned null. */
+  /** When to ask again, once {@link #next} has returned null. */
   public long dueNs() {
-    return checkNs;
+    return claimNs;
   }
 }

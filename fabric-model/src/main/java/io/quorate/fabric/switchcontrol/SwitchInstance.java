@@ -8,7 +8,9 @@ import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
@@ -24,6 +26,7 @@ import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.store.Recovered;
+import io.quorate.paxos.wire.EtherType;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
@@ -108,6 +111,7 @@ public final class SwitchInstance {
   private final InstanceEffects effects;
   private final SwitchPrograms programs;
   private final TickClock clock;
+  private final Rest rest;
   private final @Nullable PaxosProcess paxos;
   private final @Nullable ProtocolProcess protocol;
   private boolean reportedFull;
@@ -121,6 +125,7 @@ public final class SwitchInstance {
     this.group = setup.directory().fabric().group();
     this.node = group.node(setup.at().name());
     this.clock = new TickClock(group);
+    this.rest = new Rest(group);
     MemberProgram.Factory member =
         node == 0 || setup.protocol() != null
             ? setup.protocol()
@@ -295,10 +300,18 @@ public final class SwitchInstance {
 
   /** Runs a program on a frame. Only for a driver that has neither turns nor a fast path. */
   public Verdict run(int program, Frame frame) {
+    if (program <= Programs.ON_CONTROL && !isHeartbeat(frame.bytes())) {
+      rest.end();
+    }
     driver.beforeProgram(program, frame);
     Verdict verdict = programs.run(program, frame);
     driver.afterProgram(program, frame, verdict);
     return verdict;
+  }
+
+  private static boolean isHeartbeat(byte[] frame) {
+    int type = Ethernet.type(frame);
+    return type == EtherType.TRUST.code() || type == EtherType.ACK.code();
   }
 
   // ---------------------------------------------------------------- the fast path
@@ -393,6 +406,12 @@ public final class SwitchInstance {
     if (node == 0) {
       return hostsNs;
     }
+    if (paxos != null) {
+      if (paxos.replica().trusted() == 0) {
+        rest.end();
+      }
+      clock.setSlowdown(rest.slowdown(paxos.replica().isLeader()), nowNs);
+    }
     clock.expectQuiet(paxos == null || isFull() ? 0 : paxos.replica().quietTicks());
     return Math.min(hostsNs, clock.dueInNs(nowNs));
   }
@@ -449,6 +468,11 @@ public final class SwitchInstance {
     }
     if (effects.fastPath != null) {
       effects.fastPath.shut();
+    }
+    if (event instanceof Event.Ticked) {
+      rest.ticked();
+    } else {
+      rest.end();
     }
     driver.beforeStep(event);
     if (paxos != null) {

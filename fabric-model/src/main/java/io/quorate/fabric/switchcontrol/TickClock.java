@@ -15,6 +15,8 @@ public final class TickClock {
   private final long tickNs;
   private final int owedMax;
   private final boolean hasLeases;
+  private double rate = 1;
+  private int slowdown = 1;
   private long intervalNs;
   private long nextNs;
   private int quiet;
@@ -55,7 +57,17 @@ public final class TickClock {
 
   /** Scales the tick rate from the next tick on; 1 is the normal rate. */
   public void setRate(double factor) {
-    intervalNs = Math.max(1, Math.round(tickNs / Math.clamp(factor, 1 / RATE_MAX, RATE_MAX)));
+    rate = Math.clamp(factor, 1 / RATE_MAX, RATE_MAX);
+    intervalNs = slowdown * Math.max(1, Math.round(tickNs / rate));
+  }
+
+  /** Makes ticks so many times longer for a {@link Rest}. The next comes within one interval. */
+  void setSlowdown(int times, long nowNs) {
+    if (times != slowdown) {
+      slowdown = times;
+      setRate(rate);
+      nextNs = Math.min(nextNs, nowNs + intervalNs);
+    }
   }
 
   /** Drops the ticks that have passed, because no member ran during them. */

@@ -58,6 +58,21 @@ class ComebackTest {
     assertThat(rack.count(Count.WITHHELD_REPLY)).isGreaterThanOrEqualTo(200);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {5_000, 5_100, 5_200, 5_300})
+  void idleServersThatRestartAreSeenBeforeTheNextRequest(int idleMs) {
+    rack.started();
+    add(10);
+    rack.run(idleMs);
+    List.of("h1", "h2", "h3").forEach(host -> rack.server(host).restart());
+    rack.run(100);
+    rack.send(id(added++) + "get");
+    rack.run(1_000);
+
+    assertThat(rack.replies).noneMatch(reply -> reply.endsWith("=0"));
+    assertThat(rack.events(Kind.RESTARTED)).hasSize(3);
+  }
+
   @Test
   void aServerThatHasEndedIsStartedAgain() {
     rack.started();

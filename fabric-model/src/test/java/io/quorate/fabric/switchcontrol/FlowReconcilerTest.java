@@ -186,6 +186,23 @@ final class FlowReconcilerTest {
   }
 
   @Test
+  void aSettledLeaderChecksEveryTwoSecondsAndRenewsItsClaimsEverySecond() {
+    s1.leaderChanged(0, 1, 1);
+    for (; nowNs < 20_000 * MS; nowNs = s1.dueNs()) {
+      run("S1", s1);
+    }
+    int checks = 0;
+    for (int second = 0; second < 4; second++) {
+      flows.clear();
+      assertThat(run("S1", s1)).hasSize(3);
+      checks += flows.size();
+      assertThat(s1.dueNs() - nowNs).isEqualTo(1_000 * MS);
+      nowNs = s1.dueNs();
+    }
+    assertThat(checks).isEqualTo(2);
+  }
+
+  @Test
   void routesAndParticipantsCauseAnUpdateOnlyIfTheyDiffer() {
     Check first = check(s2);
     run("S2", s2);

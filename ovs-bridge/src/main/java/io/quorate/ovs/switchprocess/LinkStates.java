@@ -33,6 +33,7 @@ final class LinkStates implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final int ASKED_IN_TURN_MAX = 6;
+  private static final int POLLS_PER_SPOT_CHECK = 8;
 
   private final Fabric fabric;
   private final Supplier<Set<String>> blockedLinks;
@@ -40,10 +41,10 @@ final class LinkStates implements AutoCloseable {
   private final List<Switch> asked;
 
   /**
-   * A poll asks so many switches in turn, beside those that have reported a change. One is enough
-   * where the switches are ours and no port depends on BFD, since they report each change.
+   * True if the switches are ours and no port depends on BFD. They then report each change, and a
+   * rare spot check is enough. Otherwise each poll also asks some switches in turn.
    */
-  private final int askedInTurn;
+  private final boolean reportAll;
 
   private final String own;
   private final BiConsumer<String, Boolean> ownLinkChanged;
@@ -56,6 +57,7 @@ final class LinkStates implements AutoCloseable {
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   private int turn;
+  private long polls;
 
   /** The neighbours of the own switch whose links were up at the last poll. */
   private final Set<String> neighboursUp = new HashSet<>();
@@ -78,7 +80,7 @@ final class LinkStates implements AutoCloseable {
     this.blockedLinks = blockedLinks;
     this.asked = live.switches();
     boolean hasBfd = fabric.links().stream().anyMatch(link -> link.bfdIntervalNs() > 0);
-    this.askedInTurn = live.isShared() || hasBfd ? ASKED_IN_TURN_MAX : 1;
+    this.reportAll = !live.isShared() && !hasBfd;
     this.own = own;
     this.ownLinkChanged = ownLinkChanged;
     for (Switch each : asked) {
@@ -143,6 +145,7 @@ final class LinkStates implements AutoCloseable {
 
   /** If each of many switches asked all others every time, Open vSwitch would do little else. */
   private void askSwitches() {
+    int askedInTurn = !reportAll ? ASKED_IN_TURN_MAX : polls++ % POLLS_PER_SPOT_CHECK == 0 ? 1 : 0;
     for (int index = 0; index < asked.size(); index++) {
       Switch each = asked.get(index);
       OpenFlowSwitch connection = connection(each.name());

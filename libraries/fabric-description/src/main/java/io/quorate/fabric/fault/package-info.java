@@ -5,7 +5,7 @@
  *
  * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code
  * FaultFile}, {@code FaultSchedule}, {@code FrameHarm}, {@code Moment}, {@code NthFrame}, {@code
- * TimedFault} and {@code TimedMoment}, which are offered to programs.
+ * ServerHabit}, {@code TimedFault} and {@code TimedMoment}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.fault;
