@@ -46,7 +46,8 @@ class RestTest {
     fabric.ticks.clear();
     fabric.runMs(1_000);
 
-    assertThat(fabric.ticks.get("S2")).isGreaterThan(3 * fabric.ticks.get("S1"));
+    assertThat(fabric.ticks.get("S2")).isGreaterThan(900);
+    assertThat(fabric.ticks.get("S1")).isLessThan(300);
     assertThat(fabric.notes).isEmpty();
   }
 

@@ -31,8 +31,8 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   /** Any turn after this time renews the lease. */
   private static final long RENEW_NS = CacheLease.LEASE_NS / 10;
 
-  /** A switch without other turns wakes for the lease after this time. */
-  private static final long RENEW_LATEST_NS = 2 * CacheLease.LEASE_NS / 5;
+  /** Switches without other turns wake for their leases together, at multiples of this time. */
+  private static final long IDLE_RENEW_NS = 2 * CacheLease.LEASE_NS / 5;
 
   private static final List<Long> TYPES =
       Stream.of(EtherType.values()).map(type -> (long) type.code()).toList();
@@ -164,7 +164,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
       renewNs = nowNs + RENEW_NS;
       renewLease(nowNs);
     }
-    return renewNs - nowNs + RENEW_LATEST_NS - RENEW_NS;
+    return renewNs - nowNs + Math.floorMod(-renewNs, IDLE_RENEW_NS);
   }
 
   private synchronized void renewLease(long nowNs) {
